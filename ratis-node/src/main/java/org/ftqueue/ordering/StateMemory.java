@@ -22,6 +22,7 @@ public interface StateMemory {
      * @param sessions          number of open sessions
      * @param largestItemBytes  no item in any queue is longer
      * @param sessionsEvictable whether the level of the cluster lets a leader end sessions early
+     * @param backlog           the part of it that can go to disk
      */
     record Usage(
             long heldBytes,
@@ -29,7 +30,8 @@ public interface StateMemory {
             long tokenBytes,
             int sessions,
             int largestItemBytes,
-            boolean sessionsEvictable) {}
+            boolean sessionsEvictable,
+            Backlog.Memory backlog) {}
 
     Usage usage();
 
@@ -48,6 +50,11 @@ public interface StateMemory {
 
     /** Returns whether a command has the token of one that was executed, so that only its answer takes memory. */
     default boolean isRetryByToken(Envelope command) {
+        return false;
+    }
+
+    /** Returns whether a request evicts done items or finished batches. Reads no state. */
+    default boolean isEviction(Envelope request) {
         return false;
     }
 

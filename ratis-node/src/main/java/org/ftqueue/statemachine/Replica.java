@@ -211,6 +211,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     }
 
     @Override
+    public boolean isEviction(Envelope request) {
+        return host.isEviction(request);
+    }
+
+    @Override
     public synchronized long acknowledgedBytes(Envelope command) {
         return host.acknowledgedBytes(command);
     }

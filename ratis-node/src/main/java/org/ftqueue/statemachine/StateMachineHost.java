@@ -36,6 +36,7 @@ import org.ftqueue.statemachine.chat.ChatStateMachine;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
+import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.Founding;
 import org.ftqueue.wire.LevelCodec;
@@ -436,7 +437,13 @@ public final class StateMachineHost implements ReplicatedStateMachine {
                 queues.tokenBytes(),
                 sessions.size(),
                 queues.longestItemBytes(),
-                evictsSessions());
+                evictsSessions(),
+                queues.backlog().memory());
+    }
+
+    @Override
+    public boolean isEviction(Envelope request) {
+        return request.kind() == Envelope.Kind.BACKLOG && BacklogCommand.isEviction(request.command());
     }
 
     @Override

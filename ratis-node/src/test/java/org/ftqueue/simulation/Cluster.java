@@ -8,7 +8,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -64,7 +63,6 @@ final class Cluster {
 
     private void start(NodeId id, Disk disk) {
         Node node = new Node(world, this, id, disk);
-        node.admission.alsoRequire(() -> spaceOfFollowers(node));
         nodes.put(id, node);
         while (disk.hasEntry(node.replica.deliveredIndex() + 1)) {
             applyNext(node, null);
@@ -186,8 +184,9 @@ final class Cluster {
                                 : Optional.empty(),
                         Long.MAX_VALUE,
                         best.spareBytes(),
-                        best.pushableBytes()))
-                .orElse(MajoritySpace.UNKNOWN);
+                        best.pushableBytes(),
+                        true))
+                .orElse(new MajoritySpace(Optional.empty(), Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, true));
     }
 
     /** Returns the log as the services of this node see it. */
@@ -211,9 +210,8 @@ final class Cluster {
             }
 
             @Override
-            public OptionalLong spareDiskBytes() {
-                return OptionalLong.of(Math.min(
-                        node.disk.space.spareBytes(), spaceOfFollowers(node).spareBytes()));
+            public MajoritySpace followers() {
+                return spaceOfFollowers(node);
             }
 
             @Override

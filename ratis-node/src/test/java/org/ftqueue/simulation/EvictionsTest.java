@@ -181,7 +181,7 @@ class EvictionsTest {
                 byte[] kept = apply(new QueueCommand.AcknowledgeWith(taken.lease(), new byte[resultBytes]));
                 assertThat(JobOps.ACK_WITH.decodeReply(kept)).isOne();
                 world.pass(PAUSE_MILLIS);
-                assertThat(cluster.foremost().admission.shortage())
+                assertThat(cluster.foremost().services.shortage())
                         .as("%d jobs left", left)
                         .isEmpty();
             }

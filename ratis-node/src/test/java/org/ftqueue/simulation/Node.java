@@ -22,7 +22,6 @@ import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.ordering.OrderingEngine;
-import org.ftqueue.ordering.leader.AdmissionControl;
 import org.ftqueue.ordering.leader.FullLeader;
 import org.ftqueue.ordering.leader.LeaderRuntime;
 import org.ftqueue.ordering.leader.LeaderServices;
@@ -38,7 +37,6 @@ final class Node implements OrderingEngine, Clock {
     final NodeId id;
     final Disk disk;
     final Replica replica;
-    final AdmissionControl admission;
     final LeaderServices services;
 
     private final World world;
@@ -65,7 +63,6 @@ final class Node implements OrderingEngine, Clock {
         Executor pager = thread();
         this.replica = new Replica(background, world::nanos, new StoredChunks());
         replica.limitGroupReferences(1024L * world.conditions.groupReferenceKibibytes());
-        this.admission = new AdmissionControl(id, disk.space, world.conditions.heap(), replica, this, new EventLog(id));
         LeaderRuntime runtime = new LeaderRuntime(
                 this,
                 thread(),
@@ -77,7 +74,16 @@ final class Node implements OrderingEngine, Clock {
                     throw new AssertionError(why, cause);
                 });
         this.services = new LeaderServices(
-                id, config, replica, admission, new OutputBudget(1 << 30), this, cluster.logOf(this), runtime);
+                id,
+                config,
+                replica,
+                disk.space,
+                world.conditions.heap(),
+                new OutputBudget(1 << 30),
+                this,
+                cluster.logOf(this),
+                runtime,
+                new EventLog(id));
         this.snapshotSchedule = new SnapshotSchedule(
                 config, disk.space, SnapshotSchedule.ahead(id), replica::heldBytes, disk::chunkBytes, this);
         this.snapshotWriter = new SnapshotWriter(snapshotSchedule, disk, this, thread(), new SnapshotEvents());
@@ -126,19 +132,19 @@ final class Node implements OrderingEngine, Clock {
     }
 
     private void lookAtDisk() {
-        admission.look();
+        services.lookAtSpace();
         snapshotSchedule.last(disk.latestBytes());
-        snapshotWriter.look(admission.shortage().isPresent());
+        snapshotWriter.look(services.shortage().isPresent());
         snapshotWriter.releaseSpace(disk.space.isNearLimit());
         fullLeader
-                .successor(admission.isDiskFull(), accepting() ? cluster.others(id) : List.of())
+                .successor(services.isDiskFull(), accepting() ? cluster.others(id) : List.of())
                 .ifPresent(cluster::handOver);
     }
 
     /** Tells the services of an entry that the replica has applied. */
     void applied(int envelopes, int entryBytes) {
         snapshotSchedule.applied(entryBytes);
-        snapshotWriter.look(admission.shortage().isPresent());
+        snapshotWriter.look(services.shortage().isPresent());
         services.applied(envelopes);
     }
 

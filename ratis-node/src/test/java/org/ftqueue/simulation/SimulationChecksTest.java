@@ -91,7 +91,7 @@ class SimulationChecksTest {
 
     @Test
     void itNoticesALeaderThatNeverEvicts(@TempDir Path directory) throws Exception {
-        PlantedBug bug = new PlantedBug("ordering/leader/LeaderServices.java", "pager.run(evictions::look);", "");
+        PlantedBug bug = new PlantedBug("ordering/leader/paging/Pager.java", "evictions.look(pressure, nowNanos);", "");
 
         assertThat(bug.call(getClass(), "failedWithResults", directory))
                 .asString()

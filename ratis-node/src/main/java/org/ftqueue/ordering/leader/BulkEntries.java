@@ -1,7 +1,7 @@
 package org.ftqueue.ordering.leader;
 
 import org.ftqueue.ordering.space.DiskSpace;
-import org.ftqueue.ordering.space.HeapBudget;
+import org.ftqueue.ordering.space.Pressure;
 
 /**
  * Lets a leader have more entries in flight while large commands wait. Their time goes into copies and disk writes rather than into
@@ -23,8 +23,10 @@ final class BulkEntries {
                 && waitingBytes >= Math.max(LEAST_ENTRY_BYTES, (long) waiting * LEAST_COMMAND_BYTES);
     }
 
-    /** Returns whether a node is so far from its limits that these entries cannot reach them before the next look, in a second. */
-    static boolean fit(HeapBudget heap, long pushableDiskBytes) {
-        return heap.maxHeapBytes() >= LEAST_HEAP_BYTES && pushableDiskBytes >= LEAST_DISK_BYTES;
+    /** Returns whether a node is so far from its limits that these entries cannot reach them. */
+    static boolean fit(Pressure pressure) {
+        return !pressure.isShort()
+                && pressure.heap().maxHeapBytes() >= LEAST_HEAP_BYTES
+                && pressure.pushableDiskBytes() >= LEAST_DISK_BYTES;
     }
 }

@@ -18,6 +18,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.ordering.Recipient;
+import org.ftqueue.ordering.leader.admission.EntryAdmission;
 import org.ftqueue.wire.LogEntryCodec;
 
 /**
@@ -46,17 +47,6 @@ public final class EntryBatcher {
         void submit(Batch batch);
     }
 
-    /** Says what may go into the log. Called on the thread that fills entries. */
-    interface Admission {
-        /** Looks how things stand; called before each entry is filled. */
-        EntryAdmission begin();
-
-        /** Returns whether {@link BulkEntries} fit, as of the last look. Any thread. */
-        default boolean allowsBulk() {
-            return false;
-        }
-    }
-
     /** Tells the times of the next entry. Called on the thread that fills entries. */
     @FunctionalInterface
     interface Times {
@@ -80,7 +70,8 @@ public final class EntryBatcher {
     private final Submission submission;
     private final Times times;
     private final BooleanSupplier accepting;
-    private final Admission admission;
+    private final EntryAdmission.Source admission;
+    private final BooleanSupplier bulkFits;
     private final ReadTurns reads;
     private final LoadShedder shedder;
     private final ApplyCost cost = new ApplyCost();
@@ -127,7 +118,8 @@ public final class EntryBatcher {
             Executor background,
             Times times,
             BooleanSupplier accepting,
-            Admission admission,
+            EntryAdmission.Source admission,
+            BooleanSupplier bulkFits,
             ReadTurns reads,
             LoadShedder shedder,
             ParkedRequests parked,
@@ -140,6 +132,7 @@ public final class EntryBatcher {
         this.times = times;
         this.accepting = accepting;
         this.admission = admission;
+        this.bulkFits = bulkFits;
         this.reads = reads;
         this.shedder = shedder;
         this.submission = submission;
@@ -214,7 +207,7 @@ public final class EntryBatcher {
 
     private boolean isBulkWaiting() {
         return BulkEntries.allowAnother(inFlight.get(), waitingCount.get(), waitingBytes.get())
-                && admission.allowsBulk();
+                && bulkFits.getAsBoolean();
     }
 
     /** Has the submitter send what waits while there is room in the pipe. Any thread. */

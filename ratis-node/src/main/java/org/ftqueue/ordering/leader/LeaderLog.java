@@ -1,9 +1,9 @@
 package org.ftqueue.ordering.leader;
 
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.SearchResult;
+import org.ftqueue.ordering.space.MajoritySpace;
 
 /** The replicated log and the other members, as the leader's services see them. Only {@link #submit} may block. */
 public interface LeaderLog {
@@ -16,8 +16,8 @@ public interface LeaderLog {
     /** Returns the round trip to the nearest majority; 0 if it is not known. Any thread. */
     long roundTripNanos();
 
-    /** Returns how much further chunks may take on a majority; empty until the followers have reported. Any thread. */
-    OptionalLong spareDiskBytes();
+    /** Returns what the disks of the followers allow. Any thread. */
+    MajoritySpace followers();
 
     /** Asks all members for a chunk. Any thread. */
     CompletableFuture<SearchResult> search(ChunkName chunk);

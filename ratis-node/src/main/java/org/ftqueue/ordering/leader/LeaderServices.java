@@ -1,16 +1,30 @@
 package org.ftqueue.ordering.leader;
 
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.OutputBudget;
+import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.OrderingEngine;
 import org.ftqueue.ordering.ReplicatedStateMachine;
+import org.ftqueue.ordering.leader.admission.AdmissionControl;
+import org.ftqueue.ordering.leader.admission.SkipLostGuard;
+import org.ftqueue.ordering.leader.paging.Pager;
+import org.ftqueue.ordering.leader.paging.PagerThread;
+import org.ftqueue.ordering.space.DiskSpace;
+import org.ftqueue.ordering.space.HeapBudget;
+import org.ftqueue.ordering.space.ItemMemory;
+import org.ftqueue.ordering.space.Pressure;
+import org.ftqueue.ordering.space.PressureGauge;
+import org.jspecify.annotations.Nullable;
 
 /** Connects batcher, admission, pager and the expiry of sessions. They are idle while the engine accepts no requests. Thread-safe. */
 public final class LeaderServices {
@@ -27,30 +41,40 @@ public final class LeaderServices {
     private static final long READ_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final ReplicatedStateMachine state;
+    private final PressureGauge gauge;
     private final AdmissionControl admission;
+    private final EventLog events;
     private final OrderingEngine engine;
     private final EntryClock stamps;
     private final StallDetector stalls;
     private final ScanPacer scans;
     private final EntryBatcher batcher;
     private final Pager pager;
-    private final Evictions evictions;
     private final SessionExpiry expiry;
+    private final AtomicBoolean warned = new AtomicBoolean();
+
+    /** Null before the first measurement. */
+    private volatile @Nullable Pressure latest;
 
     /** Creates the services. Calls neither the engine nor the log, so both may still be under construction. */
     public LeaderServices(
             NodeId self,
             RaftConfig config,
             ReplicatedStateMachine state,
-            AdmissionControl admission,
+            DiskSpace disk,
+            HeapBudget heap,
             OutputBudget output,
             OrderingEngine engine,
             LeaderLog log,
-            LeaderRuntime runtime) {
+            LeaderRuntime runtime,
+            EventLog events) {
         Clock clock = runtime.clock();
         ParkedRequests parked = new ParkedRequests(clock);
         this.state = state;
-        this.admission = admission;
+        this.events = events;
+        ItemMemory items = new ItemMemory(1024L * config.itemMemoryKibibytes(), heap);
+        this.gauge = new PressureGauge(self, disk, items, state, log::followers, this::canSpill);
+        this.admission = new AdmissionControl(self, this::measure, state, clock);
         this.engine = engine;
         this.stamps = new EntryClock(clock, config.electionTimeoutMaxMillis());
         this.stalls = new StallDetector(config.electionTimeoutMaxMillis());
@@ -63,25 +87,26 @@ public final class LeaderServices {
                 new EntryTimes(stamps, state, clock),
                 engine::accepting,
                 new SkipLostGuard(admission, state::skippedBy, log::search, this::retryStalled, clock),
+                () -> latest != null && BulkEntries.fit(latest),
                 new ReadTurns(output, clock, task -> runtime.afterNanos().accept(task, READ_LOOK_NANOS)),
                 new LoadShedder(clock),
                 parked,
                 log::submit);
         this.pager = new Pager(
-                state,
-                new ItemMemory(1024L * config.itemMemoryKibibytes(), admission.heap()),
-                log::spareDiskBytes,
-                admission::allowsRewrites,
-                parked,
+                state.backlog(),
+                gauge,
                 () -> engine.accepting() && state.takesTimeOfDay(),
-                batcher::addUrgent,
-                runtime.pager(),
-                clock,
-                fault -> runtime.fatal().accept("it cannot move items between heap and disk", fault));
-        this.evictions = new Evictions(state, admission, batcher::addUrgent, clock);
-        this.expiry = new SessionExpiry(self, admission.heap(), state, engine, runtime.background());
-        admission.relyOn(pager::makesRoom);
-        admission.treatAsPurges(evictions::hasOrdered);
+                () -> parked.release(batcher::addUrgent),
+                new PagerThread(
+                        runtime.pager(),
+                        clock,
+                        batcher::addUrgent,
+                        fault -> runtime.fatal().accept("it cannot move items between heap and disk", fault)));
+        this.expiry = new SessionExpiry(self, heap, state, engine, runtime.background());
+    }
+
+    private boolean canSpill() {
+        return pager.canSpill();
     }
 
     private void retryStalled() {
@@ -136,7 +161,7 @@ public final class LeaderServices {
 
     /** Orders an entry without requests, if the disk has space for it. */
     public void addEmptyEntry() {
-        if (admission.forTime()) {
+        if (latest == null || latest.disk().loggableBytes() >= 0) {
             batcher.addEmpty();
         }
     }
@@ -144,9 +169,49 @@ public final class LeaderServices {
     /** Lets the pager look at the state, and submits parked requests again. Does not block. */
     public void page() {
         pager.tick();
-        if (engine.accepting()) {
-            pager.run(evictions::look);
+    }
+
+    private Pressure measure() {
+        Pressure now = gauge.measure();
+        latest = now;
+        if (now.isShort() && now.shortage().isPresent() && !warned.getAndSet(true)) {
+            events.room(now.shortage());
         }
+        return now;
+    }
+
+    /** Measures heap and disks, also on a follower; call it about every second. Only this logs the end of a shortage, so not every entry does. */
+    public void lookAtSpace() {
+        if (measure().shortage().isEmpty() && warned.getAndSet(false)) {
+            events.room(Optional.empty());
+        }
+    }
+
+    /** Returns one line if pushes were refused at the last measurement. */
+    public Optional<String> shortage() {
+        return latest == null || !latest.isShort() ? Optional.empty() : latest.shortage();
+    }
+
+    /** Returns whether another node should lead, as of the last measurement. */
+    public boolean isDiskFull() {
+        return latest != null && latest.disk().full();
+    }
+
+    /** Returns the length of all admitted commands that add to the state. */
+    public long addedBytes() {
+        return admission.addedBytes();
+    }
+
+    /** Returns how near this node is to its limits, if its chunks have this length. */
+    public NodeSpace space(long chunkBytes) {
+        long held = state.heldBytes();
+        long stored = chunkBytes + held;
+        HeapBudget heap = gauge.items().heap();
+        DiskSpace disk = gauge.disk();
+        return new NodeSpace(
+                new NodeSpace.Use(held, heap.firstLimitBytes(), heap.reserveBytes()),
+                new NodeSpace.Use(stored, Math.max(0, stored + disk.pushableBytes()), disk.reserveBytes()),
+                admission.refusals().largest());
     }
 
     /** Closes idle sessions if the heap is short. */

@@ -11,6 +11,7 @@ import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.OrderingEngine;
 import org.ftqueue.ordering.StateMemory;
 import org.ftqueue.ordering.space.HeapBudget;
+import org.ftqueue.ordering.space.Threshold;
 import org.ftqueue.wire.SessionCodec;
 
 /**
@@ -45,9 +46,9 @@ final class SessionExpiry {
         if (engine.accepting()
                 && usage.sessionsEvictable()
                 && usage.heldBytes() >= heap.firstLimitBytes()
-                && usage.sessionBytes() > heap.keptSessionBytes()
+                && usage.sessionBytes() > heap.part(Threshold.IDLE_SESSIONS)
                 && unfinished.compareAndSet(0, 1)) {
-            Supplier<List<SessionId>> idle = state.idleSessions(heap.keptSessionBytes(), MOST);
+            Supplier<List<SessionId>> idle = state.idleSessions(heap.part(Threshold.IDLE_SESSIONS), MOST);
             background.execute(() -> expire(idle.get()));
         }
     }

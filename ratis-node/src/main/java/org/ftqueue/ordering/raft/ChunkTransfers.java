@@ -3,7 +3,6 @@ package org.ftqueue.ordering.raft;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -30,6 +29,7 @@ import org.ftqueue.ordering.raft.transfer.BacklogCopy;
 import org.ftqueue.ordering.raft.transfer.ChunkExchange;
 import org.ftqueue.ordering.raft.transfer.SpaceReport;
 import org.ftqueue.ordering.space.DiskSpace;
+import org.ftqueue.ordering.space.MajoritySpace;
 
 /** Connects a node's {@link ChunkExchange} with its Raft server, its disk and its store. Thread-safe; no method blocks. */
 final class ChunkTransfers implements AutoCloseable {
@@ -39,6 +39,7 @@ final class ChunkTransfers implements AutoCloseable {
     private final RaftGroupId group;
     private final StorageMaintenance storage;
     private final LongSupplier appliedIndex;
+    private final LongSupplier addedBytes;
     private final ProgressWatch progress;
 
     private final PeerMessages messages;
@@ -55,6 +56,7 @@ final class ChunkTransfers implements AutoCloseable {
             StorageMaintenance storage,
             ProgressWatch progress,
             LongSupplier appliedIndex,
+            LongSupplier addedBytes,
             Clock clock,
             EventLog events) {
         ChunkStore store = storage.chunks();
@@ -63,6 +65,7 @@ final class ChunkTransfers implements AutoCloseable {
         this.storage = storage;
         this.progress = progress;
         this.appliedIndex = appliedIndex;
+        this.addedBytes = addedBytes;
         this.pins = new LogPins(clock);
         this.events = events;
         this.messages = new PeerMessages(id, group, parameters, throughGrpc);
@@ -76,7 +79,6 @@ final class ChunkTransfers implements AutoCloseable {
                 events);
         new PeerServices(this::answer, exchange, pins, storage.followerSpace(), progress.gate()).addTo(parameters);
         store.repairFrom(exchange::repair);
-        storage.room().alsoRequire(exchange::majoritySpace);
     }
 
     PeerMessages messages() {
@@ -125,7 +127,7 @@ final class ChunkTransfers implements AutoCloseable {
         messages.closeIdle();
         pins.releaseStalled().ifPresent(storage::purgeSoon);
         if (leadsAtLevelThree) {
-            exchange.lead(appliedIndex.getAsLong(), storage.room().addedBytes());
+            exchange.lead(appliedIndex.getAsLong(), addedBytes.getAsLong());
         } else {
             exchange.follow();
         }
@@ -137,15 +139,9 @@ final class ChunkTransfers implements AutoCloseable {
         return isLowOnSpace() || storage.chunks().isEmpty() ? through : limit;
     }
 
-    /**
-     * Returns how much further chunks may take, both of this node's disk and of those of a majority. May be negative. Empty until the
-     * followers have answered this leader, or failed to.
-     */
-    OptionalLong spareBytes() {
-        return exchange.hasHeardFollowers()
-                ? OptionalLong.of(Math.min(
-                        storage.disk().spareBytes(), exchange.majoritySpace().spareBytes()))
-                : OptionalLong.empty();
+    /** Returns what the disks of the followers allow. */
+    MajoritySpace followers() {
+        return exchange.majoritySpace();
     }
 
     /** See {@link ChunkExchange#search}. */

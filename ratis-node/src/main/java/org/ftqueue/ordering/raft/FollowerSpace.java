@@ -13,6 +13,7 @@ import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.raft.rpc.LogSpace;
 import org.ftqueue.ordering.space.DiskSpace;
+import org.ftqueue.ordering.space.Threshold;
 
 /**
  * Keeps a follower from filling its disk, which would end the node. Entries count with the chunks that applying them may write.
@@ -128,7 +129,7 @@ final class FollowerSpace implements LogSpace {
     /** A snapshot replaces the log and the older snapshots, so it may take a part of what entries must leave. */
     @Override
     public synchronized Optional<String> refuseSnapshot(long bytes) {
-        return disk.unclaimedBytes() - bytes < disk.floorBytes() / 2 ? refuse() : Optional.empty();
+        return disk.unclaimedBytes() - bytes < disk.part(Threshold.SNAPSHOT_INSTALLS) ? refuse() : Optional.empty();
     }
 
     private Optional<String> refuse() {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -63,6 +62,8 @@ import org.ftqueue.ordering.raft.disk.PurgedSegments;
 import org.ftqueue.ordering.raft.rpc.PeerSecurity;
 import org.ftqueue.ordering.raft.rpc.RecipientCheck;
 import org.ftqueue.ordering.raft.rpc.RoundTrips;
+import org.ftqueue.ordering.space.HeapBudget;
+import org.ftqueue.ordering.space.MajoritySpace;
 import org.ftqueue.tls.Tls;
 
 /**
@@ -159,7 +160,16 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         this.fullLeader = new FullLeader(clock);
         this.events = events;
         this.disk = new StorageMaintenance(
-                directory, config, self.id(), stateMachine, chunks, clock, metrics, events, this::halt);
+                directory,
+                config,
+                self.id(),
+                stateMachine,
+                chunks,
+                this::refusesPushes,
+                clock,
+                metrics,
+                events,
+                this::halt);
         LeaderRuntime runtime = new LeaderRuntime(
                 clock,
                 submitter,
@@ -169,7 +179,16 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 LockSupport::parkNanos,
                 this::halt);
         this.services = new LeaderServices(
-                self.id(), config, stateMachine, disk.room(), OutputBudget.ofProcess(), this, new Log(), runtime);
+                self.id(),
+                config,
+                stateMachine,
+                disk.disk(),
+                HeapBudget.ofProcess(),
+                OutputBudget.ofProcess(),
+                this,
+                new Log(),
+                runtime,
+                events);
         this.batcher = services.batcher();
         this.watch = new LeadershipWatch(
                 () -> division().map(RaftServer.Division::getInfo),
@@ -191,6 +210,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 disk,
                 progress,
                 stateMachine::deliveredIndex,
+                services::addedBytes,
                 clock,
                 events);
         this.machine = new RatisStateMachine(ownClient, stateMachine, disk.snapshots(), batcher, new Events());
@@ -228,8 +248,8 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         }
 
         @Override
-        public OptionalLong spareDiskBytes() {
-            return transfers.spareBytes();
+        public MajoritySpace followers() {
+            return transfers.followers();
         }
 
         @Override
@@ -245,7 +265,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         submission.open((RaftClientAsynchronousProtocol) server.getDivision(group.getGroupId()));
         disk.begin(machine, this::purgeLog, () -> timer.execute(this::lookAfterPause));
         timer.scheduleWithFixedDelay(this::lookOrHalt, 0, LeaderServices.LOG_LOOK_MILLIS, TimeUnit.MILLISECONDS);
-        new PeriodicTask("check its disk", disk::look, events::warning)
+        new PeriodicTask("check its disk", this::lookAtDisk, events::warning)
                 .start(timer, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS);
         new PeriodicTask("hand over its leadership", this::handOverIfFull, events::warning)
                 .start(timer, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS);
@@ -363,6 +383,15 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         }
     }
 
+    private void lookAtDisk() {
+        services.lookAtSpace();
+        disk.look();
+    }
+
+    private boolean refusesPushes() {
+        return services.shortage().isPresent();
+    }
+
     private void handOverIfFull() {
         NodeId self = raftMember.node();
         List<NodeId> others = watch.accepting()
@@ -371,7 +400,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                         .filter(id -> !id.equals(self))
                         .toList()
                 : List.of();
-        fullLeader.successor(disk.room().isDiskFull(), others).ifPresent(successor -> {
+        fullLeader.successor(services.isDiskFull(), others).ifPresent(successor -> {
             events.notice("node " + self + " asks " + successor + " to lead, since its own disk is full");
             Future<?> unused = changes.handOver(
                     new ClusterChange.HandOver(Optional.of(successor)),
@@ -525,12 +554,12 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
 
     /** What this node has too little of to catch up, or to order what adds to the state, in one line. Any thread. */
     public Optional<String> shortage() {
-        return transfers.shortage().or(disk.room()::shortage);
+        return transfers.shortage().or(services::shortage);
     }
 
     /** Returns how full heap and disk are. Any thread. */
     public NodeSpace space() {
-        return disk.room().space(disk.chunks().bytes());
+        return services.space(disk.chunks().bytes());
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.ftqueue.api.Envelope;
@@ -17,13 +18,12 @@ import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.observe.RaftMetrics;
 import org.ftqueue.ordering.ReplicatedStateMachine;
-import org.ftqueue.ordering.leader.AdmissionControl;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.disk.AppliedMarkWriter;
 import org.ftqueue.ordering.space.DiskSpace;
-import org.ftqueue.ordering.space.HeapBudget;
 import org.ftqueue.ordering.space.SnapshotSchedule;
 import org.ftqueue.ordering.space.SnapshotWriter;
+import org.ftqueue.ordering.space.Threshold;
 
 /**
  * What a running node does for its disk: watches how much room there is, writes snapshots when they are due, has the log
@@ -37,7 +37,7 @@ final class StorageMaintenance implements AutoCloseable {
     private final DiskSpace disk;
     private final ChunkStore chunks;
     private final ReplicatedStateMachine state;
-    private final AdmissionControl admission;
+    private final BooleanSupplier isShort;
     private final FollowerSpace followerSpace;
     private final SnapshotStore snapshots;
     private final SnapshotSchedule schedule;
@@ -51,6 +51,7 @@ final class StorageMaintenance implements AutoCloseable {
 
     /**
      * @param directory holds the log and the snapshots, or will; the one above it is there
+     * @param isShort   whether pushes are refused; must not block
      */
     StorageMaintenance(
             Path directory,
@@ -58,6 +59,7 @@ final class StorageMaintenance implements AutoCloseable {
             NodeId self,
             ReplicatedStateMachine state,
             ChunkStore chunks,
+            BooleanSupplier isShort,
             Clock clock,
             RaftMetrics metrics,
             EventLog events,
@@ -75,7 +77,7 @@ final class StorageMaintenance implements AutoCloseable {
                 chunks::unwrittenBytes,
                 state::heldBytes,
                 () -> !chunks.isEmpty());
-        this.admission = new AdmissionControl(self, disk, HeapBudget.ofProcess(), state, clock, events);
+        this.isShort = isShort;
         this.followerSpace = new FollowerSpace(self, disk, this::mostSpilledBytes, clock, events);
         chunks.limitTo(disk.forChunks(followerSpace::promisedBytes));
         this.snapshots = new SnapshotStore(disk, chunks, installed -> {
@@ -90,10 +92,6 @@ final class StorageMaintenance implements AutoCloseable {
 
     DiskSpace disk() {
         return disk;
-    }
-
-    AdmissionControl room() {
-        return admission;
     }
 
     FollowerSpace followerSpace() {
@@ -127,7 +125,7 @@ final class StorageMaintenance implements AutoCloseable {
      * @throws IOException also if there is not even room for a vote
      */
     void open() throws IOException {
-        if (disk.freeBytes() < disk.floorBytes() / 4) {
+        if (disk.freeBytes() < disk.part(Threshold.STARTS)) {
             throw new IOException("it has " + disk.describe() + "; free some space on the disk of " + directory);
         }
         chunks.open();
@@ -163,7 +161,6 @@ final class StorageMaintenance implements AutoCloseable {
     /** Looks at everything; to be called about every second. */
     void look() {
         requireDirectory();
-        admission.look();
         chunks.look();
         schedule.last(snapshots.latestBytes());
         lookForSnapshot();
@@ -186,7 +183,7 @@ final class StorageMaintenance implements AutoCloseable {
 
     private void lookForSnapshot() {
         if (purge != null) {
-            writer.look(admission.shortage().isPresent());
+            writer.look(isShort.getAsBoolean());
         }
     }
 

@@ -102,11 +102,42 @@ public final class DiskSpace {
 
     /** Returns how much may be written until pushes are refused; negative while they are. */
     public long pushableBytes() {
-        return pushableBytes(heldBytes.getAsLong());
+        return freeBytes() - keptFromPushes();
     }
 
-    long pushableBytes(long stateBytes) {
-        return freeBytes() - keptFromPushes(stateBytes);
+    /**
+     * The disk at one moment. Each amount may be negative.
+     *
+     * @param loggableBytes  how much the log may take before the rest is left to purges
+     * @param purgeableBytes how much purges may take of the log
+     * @param full           whether the log has begun to use the last of the disk, so that another node should lead
+     */
+    public record Reading(
+            long pushableBytes,
+            long spareBytes,
+            long reserveBytes,
+            long loggableBytes,
+            long purgeableBytes,
+            boolean awaitsSnapshot,
+            boolean full) {}
+
+    Reading read(long stateBytes) {
+        long unclaimed = unclaimedBytes();
+        long pushable = unclaimed - keptBesideChunks(stateBytes);
+        boolean pauses = pushable < 0 && awaitsSnapshot();
+        return new Reading(
+                pushable,
+                unclaimed - lastBytes() - logBytesInNeed(),
+                reserveBytes(),
+                pushable < 0 ? unclaimed - part(Threshold.CONSUMERS) : Long.MAX_VALUE,
+                unclaimed - floorBytes(),
+                pauses,
+                pushable < 0 && !pauses && freeBytes() < lastBytes());
+    }
+
+    /** Returns this part of the space that is kept free. */
+    public long part(Threshold part) {
+        return part.of(keptBytes);
     }
 
     /** Returns whether pushes are refused, or soon will be. */
@@ -116,24 +147,19 @@ public final class DiskSpace {
 
     /** Returns the free space below which large queues accept no pushes. */
     private long keptFromPushes() {
-        return keptFromPushes(heldBytes.getAsLong());
+        return keptBesideChunks(heldBytes.getAsLong()) + unwrittenBytes.getAsLong();
     }
 
-    private long keptFromPushes(long stateBytes) {
+    private long keptBesideChunks(long stateBytes) {
         Writing snapshot = writing;
         long forSnapshot = Math.max(0, stateBytes - (snapshot == null ? 0 : snapshot.bytes()));
-        return lastBytes() + reserveBytes() + unwrittenBytes.getAsLong() + forSnapshot;
+        return lastBytes() + reserveBytes() + forSnapshot;
     }
 
     /** Returns the size of the {@link Reserve}. When it is used up, the next snapshot and {@link #lastBytes} are still free. */
     public long reserveBytes() {
         long forDraining = Math.min(MOST_FOR_DRAINING_BYTES, sizeBytes / SMALLEST_KEPT_SHARE);
         return keptBytes - lastBytes() + (hasChunks.getAsBoolean() ? forDraining : 0);
-    }
-
-    /** Returns how much the log may take before the rest is left to purges; may be negative. */
-    long loggableBytes() {
-        return unclaimedBytes() - lastBytes() / 2;
     }
 
     /** Notes that a snapshot has so many bytes on disk, first with 0. For the thread that writes it. */
@@ -202,12 +228,12 @@ public final class DiskSpace {
 
     /** What belongs to the log alone: a few entries, and the next piece of a segment. */
     public long lastBytes() {
-        return keptBytes / 2;
+        return part(Threshold.LEADING);
     }
 
     /** Returns what no entry may take. It is for votes, the tables of chunk files and a small snapshot. */
     public long floorBytes() {
-        return lastBytes() / 4;
+        return part(Threshold.ENTRIES);
     }
 
     /** One line that says how little there is. */

@@ -28,43 +28,28 @@ public record HeapBudget(long maxHeapBytes) {
         return (long) Math.max(SMALLEST_SHARE * maxHeapBytes, most);
     }
 
-    /** Returns the size of the state from which no further item is leased, and sessions are held to the limits below. */
+    /** Returns the size of the state from which no further item is leased, and sessions have limits. */
     public long secondLimitBytes() {
         return firstLimitBytes() + reserveBytes();
     }
 
     /** Returns the size of the {@link Reserve}, which lies between the two limits. */
     public long reserveBytes() {
-        return maxHeapBytes / 16;
+        return part(Threshold.HEAP_RESERVE);
     }
 
-    /** Returns how much of the reserve is used. Sessions and tokens count only beyond their own allowance, {@link #smallAnswerBytes}. */
+    /** Returns how much of the reserve is used. Sessions and tokens count only beyond their own allowance, {@link Threshold#SMALL_ANSWERS}. */
     public long usedReserveBytes(StateMemory.Usage usage) {
         return Math.max(
                 0,
                 usage.heldBytes()
-                        - Math.min(usage.sessionBytes() + usage.tokenBytes(), smallAnswerBytes())
+                        - Math.min(usage.sessionBytes() + usage.tokenBytes(), part(Threshold.SMALL_ANSWERS))
                         - firstLimitBytes());
     }
 
-    /** Returns the size of all sessions from which, above the second limit, each may leave only one answer unacknowledged. */
-    public long smallAnswerBytes() {
-        return maxHeapBytes / 16;
-    }
-
-    /** Returns the size of all sessions from which, above the second limit, no answer may carry items. */
-    public long itemAnswerBytes() {
-        return maxHeapBytes / 32;
-    }
-
-    /** Returns the size of one identity's sessions from which they may not grow, whatever the size of the state is. */
-    public long identityBytes() {
-        return firstLimitBytes() / 4;
-    }
-
-    /** Returns the size to which the expiry of idle sessions brings all sessions above the first limit. */
-    public long keptSessionBytes() {
-        return maxHeapBytes / 64;
+    /** Returns this part of the whole heap. */
+    public long part(Threshold part) {
+        return part.of(maxHeapBytes);
     }
 
     /** Returns the number of sessions that may be open however large the state is: one for each 64 KiB of heap. */

@@ -4,22 +4,12 @@ import org.ftqueue.ordering.Claim;
 
 /**
  * The space beyond the limit for pushes, of a heap or a disk that has reached that limit. The more of it is used, the fewer purposes
- * it serves, so that its end is left to small queues and to consumers. {@code docs/full-cluster.md} shows these rules as a table.
+ * it serves, so that its end is left to small queues and to consumers.
  *
  * @param usedBytes   may exceed the size
  * @param description says what is short, as the start of a sentence
  */
 public record Reserve(Resource resource, long usedBytes, long sizeBytes, String description) {
-    private static final int WHOLE = 8;
-
-    // In eighths of the reserve.
-    private static final int LEASES_ARE_PACED = 2;
-    private static final int REWRITES_END = 4;
-    private static final int SMALL_QUEUES_END = 6;
-
-    /** A queue is small while the rest of the reserve is so many times its size. The more queues grow, the less each gets. */
-    private static final int REST_FOR_A_SMALL_QUEUE = 4;
-
     /** What is short. */
     public enum Resource {
         HEAP,
@@ -30,13 +20,13 @@ public record Reserve(Resource resource, long usedBytes, long sizeBytes, String 
     public boolean allows(Claim claim) {
         boolean disk = resource == Resource.DISK;
         return switch (claim.purpose()) {
-            case DATA -> allowsUntil(0, claim);
-            case TEXT -> allowsUntil(1, claim);
-            case NEW_QUEUE -> allowsUntil(2, claim);
-            case REWRITE -> allowsUntil(REWRITES_END, claim);
-            case RESULT_RECORDS -> disk || allowsUntil(REWRITES_END, claim);
-            case GAPS -> disk || allowsUntil(WHOLE - 1, claim);
-            case FIRST_LEASES -> disk || !isExhausted();
+            case DATA -> allowsUntil(Threshold.PUSHES, claim);
+            case TEXT -> allowsUntil(Threshold.TEXTS, claim);
+            case NEW_QUEUE -> allowsUntil(Threshold.NEW_QUEUES, claim);
+            case REWRITE -> allowsUntil(Threshold.REWRITES, claim);
+            case RESULT_RECORDS -> disk || allowsUntil(Threshold.REWRITES, claim);
+            case GAPS -> disk || allowsUntil(Threshold.GAPS, claim);
+            case FIRST_LEASES -> disk || !hasReached(Threshold.FIRST_LEASES);
             case FURTHER_LEASES, INDEXED_LEASES, ANSWER, LOST_LEASE -> true;
         };
     }
@@ -46,42 +36,28 @@ public record Reserve(Resource resource, long usedBytes, long sizeBytes, String 
         boolean grows = claim.purpose() == Claim.Purpose.FIRST_LEASES
                 || claim.purpose() == Claim.Purpose.INDEXED_LEASES
                 || (claim.purpose() == Claim.Purpose.FURTHER_LEASES && resource == Resource.DISK);
-        return grows && pacesLeases() && !isSmall(bytesOf(claim), WHOLE);
-    }
-
-    /** Returns whether it {@link #paces} the leases of large queues. */
-    public boolean pacesLeases() {
-        return bytesUntil(LEASES_ARE_PACED) <= 0;
+        return grows && hasReached(Threshold.UNPACED_LEASES) && !isSmall(bytesOf(claim), Threshold.FIRST_LEASES);
     }
 
     /** Returns whether all items of the claim's queue would easily fit into the rest of the reserve. */
     public boolean fitsWholeQueue(Claim claim) {
-        return isSmall(claim.diskBytes(), WHOLE);
+        return isSmall(claim.diskBytes(), Threshold.FIRST_LEASES);
     }
 
-    /** Returns whether the items of a large queue may be written again. */
-    public boolean allowsRewrites() {
-        return bytesUntil(REWRITES_END) > 0;
+    /** Returns whether at least this part is used. */
+    public boolean hasReached(Threshold part) {
+        return usedBytes >= part.of(sizeBytes);
     }
 
-    /** Returns whether all of it is used. */
-    public boolean isExhausted() {
-        return usedBytes >= sizeBytes;
+    private boolean allowsUntil(Threshold part, Claim claim) {
+        return !hasReached(part) || isSmall(bytesOf(claim), Threshold.SMALL_QUEUES);
     }
 
-    private boolean allowsUntil(int eighths, Claim claim) {
-        return bytesUntil(eighths) > 0 || isSmall(bytesOf(claim), SMALL_QUEUES_END);
-    }
-
-    private boolean isSmall(long bytes, int endEighths) {
-        return bytes <= bytesUntil(endEighths) / REST_FOR_A_SMALL_QUEUE;
+    private boolean isSmall(long bytes, Threshold end) {
+        return bytes <= Threshold.SMALL_QUEUE_SIZE.of(end.of(sizeBytes) - usedBytes);
     }
 
     private long bytesOf(Claim claim) {
         return resource == Resource.HEAP ? claim.heapBytes() : claim.diskBytes();
-    }
-
-    private long bytesUntil(int eighths) {
-        return sizeBytes / WHOLE * eighths - usedBytes;
     }
 }

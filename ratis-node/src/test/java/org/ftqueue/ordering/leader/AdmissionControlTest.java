@@ -23,12 +23,16 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.UserName;
-import org.ftqueue.observe.EventLog;
+import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.StateMemory;
+import org.ftqueue.ordering.leader.admission.AdmissionControl;
+import org.ftqueue.ordering.leader.admission.EntryAdmission;
 import org.ftqueue.ordering.space.DiskSpace;
 import org.ftqueue.ordering.space.HeapBudget;
+import org.ftqueue.ordering.space.ItemMemory;
 import org.ftqueue.ordering.space.MajoritySpace;
+import org.ftqueue.ordering.space.PressureGauge;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
@@ -62,19 +66,21 @@ class AdmissionControlTest {
     private long freeMebibytes = 1_000;
     private long heldMebibytes;
 
-    private final AdmissionControl admission = new AdmissionControl(
+    private MajoritySpace followers = MajoritySpace.UNKNOWN;
+    private final PressureGauge gauge = new PressureGauge(
             N1,
             new DiskSpace(100_000 * MEBIBYTE, 64 * MEBIBYTE, () -> freeMebibytes * MEBIBYTE),
-            new HeapBudget(1_000 * MEBIBYTE),
+            new ItemMemory(0, new HeapBudget(1_000 * MEBIBYTE)),
             new ItemsOnly(),
-            () -> 0,
-            new EventLog(N1));
+            () -> followers,
+            () -> false);
+    private final AdmissionControl admission = new AdmissionControl(N1, gauge::measure, gauge.state(), () -> 0);
 
     /** A state of nothing but items; {@link HeapAdmissionTest} has real ones. */
     private final class ItemsOnly implements StateMemory {
         @Override
         public Usage usage() {
-            return new Usage(heldMebibytes * MEBIBYTE, 0, 0, 0, 1, true);
+            return new Usage(heldMebibytes * MEBIBYTE, 0, 0, 0, 1, true, new Backlog.Memory(0, false, false, false));
         }
 
         @Override
@@ -124,7 +130,7 @@ class AdmissionControlTest {
 
     @Test
     void whileTheFollowersHaveNoSpaceOnlyWhatAddsIsRefused() {
-        admission.alsoRequire(() -> new MajoritySpace(Optional.of("the followers are full"), -1, 0, -2));
+        followers = new MajoritySpace(Optional.of("the followers are full"), -1, 0, -2, true);
 
         assertThat(ADDING)
                 .allSatisfy(request -> assertThat(refusal(request))
@@ -136,7 +142,7 @@ class AdmissionControlTest {
     @Test
     void pushesWaitWhenTheyHaveTakenWhatTheLastReportsAllow() {
         Envelope push = queue(new QueueCommand.Push(QUEUE, List.of(new byte[1_000])));
-        admission.alsoRequire(() -> new MajoritySpace(Optional.empty(), 1_500, 0, 0));
+        followers = new MajoritySpace(Optional.empty(), 1_500, 0, 0, true);
 
         assertThat(refusal(push)).isEmpty();
         assertThat(refusal(push)).isEmpty();
@@ -148,7 +154,7 @@ class AdmissionControlTest {
         assertThat(TAKING).allSatisfy(request -> assertThat(refusal(request)).isEmpty());
 
         long added = admission.addedBytes();
-        admission.alsoRequire(() -> new MajoritySpace(Optional.empty(), added, 0, 0));
+        followers = new MajoritySpace(Optional.empty(), added, 0, 0, true);
         assertThat(refusal(push)).isEmpty();
     }
 
@@ -163,7 +169,7 @@ class AdmissionControlTest {
     @Test
     void withRoomEverythingGoesIn() {
         assertRefused(List.of(), "");
-        assertThat(admission.shortage()).isEmpty();
+        assertThat(gauge.measure().shortage()).isEmpty();
     }
 
     @Test
@@ -172,7 +178,7 @@ class AdmissionControlTest {
         assertRefused(
                 ADDING,
                 "node n1 has 40 MiB of free disk space and needs a reserve of 64 MiB; it rejects requests that add data");
-        assertThat(admission.forTime()).isTrue();
+        assertThat(gauge.measure().disk().loggableBytes()).isPositive();
 
         freeMebibytes = 64;
         assertRefused(List.of(), "");
@@ -182,7 +188,7 @@ class AdmissionControlTest {
     void theEndOfTheDiskIsForConsumersAndThenForPurges() {
         freeMebibytes = 31;
         assertThat(TAKING).allSatisfy(envelope -> assertThat(refusal(envelope)).isEmpty());
-        assertThat(admission.isDiskFull()).isTrue();
+        assertThat(gauge.measure().disk().full()).isTrue();
 
         freeMebibytes = 15;
         assertThat(TAKING.stream().filter(envelope -> refusal(envelope).isEmpty()))
@@ -194,10 +200,9 @@ class AdmissionControlTest {
                         queue(new QueueCommand.Destroy(QUEUE, false)));
 
         freeMebibytes = 7;
-        admission.look();
 
         assertThat(TAKING).allSatisfy(envelope -> assertThat(refusal(envelope)).isPresent());
-        assertThat(admission.forTime()).isFalse();
+        assertThat(gauge.measure().disk().loggableBytes()).isNegative();
     }
 
     @Test
@@ -217,7 +222,6 @@ class AdmissionControlTest {
     }
 
     private void assertRefused(List<Envelope> refused, String why) {
-        admission.look();
         for (Envelope envelope : refused) {
             assertThat(refusal(envelope)).contains(Outcome.rejected(Reason.NO_SPACE, why));
         }

@@ -13,16 +13,13 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
-import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
-import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
-import org.ftqueue.ordering.space.DiskSpace;
 import org.ftqueue.ordering.space.HeapBudget;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.wire.ClientFrame;
@@ -46,20 +43,11 @@ class AllocationTest extends BatcherRig {
     private static final int CLIENTS = 16;
     private static final int ROUNDS = 40;
     private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
-    private static final NodeId N1 = new NodeId("n1");
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private final Replica leader = new Replica(Runnable::run, () -> 0);
     private final Replica follower = new Replica(Runnable::run, () -> 0);
-    private final EntryBatcher ofLeader = batcher(
-            1,
-            new AdmissionControl(
-                    N1,
-                    new DiskSpace(1L << 40, 1 << 26, () -> 1L << 39),
-                    new HeapBudget(1 << 30),
-                    leader,
-                    () -> 0,
-                    new EventLog(N1)));
+    private final EntryBatcher ofLeader = batcher(1, Gauges.admission(leader, new HeapBudget(1 << 30), () -> 0));
     private final FrameAssembler input = new FrameAssembler();
     private final WireWriter answers = new WireWriter(1 << 20);
     private final List<SessionId> sessions = new ArrayList<>();

@@ -13,6 +13,7 @@ import org.ftqueue.api.Position;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.env.OutputBudget;
+import org.ftqueue.ordering.leader.admission.EntryAdmission;
 
 /** A batcher whose entries go nowhere until a test applies or fails them. */
 abstract class BatcherRig {
@@ -24,6 +25,7 @@ abstract class BatcherRig {
     volatile Optional<Outcome> refusal = Optional.empty();
     final OutputBudget output = new OutputBudget(1 << 30);
     volatile long nanos;
+    volatile boolean bulkFits;
     volatile long roundTripNanos;
 
     /** What is to be done in a moment. */
@@ -35,7 +37,7 @@ abstract class BatcherRig {
         return batcher(entriesInFlight, new Refusing());
     }
 
-    EntryBatcher batcher(int entriesInFlight, EntryBatcher.Admission admission) {
+    EntryBatcher batcher(int entriesInFlight, EntryAdmission.Source admission) {
         return new EntryBatcher(
                 new EntryPace(entriesInFlight, () -> roundTripNanos, () -> nanos),
                 Runnable::run,
@@ -44,6 +46,7 @@ abstract class BatcherRig {
                 () -> stampNanos,
                 () -> accepting,
                 admission,
+                () -> bulkFits,
                 new ReadTurns(output, () -> nanos, soon::add),
                 new LoadShedder(() -> nanos),
                 new ParkedRequests(() -> nanos),
@@ -54,7 +57,7 @@ abstract class BatcherRig {
     }
 
     /** Refuses odd numbers while there is a refusal. */
-    private final class Refusing implements EntryBatcher.Admission {
+    private final class Refusing implements EntryAdmission.Source {
         @Override
         public EntryAdmission begin() {
             Optional<Outcome> now = refusal;

@@ -7,9 +7,11 @@ import java.util.List;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.space.DiskSpace;
 import org.ftqueue.ordering.space.HeapBudget;
+import org.ftqueue.ordering.space.ItemMemory;
+import org.ftqueue.ordering.space.MajoritySpace;
+import org.ftqueue.ordering.space.PressureGauge;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,16 +21,15 @@ class BulkEntriesTest extends BatcherRig {
     @ParameterizedTest(name = "commands of {0} bytes, {1} MiB of heap, {2} MiB free")
     @CsvSource({"16384, 1024, 10000, 8", "1000, 1024, 10000, 3", "16384, 256, 10000, 3", "16384, 1024, 1000, 3"})
     void onlyLargeCommandsFarFromAllLimitsGetMoreEntriesInFlight(int bytes, long heap, long free, int entries) {
-        NodeId node = new NodeId("n1");
-        AdmissionControl admission = new AdmissionControl(
-                node,
-                new DiskSpace(1L << 40, 1 << 26, () -> free << 20),
-                new HeapBudget(heap << 20),
-                new Replica(Runnable::run, () -> 0),
-                () -> 0,
-                new EventLog(node));
-        admission.look();
-        EntryBatcher ofLeader = batcher(1, admission);
+        bulkFits = BulkEntries.fit(new PressureGauge(
+                        new NodeId("n1"),
+                        new DiskSpace(1L << 40, 1 << 26, () -> free << 20),
+                        new ItemMemory(0, new HeapBudget(heap << 20)),
+                        new Replica(Runnable::run, () -> 0),
+                        () -> MajoritySpace.UNKNOWN,
+                        () -> false)
+                .measure());
+        EntryBatcher ofLeader = batcher(1);
         byte[] push = QueueOps.encode(new QueueCommand.Push(QueueRef.of(1), List.of(new byte[bytes])));
         int count = (3 << 20) / bytes;
 

@@ -26,11 +26,10 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
-import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.OrderingEngine;
-import org.ftqueue.ordering.space.DiskSpace;
 import org.ftqueue.ordering.space.HeapBudget;
+import org.ftqueue.ordering.space.Threshold;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.statemachine.queue.HeapChunks;
@@ -47,18 +46,10 @@ abstract class HeapAdmissionRig extends BatcherRig {
     static final long MINUTE_MILLIS = 60_000;
 
     /** The second limit, the allowance for sessions above it, and the largest single request. */
-    static final long BOUND = HEAP.secondLimitBytes() + HEAP.smallAnswerBytes() + 4 * MEBIBYTE;
+    static final long BOUND = HEAP.secondLimitBytes() + HEAP.part(Threshold.SMALL_ANSWERS) + 4 * MEBIBYTE;
 
     final Replica replica = new Replica(Runnable::run, System::nanoTime, new HeapChunks());
-    final EntryBatcher leader = batcher(
-            2,
-            new AdmissionControl(
-                    N1,
-                    new DiskSpace(100_000 * MEBIBYTE, MEBIBYTE, () -> 50_000 * MEBIBYTE),
-                    HEAP,
-                    replica,
-                    () -> stampNanos,
-                    new EventLog(N1)));
+    final EntryBatcher leader = batcher(2, Gauges.admission(replica, HEAP, () -> stampNanos));
     long mostHeld;
     int entries;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -20,7 +20,12 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.OrderedEntry;
+import org.ftqueue.ordering.leader.paging.Pager;
+import org.ftqueue.ordering.leader.paging.PagerThread;
 import org.ftqueue.ordering.space.HeapBudget;
+import org.ftqueue.ordering.space.ItemMemory;
+import org.ftqueue.ordering.space.MajoritySpace;
+import org.ftqueue.ordering.space.PressureGauge;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.statemachine.queue.HeapChunks;
@@ -48,6 +53,7 @@ abstract class PagerRig {
     private final ParkedRequests parked = new ParkedRequests(() -> nanos);
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private final ArrayDeque<Submitted> submitted = new ArrayDeque<>();
+    PressureGauge gauge;
     Pager pager = pager(MEMORY_BYTES, 1L << 30);
     Session session;
 
@@ -71,19 +77,19 @@ abstract class PagerRig {
     }
 
     Pager pager(long memoryBytes, long heapBytes) {
-        return new Pager(
+        gauge = Gauges.of(
                 replica,
                 new ItemMemory(memoryBytes, new HeapBudget(heapBytes)),
-                () -> reported ? OptionalLong.of(spareDiskBytes) : OptionalLong.empty(),
-                () -> true,
-                parked,
-                () -> true,
-                (envelope, answer) -> submitted.add(new Submitted(envelope, answer)),
+                () -> new MajoritySpace(Optional.empty(), Long.MAX_VALUE, spareDiskBytes, Long.MAX_VALUE, reported),
+                () -> pager.canSpill());
+        PagerThread thread = new PagerThread(
                 tasks::add,
                 () -> nanos,
+                (envelope, answer) -> submitted.add(new Submitted(envelope, answer)),
                 fault -> {
                     throw new AssertionError(fault);
                 });
+        return new Pager(replica.backlog(), gauge, () -> true, () -> parked.release(thread.submission()), thread);
     }
 
     @BeforeEach

@@ -13,6 +13,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.space.HeapBudget;
+import org.ftqueue.ordering.space.ItemMemory;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.statemachine.queue.HeapChunks;
 import org.ftqueue.wire.queue.QueueOps;

@@ -11,6 +11,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.ordering.leader.paging.Pager;
 import org.ftqueue.statemachine.Rig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -25,6 +25,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.space.HeapBudget;
+import org.ftqueue.ordering.space.ItemMemory;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
@@ -334,7 +335,7 @@ class PagerTest extends PagerRig {
 
         assertThat(pop(JOBS, 1_000)).isEqualTo(range(0, 1_000));
         assertThat(chunks.stored).hasSize(made);
-        assertThat(pager.makesRoom())
+        assertThat(gauge.measure().spilling())
                 .as("so a full heap refuses pushes for good")
                 .isFalse();
 
@@ -350,7 +351,9 @@ class PagerTest extends PagerRig {
         pass(1);
 
         assertThat(chunks.stored).isEmpty();
-        assertThat(pager.makesRoom()).as("so a full heap only delays pushes").isTrue();
+        assertThat(gauge.measure().spilling())
+                .as("so a full heap only delays pushes")
+                .isTrue();
 
         reported = true;
         pass(1);

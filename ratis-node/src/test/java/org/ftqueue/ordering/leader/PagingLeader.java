@@ -6,19 +6,22 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.ftqueue.api.Envelope;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.ordering.OrderedEntry;
+import org.ftqueue.ordering.leader.paging.Pager;
+import org.ftqueue.ordering.leader.paging.PagerThread;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.space.HeapBudget;
+import org.ftqueue.ordering.space.ItemMemory;
+import org.ftqueue.ordering.space.MajoritySpace;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.statemachine.Rig;
 
@@ -54,21 +57,29 @@ public final class PagingLeader {
 
     PagingLeader(Chunks chunks, int memoryBytes, HeapBudget heap) {
         replica = new Replica(Runnable::run, () -> nanos, chunks);
-        pager = new Pager(
-                replica,
-                new ItemMemory(memoryBytes, heap),
-                () -> OptionalLong.of(diskFull ? 0 : Long.MAX_VALUE),
-                () -> !diskFull,
-                parked,
-                () -> replica.level()
-                        .filter(level -> level.isAtLeast(Level.THIRD))
-                        .isPresent(),
-                (envelope, answer) -> submitted.add(new Submitted(envelope, answer)),
+        PagerThread thread = new PagerThread(
                 tasks::add,
                 () -> nanos,
+                (envelope, answer) -> submitted.add(new Submitted(envelope, answer)),
                 fault -> {
                     throw new AssertionError(fault);
                 });
+        pager = new Pager(
+                replica.backlog(),
+                Gauges.of(replica, new ItemMemory(memoryBytes, heap), this::followers, this::canSpill),
+                replica::takesTimeOfDay,
+                () -> parked.release(thread.submission()),
+                thread);
+    }
+
+    private MajoritySpace followers() {
+        return diskFull
+                ? new MajoritySpace(Optional.of("the followers are full"), 0, 0, -(1L << 30), true)
+                : new MajoritySpace(Optional.empty(), Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, true);
+    }
+
+    private boolean canSpill() {
+        return pager.canSpill();
     }
 
     /** Returns a leader that reads the store's files each time, so that no cache hides a chunk which is gone. */

@@ -18,6 +18,8 @@ import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.SearchResult;
+import org.ftqueue.ordering.leader.admission.EntryAdmission;
+import org.ftqueue.ordering.leader.admission.SkipLostGuard;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.statemachine.queue.HeapChunks;
 import org.ftqueue.wire.queue.QueueOps;

@@ -151,11 +151,6 @@ public final class ChunkExchange implements SnapshotChunks, AutoCloseable {
         return reports.majority();
     }
 
-    /** Returns whether enough followers have reported to this leader, or have failed to, for a spill to be judged. Does not block. */
-    public boolean hasHeardFollowers() {
-        return reports.isComplete();
-    }
-
     /**
      * Begins to copy the chunks to a node that is not a member yet.
      *

@@ -64,7 +64,6 @@ final class FollowerReports {
     private final Deque<Mark> marks = new ArrayDeque<>();
 
     private volatile MajoritySpace majority = MajoritySpace.UNKNOWN;
-    private volatile boolean complete;
 
     /** @param threads runs calls that block, one for each follower at once */
     FollowerReports(Peers peers, Executor threads) {
@@ -141,15 +140,16 @@ final class FollowerReports {
     private void judge() {
         List<RaftPeerId> followers =
                 peers.others().stream().map(RaftPeer::getId).toList();
+        List<Standing> known =
+                followers.stream().map(standings::get).filter(Objects::nonNull).toList();
+        boolean complete = known.size() == followers.size()
+                || known.stream().filter(Standing::hasFigures).count() >= (followers.size() + 1) / 2;
         majority = new MajoritySpace(
                 shortage(followers),
                 ofMajority(followers, Standing::mostAddedBytes),
                 ofMajority(followers, Standing::spareBytes),
-                ofMajority(followers, Standing::pushableBytes));
-        List<Standing> known =
-                followers.stream().map(standings::get).filter(Objects::nonNull).toList();
-        complete = known.size() == followers.size()
-                || known.stream().filter(Standing::hasFigures).count() >= (followers.size() + 1) / 2;
+                ofMajority(followers, Standing::pushableBytes),
+                complete);
     }
 
     /** A node that is silent or behind is no help either: the next entries would fill the disk that the quorum needs. */
@@ -190,15 +190,9 @@ final class FollowerReports {
 
     /** Forgets all reports. Call it while this node does not lead. */
     synchronized void forget() {
-        complete = false;
         standings.clear();
         marks.clear();
         majority = MajoritySpace.UNKNOWN;
-    }
-
-    /** Returns whether the followers of a majority have reported, or each follower has answered or failed to. Does not block. */
-    boolean isComplete() {
-        return complete;
     }
 
     /** Returns what the latest reports allow. Does not block. */

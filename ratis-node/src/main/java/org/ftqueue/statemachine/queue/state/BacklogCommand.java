@@ -186,6 +186,11 @@ public sealed interface BacklogCommand {
         return command;
     }
 
+    /** Returns whether these are the bytes of an {@link Evict}. */
+    static boolean isEviction(byte[] bytes) {
+        return bytes.length > Integer.BYTES && bytes[Integer.BYTES] == EVICT;
+    }
+
     /** See {@link Backlog#mostSpilledBytes}. A {@link Spill} finishes the chunk in which it reaches its limit. */
     static long mostSpilledBytes(byte[] bytes) {
         int opcode = bytes.length > Integer.BYTES ? bytes[Integer.BYTES] : 0;

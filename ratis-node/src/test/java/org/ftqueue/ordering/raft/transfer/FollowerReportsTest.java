@@ -54,17 +54,18 @@ class FollowerReportsTest {
     void theBetterFollowerCountsWithHalfOfItsSpaceFromTheEntryThatItHasApplied() {
         group.node("n2").report = new SpaceReport(10, 1_000, 1_500);
         group.node("n3").report = new SpaceReport(10, 4_000, 4_500);
-        assertThat(refreshed(10, 100)).isEqualTo(new MajoritySpace(Optional.empty(), 2_100, 4_500, 4_000));
+        assertThat(refreshed(10, 100)).isEqualTo(new MajoritySpace(Optional.empty(), 2_100, 4_500, 4_000, true));
         assertThat(refreshed(20, 900).mostAddedBytes()).isEqualTo(2_100);
 
         group.node("n3").report = new SpaceReport(20, 3_000, 3_500);
         assertThat(refreshed(20, 900).mostAddedBytes()).isEqualTo(2_400);
 
         group.stop("n3");
-        assertThat(refreshed(20, 900)).isEqualTo(new MajoritySpace(Optional.empty(), 600, 1_500, 1_000));
+        assertThat(refreshed(20, 900)).isEqualTo(new MajoritySpace(Optional.empty(), 600, 1_500, 1_000, true));
 
         group.stop("n2");
-        assertThat(refreshed(20, 900)).isEqualTo(MajoritySpace.UNKNOWN);
+        assertThat(refreshed(20, 900))
+                .isEqualTo(new MajoritySpace(Optional.empty(), Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, true));
     }
 
     @Test
@@ -74,7 +75,7 @@ class FollowerReportsTest {
         for (int i = 0; i < FollowerReports.MOST_MARKS; i++) {
             refreshed(10, 0);
         }
-        assertThat(reports.majority()).isEqualTo(new MajoritySpace(Optional.empty(), 500, 1_500, 1_000));
+        assertThat(reports.majority()).isEqualTo(new MajoritySpace(Optional.empty(), 500, 1_500, 1_000, true));
 
         group.node("n2").report = LOW;
         assertThat(refreshed(10, 0).shortage()).get().asString().contains("low on n2, and n3 must catch up first");
@@ -102,20 +103,20 @@ class FollowerReportsTest {
         List<Runnable> calls = new ArrayList<>();
         reports = new FollowerReports(group.node("n1"), calls::add);
         refreshed(0, 0);
-        assertThat(reports.isComplete()).isFalse();
+        assertThat(reports.majority().reported()).isFalse();
         calls.get(0).run();
-        assertThat(reports.isComplete()).isTrue();
+        assertThat(reports.majority().reported()).isTrue();
         calls.get(1).run();
 
         reports.forget();
-        assertThat(reports.isComplete()).isFalse();
+        assertThat(reports.majority().reported()).isFalse();
         group.stop("n2");
         group.stop("n3");
         refreshed(0, 0);
         calls.get(2).run();
-        assertThat(reports.isComplete()).isFalse();
+        assertThat(reports.majority().reported()).isFalse();
         calls.get(3).run();
-        assertThat(reports.isComplete()).isTrue();
+        assertThat(reports.majority().reported()).isTrue();
     }
 
     @Test

@@ -1,4 +1,4 @@
-package org.ftqueue.ordering.leader;
+package org.ftqueue.ordering.leader.admission;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import org.ftqueue.env.Clock;
 import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.space.Reserve;
+import org.ftqueue.ordering.space.Threshold;
 
 /**
  * Lets a large queue lease only as fast as its workers acknowledge, while a {@link Reserve} runs out. Nobody knows beforehand whether a
@@ -49,7 +50,7 @@ final class LeaseWindows {
         long end = Math.max(window.end(), claim.unacknowledged() - MOST_DEBT);
         // An index entry grows by a few bytes, and only workers can free a heap that is full of entries.
         boolean cheap = claim.purpose() == Claim.Purpose.INDEXED_LEASES && reserve.resource() == Reserve.Resource.HEAP;
-        if (end < widest && (cheap || !reserve.isExhausted())) {
+        if (end < widest && (cheap || !reserve.hasReached(Threshold.FIRST_LEASES))) {
             end = Math.min(widest, end + seconds);
         }
         byQueue.put(claim.queueId(), new Window(end, window.widenedNanos() + seconds * SECOND_NANOS));

@@ -1,4 +1,4 @@
-package org.ftqueue.ordering.leader;
+package org.ftqueue.ordering.leader.admission;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -24,14 +24,14 @@ import org.ftqueue.wire.queue.QueueOps;
  * <p>The command names a queue and no chunk. So it is decided while no other request is in flight, and is the first of its entry: then
  * the chunk that was searched is the one that it meets. Confined to the thread that fills entries, as {@link EntryAdmission} is.
  */
-final class SkipLostGuard implements EntryBatcher.Admission {
+public final class SkipLostGuard implements EntryAdmission.Source {
     /** A result is used once, and within this time; a parked request comes back much sooner. */
-    static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(1);
+    public static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Each takes a thread, and may hold a chunk. */
     private static final int MOST_SEARCHES = 4;
 
-    private final EntryBatcher.Admission others;
+    private final EntryAdmission.Source others;
     private final Function<Envelope, Optional<Backlog.Skip>> skippedBy;
     private final Function<ChunkName, CompletableFuture<SearchResult>> search;
     private final Runnable resume;
@@ -44,12 +44,14 @@ final class SkipLostGuard implements EntryBatcher.Admission {
     private record Searched(SearchResult result, long endNanos) {}
 
     /**
+     * Creates a guard.
+     *
      * @param others decides about all requests that this lets pass
      * @param search asks all members; must not block
      * @param resume has the stalled queues read their chunks again; must not block
      */
-    SkipLostGuard(
-            EntryBatcher.Admission others,
+    public SkipLostGuard(
+            EntryAdmission.Source others,
             Function<Envelope, Optional<Backlog.Skip>> skippedBy,
             Function<ChunkName, CompletableFuture<SearchResult>> search,
             Runnable resume,
@@ -59,11 +61,6 @@ final class SkipLostGuard implements EntryBatcher.Admission {
         this.search = search;
         this.resume = resume;
         this.clock = clock;
-    }
-
-    @Override
-    public boolean allowsBulk() {
-        return others.allowsBulk();
     }
 
     @Override
@@ -126,7 +123,7 @@ final class SkipLostGuard implements EntryBatcher.Admission {
                     && request.machine() == Machine.QUEUE
                     && QueueOps.SKIP_LOST.begins(request.command())) {
                 if (openEntries.get() > 0) {
-                    return new Defer();
+                    return DEFER;
                 }
                 Optional<Outcome> refusal = skippedBy.apply(request).flatMap(SkipLostGuard.this::refusal);
                 if (refusal.isPresent()) {

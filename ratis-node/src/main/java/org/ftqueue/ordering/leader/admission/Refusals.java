@@ -1,4 +1,4 @@
-package org.ftqueue.ordering.leader;
+package org.ftqueue.ordering.leader.admission;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -10,11 +10,14 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.env.Clock;
 import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.StateMemory;
+import org.ftqueue.ordering.space.Pressure;
 import org.ftqueue.ordering.space.Reserve;
 import org.jspecify.annotations.Nullable;
 
 /** Words the refusals for lack of space, each with the queue that holds most. Thread-safe. */
-final class Refusals {
+public final class Refusals {
+    static final EntryAdmission.Refuse SPILLING = busy("items are being moved to disk");
+
     private static final long SHORTEST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Ranking the queues takes at most this part of the time. */
@@ -30,8 +33,12 @@ final class Refusals {
         this.clock = clock;
     }
 
+    static EntryAdmission.Refuse busy(String cause) {
+        return new EntryAdmission.Refuse(Outcome.rejected(Reason.BUSY, cause + "; send this request again"));
+    }
+
     /** Refuses a request because the reserve does not serve one of its claims. */
-    EntryAdmission.Refuse of(Envelope request, Reserve reserve, Claim claim) {
+    EntryAdmission.Refuse of(Pressure pressure, Envelope request, Reserve reserve, Claim claim) {
         String consequence = switch (claim.purpose()) {
             case DATA, TEXT, NEW_QUEUE, ANSWER, LOST_LEASE -> "it rejects requests that add data";
             case REWRITE -> "it rejects moves, retries, and results that are longer than their jobs";
@@ -40,7 +47,9 @@ final class Refusals {
             case FIRST_LEASES, FURTHER_LEASES, INDEXED_LEASES ->
                 "it leases no more items of this queue until some are acknowledged, popped or purged";
         };
-        return of(request, reserve.resource(), reserve.description() + "; " + consequence);
+        return pressure.isTemporary(reserve)
+                ? SPILLING
+                : of(request, reserve.resource(), reserve.description() + "; " + consequence);
     }
 
     /** Refuses a request for this cause, and names the queue that holds most of a resource if the caller may know it. */
@@ -62,7 +71,7 @@ final class Refusals {
     }
 
     /** Returns the queues that hold most, as they were about a second ago. */
-    synchronized LargestQueues largest() {
+    public synchronized LargestQueues largest() {
         long nowNanos = clock.monotonicNanos();
         if (largest == null || nowNanos - renewNanos >= 0) {
             largest = state.largestQueues().get();

@@ -1,10 +1,17 @@
-package org.ftqueue.ordering.leader;
+package org.ftqueue.ordering.leader.admission;
 
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 
 /** Decides which requests go into one log entry. Confined to the thread that fills the entry, except for {@link #release}. */
-interface EntryAdmission {
+public interface EntryAdmission {
+    Decision DEFER = new Defer();
+
+    /** Begins the admission of each entry, just before it is filled. */
+    @FunctionalInterface
+    interface Source {
+        EntryAdmission begin();
+    }
 
     /** Decides about the next request, and counts it if it is admitted. Does not block for longer than one entry is applied. */
     Decision decide(Envelope envelope);

@@ -1,4 +1,4 @@
-package org.ftqueue.ordering.leader;
+package org.ftqueue.ordering.leader.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

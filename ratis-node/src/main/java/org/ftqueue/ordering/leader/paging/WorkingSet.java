@@ -1,0 +1,98 @@
+package org.ftqueue.ordering.leader.paging;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.concurrent.TimeUnit;
+import org.ftqueue.ordering.Backlog;
+
+/** Knows the queues that were read lately, and which of their loaded items must not go back to disk yet. */
+final class WorkingSet {
+    /** What was loaded for a request stays at least so long, so that the request finds it. */
+    static final long NEEDED_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** While further reads are slow, it stays at most so long. */
+    private static final long LONGEST_NEEDED_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** A queue that nobody has read for so long is no longer loaded ahead. */
+    private static final long USED_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** What is known of one queue. */
+    static final class Use {
+        long usedNanos;
+        long retryAtNanos;
+        int loads;
+
+        // When its last load for a request began, and when one last ended.
+        long askedNanos;
+        private long loadedNanos;
+
+        private long neededUntilNanos;
+
+        /** The same without searches. What they pass is of no use to their requests, and would add up over all queues. */
+        private long allNeededUntilNanos;
+
+        private Use(long nowNanos) {
+            neededUntilNanos = nowNanos;
+            allNeededUntilNanos = nowNanos;
+            retryAtNanos = nowNanos;
+        }
+
+        void need(Backlog.Load load, long nowNanos) {
+            loadedNanos = nowNanos;
+            neededUntilNanos = nowNanos + NEEDED_NANOS;
+            allNeededUntilNanos = load.searches() ? allNeededUntilNanos : neededUntilNanos;
+        }
+
+        private boolean isNeeded(long nowNanos) {
+            return loads > 0 || nowNanos - neededUntilNanos < 0;
+        }
+    }
+
+    private final Map<Integer, Use> uses = new HashMap<>();
+
+    Use of(int queueId, long nowNanos) {
+        return uses.computeIfAbsent(queueId, id -> new Use(nowNanos));
+    }
+
+    int size() {
+        return uses.size();
+    }
+
+    boolean contains(int queueId) {
+        return uses.containsKey(queueId);
+    }
+
+    boolean isAnyNeeded(long nowNanos) {
+        return uses.values().stream().anyMatch(use -> use.isNeeded(nowNanos));
+    }
+
+    /** Returns how much of a queue's first ready items stays in the heap. */
+    long keptBytes(int queueId, long aheadBytes, long nowNanos) {
+        Use use = uses.get(queueId);
+        return use == null ? 0 : nowNanos - use.allNeededUntilNanos < 0 ? Backlog.KEEP_ALL : 2 * aheadBytes;
+    }
+
+    /** Returns whether all that was loaded of a queue's list stays. */
+    boolean keepsList(int queueId, long nowNanos) {
+        Use use = uses.get(queueId);
+        return use != null && nowNanos - use.neededUntilNanos < 0;
+    }
+
+    /** Keeps what is needed now, if a read of one of these ages began during its load or just after: it may be for the same request. */
+    void prolong(NavigableSet<Long> readAges, long nowNanos) {
+        for (Use use : uses.values()) {
+            Long age = readAges.floor(nowNanos - use.askedNanos);
+            if (age != null && age <= LONGEST_NEEDED_NANOS && age >= nowNanos - use.loadedNanos - NEEDED_NANOS) {
+                use.neededUntilNanos =
+                        nowNanos - use.neededUntilNanos < 0 ? nowNanos + NEEDED_NANOS : use.neededUntilNanos;
+                use.allNeededUntilNanos =
+                        nowNanos - use.allNeededUntilNanos < 0 ? use.neededUntilNanos : use.allNeededUntilNanos;
+            }
+        }
+    }
+
+    void forgetIdle(long nowNanos) {
+        uses.values().removeIf(use -> !use.isNeeded(nowNanos) && nowNanos - use.usedNanos > USED_NANOS);
+    }
+}
