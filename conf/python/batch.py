@@ -18,7 +18,7 @@ with ftqueue.connect(timeout=300) as client:
     client.create("mails")
     client.create("reports")
     if len(sys.argv) == 1:
-        client.work("mails", send, parallel=64, lease=5)
+        client.work("mails", send, parallel=64, lease=5, grace=20)
     else:
         name = f"mailing-{uuid.uuid4()}"
         client.batches.open(name, "reports", sys.argv[1])

@@ -5,4 +5,4 @@ import ftqueue
 with ftqueue.connect() as client:
     client.create("jobs")
     client.create("results")
-    client.work("jobs", lambda item: item.push("results", item.body.upper()), parallel=16, lease=5)
+    client.work("jobs", lambda item: item.push("results", item.body.upper()), parallel=16, lease=5, grace=20)

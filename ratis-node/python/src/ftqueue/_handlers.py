@@ -4,84 +4,17 @@ import asyncio
 import inspect
 import os
 import signal
-import sys
 import threading
 from collections.abc import Callable, Iterator
-from concurrent.futures import Future
 from contextlib import contextmanager
 from functools import partial
 from queue import SimpleQueue
 from types import FrameType
 from typing import Any
 
+from ._calls import await_handler, blame, call, require_no_interrupt
 from ._engine import Engine, Mailbox
-from .errors import WorkerFaultError
 from .worker import Ended, WorkItem, WorkOptions
-
-
-def _blame(item: WorkItem, raised: BaseException) -> BaseException:
-    """Returns a fault of the worker in place of an exception that ends the program, and so says nothing about the item."""
-    if isinstance(raised, (SystemExit, KeyboardInterrupt)) or (
-        isinstance(raised, asyncio.CancelledError) and not item.interrupted
-    ):
-        return WorkerFaultError(f"the handler raised {raised!r}")
-    return raised
-
-
-def _waiter(result: object) -> Callable[[], object] | None:
-    """Returns how to wait for work that the handler has given to a pool; None for any other result."""
-    if isinstance(result, Future):
-        return result.result
-    pools = sys.modules.get("multiprocessing.pool")
-    return partial(pools.AsyncResult.get, result) if pools and isinstance(result, pools.AsyncResult) else None
-
-
-def _waited(result: object) -> object:
-    while wait := _waiter(result):
-        result = wait()
-    return result
-
-
-async def _awaited(result: object) -> object:
-    while True:
-        if inspect.isawaitable(result):
-            result = await result
-        elif wait := _waiter(result):
-            result = await asyncio.to_thread(wait)
-        else:
-            return result
-
-
-def _parts(result: object) -> list[object]:
-    """Returns the futures and tasks of a collection, or else the result itself."""
-    if isinstance(result, (list, tuple, set)):
-        return [each for each in result if asyncio.isfuture(each) or _waiter(each)]
-    return [] if result is None else [result]
-
-
-def call(handler: Callable[[WorkItem], object], item: WorkItem) -> BaseException | None:
-    """Runs a blocking handler, and returns its failure or None."""
-    try:
-        for result in _parts(_waited(handler(item))):
-            _require_done(_waited(result))
-    except BaseException as error:
-        return _blame(item, error)
-    finally:
-        item._results.closed = True
-    return None
-
-
-def _require_done(result: object) -> None:
-    """Raises if the handler has only returned its work, which nobody will run."""
-    if result is None:
-        return
-    if inspect.iscoroutine(result):
-        result.close()
-        raise WorkerFaultError("the handler returned a coroutine; await it, with the client of connect_async")
-    if asyncio.isfuture(result):
-        raise WorkerFaultError("the handler returned a task; await it, with the client of connect_async")
-    if inspect.isgenerator(result) or inspect.isasyncgen(result):
-        raise WorkerFaultError("the handler is a generator; push results with item.push instead of yield")
 
 
 class HandlerThreads:
@@ -132,6 +65,7 @@ class HandlerTasks:
     def __init__(self, options: WorkOptions, engine: Engine, mailbox: Mailbox) -> None:
         self._handler, self._engine, self._mailbox = options.handler, engine, mailbox
         self._tasks: dict[int, tuple[asyncio.Task[None], WorkItem]] = {}
+        self._cancelled: set[int] = set()
         self._responded = threading.Event()
         self._responded.set()
 
@@ -155,19 +89,26 @@ class HandlerTasks:
         self._tasks[id(item)] = self._mailbox.loop.create_task(self._run(item, ended)), item
 
     def _cancel(self, item: WorkItem) -> None:
-        if id(item) in self._tasks:
+        if id(item) in self._tasks and item._notice_interrupt():
+            self._cancelled.add(id(item))
             self._tasks[id(item)][0].cancel()
 
     async def _run(self, item: WorkItem, ended: Ended) -> None:
         try:
-            for result in _parts(await _awaited(self._handler(item))):
-                _require_done(await _awaited(result))
-            item._results.closed = True
+            await await_handler(self._handler, item)
+            if not (id(item) in self._cancelled and _is_uncancelled(self._tasks[id(item)][0])):
+                require_no_interrupt(item)
         except BaseException as raised:
-            self._engine.post(partial(ended, _blame(item, raised)))
+            self._engine.post(partial(ended, blame(item, raised)))
         else:
             self._engine.post(partial(ended, None), self._mailbox.loop)
         self._tasks.pop(id(item), None)
+        self._cancelled.discard(id(item))
+
+
+def _is_uncancelled(task: "asyncio.Task[None]") -> bool:
+    """Before Python 3.11 a task cannot take its cancellation back."""
+    return hasattr(task, "cancelling") and not task.cancelling()
 
 
 _listeners: list[Callable[[], None]] = []

@@ -15,20 +15,21 @@ import signal
 import sys
 import threading
 import traceback
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import ExitStack, suppress
 from functools import partial
 from multiprocessing.connection import Connection, Pipe, wait
 from queue import SimpleQueue
+from typing import Any, NamedTuple
 
+from ._calls import call
 from ._engine import Engine, close_all, own_engines
-from ._failures import DescribedError, portable
-from ._handlers import HandlerThreads, call, stop_signals
+from ._failures import DescribedError, describe, portable
+from ._handlers import HandlerThreads, stop_signals
 from ._results import Results
+from .commands import Command
 from .errors import WorkerFaultError
 from .worker import GRACE_SECONDS, WorkItem, WorkOptions
-
-Handler = Callable[[WorkItem], object]
 
 #: Every other message to a child is a pickled item.
 _KILL, _EXIT = b"kill", b"exit"
@@ -109,23 +110,50 @@ class _Child:
         self.kill()
 
 
-def _handle(handler: Handler, supervisor: Connection) -> None:
-    """The handler process. It answers each item with its pushes, its result and its failure."""
+class _Answer(NamedTuple):
+    """How a handler has ended: with a failure, or with the parts of its `Results`."""
+
+    raised: BaseException | None
+    steps: Sequence[Command[Any]] = ()
+    value: bytes | None = None
+    returned_text: bool = False
+
+
+def _initialize(initializer: Callable[[], object]) -> str:
+    """Returns why the initializer has failed, or nothing."""
+    try:
+        if inspect.iscoroutine(returned := initializer()):
+            returned.close()
+            return "returned a coroutine; it must be a plain function"
+    except BaseException as error:
+        return f"raised {describe(error)}"
+    return ""
+
+
+def _handle(options: WorkOptions, supervisor: Connection) -> None:
+    """The handler process. It reports the outcome of the initializer, and then answers each item."""
+    if options.initializer:
+        failure = _initialize(options.initializer)
+        _flush()
+        supervisor.send(failure)
     for message in iter(supervisor.recv_bytes, _EXIT):
         item: WorkItem = pickle.loads(message)
-        item._results = Results()
-        raised = call(handler, item)
+        results = item._results = Results()
+        raised = call(options.handler, item)
         _flush()
-        supervisor.send((list(item._results), item._results.value, None) if raised is None else ([], None, portable(raised)))
+        done = _Answer(None, list(results), results.value, results.returned_text)
+        supervisor.send(done if raised is None else _Answer(portable(raised)))
     close_all()
 
 
 class _Supervisor:
     """The supervisor process. It answers each item twice: with the pid of the handler process, and then as that does."""
 
-    def __init__(self, handler: Handler) -> None:
-        self._handler, self._worker_pid = handler, os.getpid()
+    def __init__(self, options: WorkOptions) -> None:
+        self._options, self._worker_pid = options, os.getpid()
         self._child: _Child | None = None
+        #: How many items the child has answered.
+        self._jobs = 0
 
     def run(self, worker: Connection) -> None:
         try:
@@ -133,12 +161,16 @@ class _Supervisor:
                 # A kill can cross the answer.
                 if message != _KILL:
                     self._relay(message, worker)
-            if self._child:
-                self._child.ask_to_exit()
-                self._child.await_exit(GRACE_SECONDS)
+            self._retire()
         finally:
             if self._child:
                 self._child.kill()
+
+    def _retire(self) -> None:
+        if self._child:
+            self._child.ask_to_exit()
+            self._child.await_exit(GRACE_SECONDS)
+            self._child = None
 
     def _first_ready(self, *pipes: Connection) -> Connection:
         # Other children of the worker have copies of its pipe, so its death need not close that.
@@ -151,15 +183,33 @@ class _Supervisor:
         if self._child and not self._child.pipe.closed and self._child.pipe.poll():
             log.warning("an idle handler process %s, and is replaced", self._child.kill())
         if not self._child or self._child.pipe.closed:
-            self._child = _Child(partial(_handle, self._handler))
+            self._child = _Child(partial(_handle, self._options))
+            self._jobs = 0
         child = self._child
         worker.send(child.pid)
+        if not self._jobs and (failure := self._await_start(child, worker)):
+            worker.send(_Answer(WorkerFaultError(failure)))
+            return
         with suppress(EOFError, OSError):
             child.pipe.send_bytes(item)
             if self._first_ready(child.pipe, worker) is child.pipe:
                 worker.send_bytes(child.pipe.recv_bytes())
+                self._jobs += 1
+                if self._jobs >= self._options.jobs_per_process:
+                    self._retire()
                 return
-        worker.send(([], None, DescribedError(f"the handler's process {child.kill()}")))
+        worker.send(_Answer(DescribedError(f"the handler's process {child.kill()}")))
+
+    def _await_start(self, child: _Child, worker: Connection) -> str:
+        """Returns why a new child cannot handle items, or nothing. Without an initializer, it can at once."""
+        if not self._options.initializer:
+            return ""
+        with suppress(EOFError, OSError):
+            if self._first_ready(child.pipe, worker) is child.pipe:
+                if failure := child.pipe.recv():
+                    self._retire()
+                return f"the initializer {failure}" if failure else ""
+        return f"the handler's process {child.kill()} in the initializer"
 
 
 class HandlerProcesses(HandlerThreads):
@@ -194,7 +244,7 @@ class HandlerProcesses(HandlerThreads):
         with self._forking, ExitStack() as pauses:
             for engine in own_engines():
                 pauses.enter_context(engine.loop.fork_guard.paused())
-            new = _Child(_Supervisor(self._options.handler).run)
+            new = _Child(_Supervisor(self._options).run)
             self._supervisors = [*(each for each in self._supervisors if not each.pipe.closed), new]
             return new
 
@@ -218,10 +268,10 @@ class HandlerProcesses(HandlerThreads):
 
     def _await_answer(self, pipe: Connection, item: WorkItem) -> BaseException | None:
         while not pipe.poll(_POLL_SECONDS):
-            if item.interrupted:
+            if item._interrupted:
                 pipe.send_bytes(_KILL)
                 break
-        raised: BaseException | None
-        results, item._results.value, raised = pipe.recv()
-        item._results.extend(results)
-        return raised
+        answer: _Answer = pipe.recv()
+        item._results.extend(answer.steps)
+        item._results.value, item._results.returned_text = answer.value, answer.returned_text
+        return answer.raised

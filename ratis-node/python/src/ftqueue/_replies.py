@@ -13,7 +13,7 @@ _LEASE_ID_LABEL = struct.Struct(">IQIIQIB")
 _STATE_DELIVERIES_LENGTH = struct.Struct(">BII")
 _NUMBER = struct.Struct(">q")
 _ATTRIBUTES_BODY = struct.Struct(">HI")
-_PUSHED_AT, _FAILURE, _GROUP, _BATCH = 1, 5, 6, 7
+_PUSHED_AT, _HOLDER, _FAILURE, _GROUP, _BATCH = 1, 4, 5, 6, 7
 
 
 def nothing(reply: bytes) -> None:
@@ -93,9 +93,11 @@ def _taken_item(reader: Reader) -> Item:
     attribute_bytes, body_bytes = reader.fields(_ATTRIBUTES_BODY)
     attributes = _attributes(Reader(reader.take(attribute_bytes))) if attribute_bytes else {}
     pushed_at = _time(tags.get(_PUSHED_AT, b""))
-    failure = _failure(Reader(tags[_FAILURE])) if _FAILURE in tags else None
+    failure, failed_take = _failure_and_take(Reader(tags[_FAILURE])) if _FAILURE in tags else (None, 0)
     group, batch = _text(tags, _GROUP), _text(tags, _BATCH)
-    return Item(reader.take(body_bytes), lease, item_id, queue, deliveries, attributes, pushed_at, failure, group, batch=batch)
+    item = Item(reader.take(body_bytes), lease, item_id, queue, deliveries, attributes, pushed_at, failure, group, batch=batch)
+    item._taken_millis, item._failed_take_millis = int.from_bytes(tags.get(_HOLDER, b"")[:8], "big"), failed_take
+    return item
 
 
 def _attributes(reader: Reader) -> dict[str, str]:
@@ -107,10 +109,16 @@ def _attributes(reader: Reader) -> dict[str, str]:
 
 
 def _failure(reader: Reader) -> Failure:
+    return _failure_and_take(reader)[0]
+
+
+def _failure_and_take(reader: Reader) -> tuple[Failure, int]:
+    """Also returns when the failed delivery began, in milliseconds; 0 if no worker had the item."""
+    since = 0
     at, queue, _deliveries, reason, worker = _time(reader.take(8)), reader.text(), reader.take(4), reader.text(2), ""
     if reader.has_more():
-        _since, _identity, worker = reader.take(8), reader.text(), reader.text()
-    return Failure(reason, at, queue, worker)
+        since, _identity, worker = reader.number(8), reader.text(), reader.text()
+    return Failure(reason, at, queue, worker), since
 
 
 def _item_id(queue_id: int, position: int, era: int = 0) -> str:

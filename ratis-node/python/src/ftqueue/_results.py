@@ -12,7 +12,7 @@ log = logging.getLogger("ftqueue")
 
 
 class Added:
-    """What `item.push` and `item.result` return. An async handler may await it, as it awaits the client's push."""
+    """What `item.push` and the like return. An async handler may await it, as it awaits the client's push."""
 
     def __await__(self) -> Generator[None, None, None]:
         yield from ()
@@ -31,6 +31,10 @@ class Results(list[Command[Any]]):
         self.closed = False
         #: The result that the acknowledgement carries.
         self.value: bytes | None = None
+        #: The batches that the pushes name.
+        self.batches: set[object] = set()
+        #: The handler has returned a str or bytes, which is no result.
+        self.returned_text = False
 
     def __reduce__(self) -> tuple[Any, ...]:
         return Results, (list(self), True)

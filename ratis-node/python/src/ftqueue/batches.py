@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, TypeVar
 
 from . import _ends, _listings, commands
 from ._methods import _awaitable, _awaitable_list, _blocking, _blocking_list
+from ._work_item import check_close
 from .commands import Command, Duration
 from .records import BatchInfo
 
@@ -23,9 +24,16 @@ class Batches:
         self._client = client
 
     open = _blocking(commands.open_batch)
-    close = _blocking(commands.close_batch)
     remove = _blocking(commands.remove_batch)
     list = _blocking_list(_listings.batches)
+
+    def close(self, /, name: str) -> bool:
+        """Says that the producer has no more members. Returns False if the batch was no longer open.
+
+        Raises RuntimeError in a handler whose pushes have yet to add members; that needs `item.close_batch`.
+        """
+        check_close(name)
+        return self._execute(commands.close_batch(name))
 
     def show(self, name: str, *, wait: Duration = 0) -> BatchInfo:
         """Returns the progress as soon as the batch is finished, or else after `wait`. May be rejected with NO_SUCH_BATCH."""
@@ -42,9 +50,13 @@ class AsyncBatches:
         self._client = client
 
     open = _awaitable(commands.open_batch)
-    close = _awaitable(commands.close_batch)
     remove = _awaitable(commands.remove_batch)
     list = _awaitable_list(_listings.batches)
+
+    async def close(self, /, name: str) -> bool:
+        """See `Batches.close`."""
+        check_close(name)
+        return await self._execute(commands.close_batch(name))
 
     async def show(self, name: str, *, wait: Duration = 0) -> BatchInfo:
         """See `Batches.show`."""

@@ -9,7 +9,7 @@ import os
 import re
 import socket
 import struct
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import partial
@@ -483,7 +483,10 @@ def _batch(items: Sequence[bytes | str]) -> bytes:
     parts = [_within("the number of items", len(items), 1, _MAX_BATCH).to_bytes(2, "big")]
     for item in items:
         if not isinstance(item, (bytes, str, bytearray, memoryview)):
-            raise TypeError(f"an item must be bytes or a str, not {type(item).__name__}; pass a list of items as *items")
+            remedy = "encode it, for example with json.dumps"
+            if isinstance(item, Iterable) and not isinstance(item, Mapping):
+                remedy = "pass a list of items as *items, or encode one item with json.dumps"
+            raise TypeError(f"an item must be bytes or a str, not {type(item).__name__}; {remedy}")
         parts.append(sized(4, item.encode() if isinstance(item, str) else bytes(item)))
     batch = b"".join(parts)
     _within("the size of all items of a push in bytes", len(batch) - 2 - 4 * len(items), 0, _MAX_BATCH_BYTES)

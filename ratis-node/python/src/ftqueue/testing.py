@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import replace
 from typing import Any, NamedTuple
 
-from . import _handlers
+from . import _calls
 from ._results import Added
 from .items import Lease
 from .worker import WorkItem
@@ -36,7 +36,7 @@ def call(handler: Callable[[WorkItem], object], body: bytes | str, **fields: Any
     if inspect.iscoroutinefunction(handler):
         return asyncio.run(call_async(handler, body, **fields))
     item = _Recorded.of(body, fields)
-    if (raised := _handlers.call(handler, item)) is not None:
+    if (raised := _calls.call(handler, item)) is not None:
         raise raised
     return item.pushed
 
@@ -44,12 +44,9 @@ def call(handler: Callable[[WorkItem], object], body: bytes | str, **fields: Any
 async def call_async(handler: Callable[[WorkItem], Awaitable[object]], body: bytes | str, **fields: Any) -> Output:
     """As `call`, for an async handler in a test that has an event loop."""
     item = _Recorded.of(body, fields)
-    try:
-        for part in _handlers._parts(await _handlers._awaited(handler(item))):
-            await _handlers._awaited(part)
-        return item.pushed
-    finally:
-        item._results.closed = True
+    await _calls.await_handler(handler, item)
+    _calls.require_no_interrupt(item)
+    return item.pushed
 
 
 def _bytes(body: bytes | str) -> bytes:

@@ -3,18 +3,19 @@
 import asyncio
 import logging
 import math
-import random
 import time
 from collections.abc import Callable, Coroutine
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from functools import partial
-from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar
+from typing import Any, Protocol, TypeVar
 
 from . import _tracing, commands
 from ._engine import Engine, ItemWait, complete
+from ._excuses import Excuses, uncounted_deliveries
 from ._failures import DescribedError, describe, stack_of, with_frames
-from ._results import Added, Results
-from .commands import Command, Duration, Queues
+from ._work_item import WorkItem as WorkItem
+from ._work_options import WorkOptions as WorkOptions
+from .commands import Command
 from .errors import (
     FtqError,
     OutcomeUnknownError,
@@ -27,7 +28,6 @@ from .errors import (
 )
 from .items import Item
 
-P = ParamSpec("P")
 T = TypeVar("T")
 
 #: How long an interrupted handler may go on, and how long a suspect waits for the verdict of other handlers.
@@ -47,80 +47,6 @@ _MOST_ACKNOWLEDGEMENTS_AT_ONCE = 256
 _FAULTS_OF_THE_ITEM = (Reason.TOO_LARGE, Reason.NO_SUCH_BATCH, Reason.BATCH_CLOSED, Reason.BATCH_CONFLICT)
 
 log = logging.getLogger("ftqueue")
-
-
-def _result(build: Callable[P, Command[Any]]) -> Callable[Concatenate["WorkItem", P], Added]:
-    def push(item: "WorkItem", /, *args: P.args, **kwargs: P.kwargs) -> Added:
-        """Pushes like `Client.push`, in the transaction that acknowledges this item. Nothing is pushed if the handler raises."""
-        return item._results.add(item.id, _tracing.traced(item.attributes, build, *args, **kwargs))
-
-    return push
-
-
-@dataclass
-class WorkItem(Item):
-    """The item of a handler. `interrupted` becomes True when it should give up and raise: Python cannot interrupt a thread."""
-
-    interrupted: bool = False
-    _results: Results = field(default_factory=Results, repr=False)
-
-    push = _result(commands.push)
-
-    def result(self, value: bytes | str) -> Added:
-        """Sets the result that `status` shows, of up to 64 KiB. The last call counts. The queue needs `keep_done`."""
-        return self._results.set_value(self.id, commands._result(value))
-
-    def _ack(self) -> Command[bool | None]:
-        return commands.ack(self, result=self._results.value)
-
-
-class Flag(Protocol):
-    """A threading.Event or an asyncio.Event."""
-
-    def is_set(self) -> bool: ...
-
-
-class WorkOptions:
-    """The arguments of `work`, checked."""
-
-    def __init__(
-        self,
-        queues: Queues,
-        handler: Callable[[WorkItem], object],
-        *,
-        parallel: int = 1,
-        processes: int | None = None,
-        lease: Duration = 30,
-        timeout: Duration = 3600,
-        backoff: tuple[Duration, Duration] = (1, 600),
-        name: str | None = None,
-        fair: bool = False,
-        count: int | None = None,
-        until_empty: bool = False,
-        stop: Flag | None = None,
-    ) -> None:
-        self.queues, self.handler, self.name, self.fair = commands._queue_list(queues), handler, name, fair
-        self.parallel = commands._within("parallel", parallel, 1, 10_000)
-        self.in_processes = processes is not None
-        if processes is not None:
-            if parallel != 1:
-                raise ValueError("give either parallel, for threads or tasks, or processes")
-            self.parallel = commands._within("processes", processes, 1, 1000)
-        self.lease = commands._within("lease in milliseconds", commands._millis("lease", lease), 1000, 604_800_000) / 1000
-        self.timeout = commands._within("timeout in milliseconds", commands._millis("timeout", timeout), 1, 2**40) / 1000
-        self.first_delay, self.longest_delay = (commands._millis("backoff", delay) / 1000 for delay in backoff)
-        self.count = math.inf if count is None else commands._within("count", count, 1, 2**63)
-        self.until_empty, self.stop = until_empty, stop
-        commands.take(queues, name=name)
-        if self.first_delay > self.longest_delay:
-            raise ValueError("backoff is the first and the longest delay, such as (1, 600)")
-        if not callable(handler):
-            raise TypeError(f"the handler must be a function that takes an item, not {type(handler).__name__}")
-
-    def delay_after(self, deliveries: int) -> float:
-        """Returns the backoff in seconds. It doubles with each delivery, and has jitter also at its upper bound."""
-        most = min(self.longest_delay, self.first_delay * 2.0 ** min(deliveries - 1, 60) * 1.5)
-        return random.uniform(max(self.first_delay, most / 1.5), most)
 
 
 #: Receives what a handler raised, or None.
@@ -143,6 +69,10 @@ class Handlers(Protocol):
         """
 
 
+class _TakenBackError(WorkerFaultError):
+    """Stands for the end of a handler that the worker has not started, or no longer waits for."""
+
+
 @dataclass(eq=False, slots=True)
 class _Held:
     """An item from its take until it is settled. Times are those of the loop."""
@@ -150,6 +80,8 @@ class _Held:
     item: WorkItem
     extend_at: float
     deadline: float
+    #: The number of the take that delivered it.
+    take: int = 1
     running: bool = True
     overdue: bool = False
     lost: bool = False
@@ -179,26 +111,32 @@ class Worker:
         self._stuck: dict[_Held, None] = {}
         self._faults_in_a_row: set[str] = set()
         self._last_fault = WorkerFaultError()
-        self._ever_worked = self._told_unkept = False
+        self._excuses, self._last_take = Excuses(), 0
+        self._ever_worked = self._told_unkept = self._told_returned = False
         self._wait = ItemWait(engine, options.queues)
         self._changed = asyncio.Event()
-        self._stopped_at = self._hurried_at = math.inf
+        self._stopped_at = self._grace_ends_at = self._hurried_at = math.inf
+        self._stop_flag = options.stop
         self._failure: Exception | None = None
 
     def stop(self) -> None:
-        """Takes no more items, and lets handlers finish."""
+        """Takes no more items, and lets handlers finish within the grace period."""
+        self._grace_ends_at = min(self._grace_ends_at, self._now() + self._options.grace)
+        self._stop_taking()
+
+    def _stop_taking(self) -> None:
         self._stopped_at = min(self._stopped_at, self._now())
         self._wait.cancel()
         self._changed.set()
         in_the_way = len(self._faults_in_a_row) >= _MOST_FAULTS_IN_A_ROW
         for held, verdict in self._suspects.items():
             # If these items have ended workers before, the next worker must reach the items after them.
-            complete(verdict, in_the_way and held.item.lease.delivery - held.item.deliveries > 1, None)
+            complete(verdict, in_the_way and uncounted_deliveries(held.item) > 1, None)
 
     def stop_now(self) -> None:
         """Also interrupts the handlers, and gives their items back without them if they do not end."""
         self._hurried_at = min(self._hurried_at, self._now())
-        self.stop()
+        self._stop_taking()
         for held in self._held:
             self._interrupt(held)
 
@@ -215,7 +153,9 @@ class Worker:
             self._watch(now)
             if now > self._hurried_at + GRACE_SECONDS + 2 or (now > self._stopped_at + GRACE_SECONDS and not self._held):
                 for held in self._held:
-                    log.warning("item %s may be delivered again: the worker ends before the cluster has answered", held.item.id)
+                    log.warning(
+                        "item %s may be delivered again: the worker ends before the cluster has answered", _name(held.item)
+                    )
                 for task in self._tasks:
                     task.cancel()
                 break
@@ -226,13 +166,14 @@ class Worker:
 
     @property
     def _stopped(self) -> bool:
-        if self._stopped_at == math.inf and self._options.stop and self._options.stop.is_set():
+        if self._stop_flag and self._stop_flag.is_set():
+            self._stop_flag = None
             self.stop()
         return self._stopped_at != math.inf
 
     def _fail(self, why: Exception) -> None:
         self._failure = self._failure or why
-        self.stop()
+        self._stop_taking()
 
     def _check_certificate(self) -> None:
         """Ends the worker while it can still connect to give its items back."""
@@ -251,14 +192,16 @@ class Worker:
         return task
 
     def _interrupt(self, held: _Held) -> None:
-        if held.running and not held.item.interrupted:
-            held.item.interrupted = True
+        if held.running and not held.item._interrupted:
+            held.item._interrupted = True
             self._handlers.interrupt(held.item)
 
     def _watch(self, now: float) -> None:
-        if self._stopped and now > self._hurried_at + GRACE_SECONDS:
+        if self._stopped and self._grace_ends_at <= now < self._hurried_at:
+            self.stop_now()
+        if now > self._hurried_at + GRACE_SECONDS:
             for held in self._held:
-                self._ended(held, WorkerFaultError("its handler did not finish"))
+                self._ended(held, _TakenBackError("its handler did not finish"))
         elapsed, self._watched_at = now - self._watched_at, now
         blocker = self._handlers.blocker(paused=elapsed > 3 * _TICK_SECONDS) if self._held else None
         if blocker is None or blocker is not self._blocker:
@@ -280,26 +223,26 @@ class Worker:
         if not held.overdue:
             held.overdue = True
             log.warning(
-                "the handler of item %s has timed out after %g s, and is interrupted", held.item.id, self._options.timeout
+                "the handler of item %s has timed out after %g s, and is interrupted", _name(held.item), self._options.timeout
             )
             self._interrupt(held)
         elif late > (GRACE_SECONDS if self._stopped else _STUCK_SECONDS) and held not in self._stuck:
             self._stuck[held] = None
-            log.error("the handler of item %s is stuck: it still runs %.0f s after its timeout", held.item.id, late)
+            log.error("the handler of item %s is stuck: it still runs %.0f s after its timeout", _name(held.item), late)
             self._note_change()
 
     def _give_up_stuck_handlers(self) -> None:
         """Ends a worker that would otherwise wait for them for ever."""
         for held in list(self._stuck):
             remedy = "restart the program; work(processes=N) kills such handlers"
-            self._fail(WorkerFaultError(f"the handler of item {held.item.id} ignores its timeout; {remedy}"))
+            self._fail(WorkerFaultError(f"the handler of item {_name(held.item)} ignores its timeout; {remedy}"))
             self._ended(held, DescribedError("its handler did not finish"))
 
     def _extended(self, held: _Held, extension: "asyncio.Future[None]") -> None:
         error = extension.exception()
         if isinstance(error, RejectedError) and error.reason is Reason.LEASE_LOST:
             if held.running and not held.lost:
-                log.warning("the handler of item %s is interrupted, and its results are dropped: %s", held.item.id, error)
+                log.warning("the handler of item %s is interrupted, and its results are dropped: %s", _name(held.item), error)
             held.lost = True
             self._interrupt(held)
         elif isinstance(error, RejectedError) and error.reason is Reason.ACCESS_DENIED:
@@ -381,8 +324,9 @@ class Worker:
             queues.append(served)
         # The lease has run since the take was executed, however late its answer is.
         extend_at, deadline = sent_at + options.lease / 3, self._now() + options.timeout
+        self._last_take += 1
         for item in items:
-            self._begin(_Held(WorkItem(**vars(item)), extend_at, deadline))
+            self._begin(_Held(WorkItem(**vars(item)), extend_at, deadline, self._last_take))
         if decisive and not items and not wait.throttled:
             if wait.stall and options.until_empty:
                 raise wait.stall
@@ -396,7 +340,7 @@ class Worker:
         if self._suspects and (self._options.until_empty or not self._ever_worked):
             self._fail(self._last_fault)
         elif self._options.until_empty:
-            self.stop()
+            self._stop_taking()
         else:
             self._postpone_suspects()
 
@@ -409,7 +353,7 @@ class Worker:
         self._busy += 1
         self._held[held] = None
         if self._stopped:
-            self._ended(held, WorkerFaultError("the worker stops"))
+            self._ended(held, _TakenBackError("the worker stops"))
         else:
             self._handlers.start(held.item, partial(self._ended, held))
 
@@ -420,6 +364,10 @@ class Worker:
         self._stuck.pop(held, None)
         self._busy -= 1
         self._changed.set()
+        if held.item._results.returned_text and held.item._results.value is None and not self._told_returned:
+            self._told_returned = True
+            line = "what the handler returned for item %s is dropped; to keep it, call item.result(value). This is logged once"
+            log.warning(line, _name(held.item))
         if raised is not None or held.item._results or held.lost:
             self._spawn(self._settle(held, raised))
         else:
@@ -442,6 +390,7 @@ class Worker:
         else:
             self._worked()
             for held, kept in zip(done, replies, strict=True):
+                self._excuses.succeeded(held.item, held.take)
                 self._note_result(held.item, kept)
                 del self._held[held]
             self._note_change()
@@ -450,7 +399,7 @@ class Worker:
         try:
             await (self._succeeded(held) if raised is None else self._failed(held, raised))
         except FtqError as error:
-            log.warning("item %s may be delivered again, and its results are dropped: %s", held.item.id, error)
+            log.warning("item %s may be delivered again, and its results are dropped: %s", _name(held.item), error)
         finally:
             del self._held[held]
             self._note_change()
@@ -473,11 +422,14 @@ class Worker:
                 await self._failed(held, error)
             elif error.reason is Reason.LIMIT_EXCEEDED and not _can_wait(item, error):
                 # A redelivered item keeps its place. With delays shorter than their runs, two items would take turns for ever.
-                doubled = _FIRST_OVERSIZED_DELAY << min(item.lease.delivery - item.deliveries, 32)
-                await self._return_uncounted(item, error, delayed=True, shortest=min(doubled, _LONGEST_OVERSIZED_DELAY))
+                doubled = _FIRST_OVERSIZED_DELAY << min(uncounted_deliveries(item), 32)
+                await self._postpone_or_count(held, error, min(doubled, _LONGEST_OVERSIZED_DELAY))
+            elif _can_wait(item, error):
+                await self._return_uncounted(item, error, delayed=False)
             else:
-                await self._return_uncounted(item, error, delayed=not _can_wait(item, error))
+                await self._postpone_or_count(held, error)
         else:
+            self._excuses.succeeded(item, held.take)
             self._worked()
 
     async def _acknowledge(self, item: WorkItem, done: Command[Any]) -> None:
@@ -495,7 +447,7 @@ class Worker:
                     self._busy += not pause
                     pause = min(2 * pause or 0.1, 3.2)
                     if pause == 1.6:
-                        log.warning("the results of item %s cannot be pushed yet: %s", item.id, error)
+                        log.warning("the results of item %s cannot be pushed yet: %s", _name(item), error)
                 await asyncio.sleep(pause)
         finally:
             self._busy -= bool(pause)
@@ -503,28 +455,46 @@ class Worker:
     def _note_result(self, item: Item, kept: bool | None, why: str = "its queue has no keep_done, or space is short") -> None:
         if kept is False and not self._told_unkept:
             self._told_unkept = True
-            log.warning("the result of item %s was not kept: %s. This is logged once", item.id, why)
+            log.warning("the result of item %s was not kept: %s. This is logged once", _name(item), why)
 
     async def _failed(self, held: _Held, raised: BaseException) -> None:
-        item = held.item
-        reason = (f"timeout after {self._options.timeout:g} s: " if held.overdue else "") + describe(raised)
+        item, reason = held.item, self._reason(held, raised)
         if isinstance(raised, PermanentFailureError):
             self._worked()
-            log.warning("item %s becomes a dead letter: %s", item.id, reason)
+            log.warning("item %s becomes a dead letter: %s", _name(item), reason)
             await self._give_back(item, partial(commands.reject, item), with_frames(reason, raised))
         elif self._stopped and (not held.overdue or isinstance(raised, WorkerFaultError)):
             # It may have failed because of the stop: a signal reached it, or what it uses was closed.
-            log.warning("item %s goes back uncounted: %s", item.id, reason)
-            await self._return_uncounted(item, None, delayed=False)
+            stored = isinstance(raised, (WorkerFaultError, ImportError)) and not isinstance(raised, _TakenBackError)
+            if not stored:
+                log.warning("item %s goes back uncounted: %s", _name(item), reason)
+            await self._return_uncounted(item, raised if stored else None, delayed=False)
         elif isinstance(raised, WorkerFaultError):
-            await self._return_uncounted(item, raised, await self._suspect(held, raised))
+            if self._excuses.excuse(item, held.take):
+                await self._return_uncounted(item, raised, await self._suspect(held, raised))
+            else:
+                await self._count(held, raised)
         elif isinstance(raised, ImportError):
-            await self._return_uncounted(item, raised, delayed=True)
+            await self._postpone_or_count(held, raised)
         else:
             self._worked()
-            log.warning("item %s failed in delivery %d: %s\n%s", item.id, item.deliveries, reason, stack_of(raised))
-            release = partial(commands.release, item, delay=self._options.delay_after(item.deliveries))
-            await self._give_back(item, release, with_frames(reason, raised))
+            await self._count(held, raised)
+
+    def _reason(self, held: _Held, raised: BaseException) -> str:
+        return (f"timeout after {self._options.timeout:g} s: " if held.overdue else "") + describe(raised)
+
+    async def _postpone_or_count(self, held: _Held, raised: BaseException, shortest: float = 0) -> None:
+        """Gives the item back with a backoff. The worker goes on, since other items may not meet this fault."""
+        if self._excuses.excuse(held.item, held.take):
+            await self._return_uncounted(held.item, raised, delayed=True, shortest=shortest)
+        else:
+            await self._count(held, raised, shortest)
+
+    async def _count(self, held: _Held, raised: BaseException, shortest: float = 0) -> None:
+        item, reason = held.item, self._reason(held, raised)
+        log.warning("item %s failed in delivery %d: %s\n%s", _name(item), item.deliveries, reason, stack_of(raised))
+        release = partial(commands.release, item, delay=max(self._options.delay_after(item.deliveries), shortest))
+        await self._give_back(item, release, with_frames(reason, raised))
 
     async def _suspect(self, held: _Held, fault: WorkerFaultError) -> bool:
         """Keeps the item while others are tried, since it may be the item that is odd. Returns whether it gets a delay."""
@@ -547,12 +517,12 @@ class Worker:
         while self._suspects:
             complete(self._suspects.popitem()[1], True, None)
 
-    async def _return_uncounted(self, item: Item, cause: BaseException | None, delayed: bool, shortest: float = 1) -> None:
+    async def _return_uncounted(self, item: Item, cause: BaseException | None, delayed: bool, shortest: float = 0) -> None:
         # No limit on deliveries ends these returns, so a delay is at least a second.
-        delay = max(self._options.delay_after(item.lease.delivery), shortest) if delayed else 0
+        delay = max(self._options.delay_after(item.lease.delivery), shortest, 1) if delayed else 0
         reason = describe(cause) if cause else ""
         if reason:
-            log.warning("item %s goes back uncounted: %s", item.id, reason)
+            log.warning("item %s goes back uncounted: %s", _name(item), reason)
         release = partial(commands.release, item, delay=delay, uncounted=self._engine.has_records)
         await self._give_back(item, release, with_frames(reason, cause))
 
@@ -565,8 +535,13 @@ class Worker:
             if error.reason not in (Reason.NO_SPACE, Reason.ACCESS_DENIED):
                 raise
             if error.reason is Reason.ACCESS_DENIED:
-                log.warning("item %s goes back uncounted: %s", item.id, error)
+                log.warning("item %s goes back uncounted: %s", _name(item), error)
             await self._insist(build() if error.reason is Reason.NO_SPACE else commands.release(item, uncounted=records))
+
+
+def _name(item: Item) -> str:
+    """Returns what follows the word 'item' in a log line."""
+    return f"{item.id} of queue {item.queue!r}"
 
 
 def _is_passing(error: RejectedError) -> bool:

@@ -189,6 +189,25 @@ class WorkerTest(WithNodes):
         self.client.work(jobs, raising(WorkerFaultError("needs a tool"), only="odd"), backoff=(600, 600), until_empty=True)
         self.assertEqual(self.records(jobs), {"odd": ("delayed", 0, "needs a tool")})
 
+    def test_an_excusable_failure_counts_once_another_job_has_succeeded_also_after_a_restart(self):
+        def handler(item):
+            if item.text == "lost":
+                item.push("py-missing", "x")
+            elif item.text != "good":
+                raise {"exit": SystemExit("no"), "import": ImportError(), "cancelled": asyncio.CancelledError()}[item.text]
+
+        bad = ("exit", "import", "cancelled", "lost")
+        jobs, first = self.queue(), self.queue()
+        self.client.configure(jobs, max_deliveries=1)
+        ids = self.client.push(jobs, *bad, ids=True).ids
+        self.client.push(jobs, "good")
+        self.client.work(jobs, handler, backoff=(600, 600), count=5)
+        self.assertEqual({record[1] for record in self.records(jobs).values()}, {0})
+        self.client.retry(jobs, *ids)
+        self.client.push(first, "good")
+        self.client.work([first, jobs], handler, backoff=(600, 600), count=5)
+        self.assertEqual({body: record[0] for body, record in self.records(jobs).items()}, dict.fromkeys(bad, "dead"))
+
     def test_a_worker_that_cannot_start_says_why(self):
         async def handler(item):
             pass

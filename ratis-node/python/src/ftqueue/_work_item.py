@@ -1,0 +1,86 @@
+"""The item that a handler gets, with what the handler adds to its acknowledgement."""
+
+from collections.abc import Callable
+from contextvars import ContextVar
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec
+
+from . import _tracing, commands
+from ._results import Added, Results
+from .commands import Command
+from .items import Item
+
+P = ParamSpec("P")
+
+
+def _push(build: Callable[P, Command[Any]]) -> Callable[Concatenate["WorkItem", P], Added]:
+    def push(item: "WorkItem", /, *args: P.args, **kwargs: P.kwargs) -> Added:
+        """Pushes like `Client.push`, in the transaction that acknowledges this item. Nothing is pushed if the handler raises."""
+        added = item._results.add(item.id, _tracing.traced(item.attributes, build, *args, **kwargs))
+        item._results.batches.add(kwargs.get("batch"))
+        return added
+
+    return push
+
+
+def _open_batch(build: Callable[P, Command[Any]]) -> Callable[Concatenate["WorkItem", P], Added]:
+    def open_batch(item: "WorkItem", /, *args: P.args, **kwargs: P.kwargs) -> Added:
+        """Opens a batch like `Batches.open`, in the transaction that acknowledges this item, and in order with its pushes."""
+        return item._results.add(item.id, build(*args, **kwargs))
+
+    return open_batch
+
+
+@dataclass
+class WorkItem(Item):
+    """The item of a handler. `interrupted` becomes True when it should give up: Python cannot interrupt a thread.
+
+    A handler that has seen it True, and returns, has not done its work. One that finishes all the same sets it to False.
+    """
+
+    interrupted: bool = field(default=False, repr=False, compare=False)
+    _results: Results = field(default_factory=Results, repr=False)
+
+    #: The value of `interrupted`, for the worker's own use.
+    _interrupted = False
+    #: The handler knows of the interrupt, and has not cleared it.
+    _interrupt_pending = False
+
+    push = _push(commands.push)
+    open_batch = _open_batch(commands.open_batch)
+
+    def close_batch(self, name: str) -> Added:
+        """Closes a batch in the transaction that acknowledges this item, after the members that were pushed so far."""
+        return self._results.add(self.id, commands.close_batch(name))
+
+    def result(self, value: bytes | str) -> Added:
+        """Sets the result that `status` shows, of up to 64 KiB. The last call counts. The queue needs `keep_done`."""
+        return self._results.set_value(self.id, commands._result(value))
+
+    def _ack(self) -> Command[bool | None]:
+        return commands.ack(self, result=self._results.value)
+
+    def _notice_interrupt(self) -> bool:
+        interrupted = self._interrupt_pending = self._interrupted
+        return interrupted
+
+    def _set_interrupted(self, interrupted: bool) -> None:
+        self._interrupted, self._interrupt_pending = interrupted, False
+
+
+if not TYPE_CHECKING:
+    # It stays a field too, since it is a parameter of the constructor.
+    WorkItem.interrupted = property(WorkItem._notice_interrupt, WorkItem._set_interrupted)
+
+#: The item of the handler that runs in this thread or task.
+handled: ContextVar[WorkItem | None] = ContextVar("ftqueue item", default=None)
+
+
+def check_close(batch: str) -> None:
+    """Raises RuntimeError if the caller is a handler whose acknowledgement would be rejected once the batch is closed."""
+    item = handled.get()
+    if item and not item._results.closed and batch != item.batch and batch in item._results.batches:
+        raise RuntimeError(
+            f"batch {batch!r} would be closed before its members exist, since a handler's pushes wait for its acknowledgement;"
+            " call item.close_batch"
+        )

@@ -1,0 +1,73 @@
+"""The options of a worker."""
+
+import math
+import random
+from collections.abc import Callable
+from typing import Protocol
+
+from . import commands
+from ._work_item import WorkItem
+from .commands import Duration, Queues
+
+
+class Flag(Protocol):
+    """A threading.Event or an asyncio.Event."""
+
+    def is_set(self) -> bool: ...
+
+
+def _limit(what: str, most: int | None) -> float:
+    return math.inf if most is None else commands._within(what, most, 1, 2**63)
+
+
+class WorkOptions:
+    """The arguments of `work`, checked."""
+
+    def __init__(
+        self,
+        queues: Queues,
+        handler: Callable[[WorkItem], object],
+        *,
+        parallel: int = 1,
+        processes: int | None = None,
+        lease: Duration = 30,
+        timeout: Duration = 3600,
+        backoff: tuple[Duration, Duration] = (1, 600),
+        name: str | None = None,
+        fair: bool = False,
+        count: int | None = None,
+        until_empty: bool = False,
+        stop: Flag | None = None,
+        grace: Duration | None = None,
+        initializer: Callable[[], object] | None = None,
+        jobs_per_process: int | None = None,
+    ) -> None:
+        self.queues, self.handler, self.name, self.fair = commands._queue_list(queues), handler, name, fair
+        self.parallel = commands._within("parallel", parallel, 1, 10_000)
+        self.in_processes = processes is not None
+        if processes is not None:
+            if parallel != 1:
+                raise ValueError("give either parallel, for threads or tasks, or processes")
+            self.parallel = commands._within("processes", processes, 1, 1000)
+        elif initializer is not None or jobs_per_process is not None:
+            raise ValueError("initializer and jobs_per_process are for handlers in processes; give processes too")
+        if initializer is not None and not callable(initializer):
+            raise TypeError(f"the initializer must be a function without arguments, not {type(initializer).__name__}")
+        self.initializer = initializer
+        self.jobs_per_process = _limit("jobs_per_process", jobs_per_process)
+        self.grace = math.inf if grace is None else commands._millis("grace", grace) / 1000
+        self.lease = commands._within("lease in milliseconds", commands._millis("lease", lease), 1000, 604_800_000) / 1000
+        self.timeout = commands._within("timeout in milliseconds", commands._millis("timeout", timeout), 1, 2**40) / 1000
+        self.first_delay, self.longest_delay = (commands._millis("backoff", delay) / 1000 for delay in backoff)
+        self.count = _limit("count", count)
+        self.until_empty, self.stop = until_empty, stop
+        commands.take(queues, name=name)
+        if self.first_delay > self.longest_delay:
+            raise ValueError("backoff is the first and the longest delay, such as (1, 600)")
+        if not callable(handler):
+            raise TypeError(f"the handler must be a function that takes an item, not {type(handler).__name__}")
+
+    def delay_after(self, deliveries: int) -> float:
+        """Returns the backoff in seconds. It doubles with each delivery, and has jitter also at its upper bound."""
+        most = min(self.longest_delay, self.first_delay * 2.0 ** min(deliveries - 1, 60) * 1.5)
+        return random.uniform(max(self.first_delay, most / 1.5), most)

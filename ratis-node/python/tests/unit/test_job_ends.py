@@ -1,0 +1,217 @@
+"""How a job and a worker end, for threads, tasks and processes alike."""
+
+import asyncio
+import os
+import signal
+import sys
+import threading
+import time
+import unittest
+from contextlib import suppress
+from unittest import mock
+
+import ftqueue
+from ftqueue import WorkerFaultError, _replies, testing
+from ftqueue._excuses import Excuses
+from tests import LIMIT, eventually, start_python
+from tests.unit.test_worker import ACK, GIVE_BACK, TRANSACTION, WithEndlessQueue
+
+PUSH, PUSH_WITH_OPTIONS, OPEN_BATCH, CLOSE_BATCH, COUNTED, UNCOUNTED = 0x03, 0x10, 0x22, 0x23, 1, 2
+MODES = ("threads", "tasks", "processes")
+PROGRAM = """
+import asyncio, time
+
+def handle(item):
+    print("started", flush=True)
+    time.sleep(1000)
+
+async def handle_async(item):
+    print("started", flush=True)
+    await asyncio.sleep(1000)
+
+async def main():
+    async with ftqueue.connect_async(sys.argv[1]) as client:
+        await client.work("q", handle_async, grace=0.1)
+
+ftqueue.worker.GRACE_SECONDS = 0.2
+if sys.argv[2] == "tasks":
+    asyncio.run(main())
+else:
+    with ftqueue.connect(sys.argv[1]) as client:
+        client.work("q", handle, processes=1 if sys.argv[2] == "processes" else None, grace=0.1)
+"""
+
+
+class JobEndsTest(WithEndlessQueue):
+    def work(self, mode, handler, **options):
+        """Returns the settlements of one worker, each as ACK, COUNTED or UNCOUNTED."""
+        self.fake.executed.clear()
+        if mode == "tasks":
+            self.work_async(handler, **options)
+        else:
+            with self.connect(*self.fake.nodes) as client:
+                client.work("q", handler, processes=1 if mode == "processes" else None, **options)
+        return self.settlements()
+
+    def settlements(self):
+        return [ACK] * len(self.executed(ACK)) + [each[17] for each in self.executed(GIVE_BACK)]
+
+    def at_timeout_and_at_stop(self, mode, handler):
+        stop = threading.Event()
+        stopping = lambda item: stop.set() or handler(item)  # noqa: E731
+        return self.work(mode, handler, timeout=0.01, count=1) + self.work(mode, stopping, stop=stop, grace=0)
+
+    def test_a_thread_that_has_seen_the_interrupt_is_done_only_if_it_clears_it(self):
+        def gives_up(item):
+            eventually(lambda: item.interrupted)
+
+        def finishes(item):
+            gives_up(item)
+            item.interrupted = False
+
+        def never_looks(item):
+            eventually(lambda: item._interrupted)
+            repr(item)
+
+        def exits(item):
+            never_looks(item)
+            sys.exit(0)
+
+        for handler, done in ((gives_up, False), (exits, False), (finishes, True), (never_looks, True)):
+            with self.subTest(handler.__name__):
+                self.assertEqual(self.at_timeout_and_at_stop("threads", handler), [ACK, ACK] if done else [COUNTED, UNCOUNTED])
+
+    def test_a_task_that_swallows_its_cancellation_is_done_only_if_it_takes_it_back(self):
+        async def swallows(item):
+            with suppress(asyncio.CancelledError):
+                await asyncio.sleep(LIMIT)
+
+        async def clears(item):
+            await swallows(item)
+            item.interrupted = False
+
+        async def uncancels(item):
+            await swallows(item)
+            asyncio.current_task().uncancel()
+
+        self.assertEqual(self.at_timeout_and_at_stop("tasks", swallows), [COUNTED, UNCOUNTED])
+        for handler in (clears, uncancels) if sys.version_info >= (3, 11) else (clears,):
+            self.assertEqual(self.at_timeout_and_at_stop("tasks", handler), [ACK, ACK])
+
+    def test_an_exit_with_code_0_is_success_with_the_pushes(self):
+        for mode in MODES:
+            for code in (0, None):
+                settled = self.work(mode, lambda item, code=code: (item.push("q", "a"), sys.exit(code)), count=1)
+                self.assertEqual((settled, len(self.executed(PUSH))), ([ACK], 1), mode)
+            self.assertRaisesRegex(WorkerFaultError, r"SystemExit\(1\)", self.work, mode, lambda item: sys.exit(1), count=1)
+        self.assertEqual(len(testing.call(lambda item: (item.push("q", "a"), sys.exit()), "")), 1)
+
+    def test_the_exit_of_a_signal_handler_in_the_middle_of_a_job_is_no_success(self):
+        self.addCleanup(signal.signal, signal.SIGUSR1, signal.getsignal(signal.SIGUSR1))
+        for on_signal in (lambda *_: sys.exit(0), lambda number, frame: sys.exit()):
+            signal.signal(signal.SIGUSR1, on_signal)
+            self.assertRaises(WorkerFaultError, self.work, "tasks", lambda item: signal.raise_signal(signal.SIGUSR1), count=1)
+            self.assertEqual(self.settlements(), [UNCOUNTED])
+
+    def test_one_signal_ends_the_program_after_the_grace_period_and_uses_up_no_delivery(self):
+        for mode in MODES:
+            self.fake.executed.clear()
+            with self.subTest(mode), start_python(PROGRAM, self.fake.nodes[0].address, mode) as process:
+                self.addCleanup(process.kill)
+                self.assertEqual(process.stdout.readline(), "started\n")
+                process.terminate()
+                self.assertEqual((process.wait(LIMIT), self.settlements()), (0, [UNCOUNTED]))
+                self.assertRegex(process.stderr.read(), r"item 1-\d\.1 of queue 'q' goes back uncounted")
+
+    def test_a_job_may_finish_within_the_grace_period(self):
+        stop = threading.Event()
+        handler = lambda item: (stop.set(), time.sleep(0.3), item.interrupted)  # noqa: E731
+        self.assertEqual(self.work("threads", handler, stop=stop, grace=LIMIT), [ACK])
+        self.assertRaisesRegex(ValueError, "grace must be", self.work, "threads", id, grace=-1)
+
+    def test_a_returned_text_is_reported_once(self):
+        for mode, returned in zip(MODES, ("4", b"4", "4"), strict=True):
+            with self.assertLogs("ftqueue") as logged:
+                self.work(mode, lambda item, returned=returned: returned, count=3)
+            (line,) = logged.output
+            self.assertRegex(line, "of queue 'q' is dropped.*item.result")
+        with self.assertNoLogs("ftqueue"):
+            self.work("threads", lambda item: 4, count=1)
+
+    def test_a_dict_as_an_item_gets_its_own_hint(self):
+        self.assertRaisesRegex(TypeError, "dict; encode it, for example with json.dumps", ftqueue.commands.push, "q", {"a": 1})
+        self.assertRaisesRegex(TypeError, r"\*items", ftqueue.commands.push, "q", ["a"])
+
+    def test_a_child_batch_is_opened_filled_and_closed_in_the_acknowledgement(self):
+        def handler(item):
+            item.open_batch("child", "q", "then", parent="parent")
+            item.push("q", "a", batch="child")
+            item.close_batch("child")
+
+        for mode in MODES:
+            self.work(mode, handler, count=1)
+            (done,) = [each for each in self.fake.executed if each[0] == TRANSACTION]
+            self.assertEqual([step[0] for step in _replies.bodies(done[1:])], [ACK, OPEN_BATCH, PUSH_WITH_OPTIONS, CLOSE_BATCH])
+
+    def test_a_handler_cannot_close_a_batch_ahead_of_its_members(self):
+        client, async_client = self.connect(*self.fake.nodes), ftqueue.connect_async(self.fake.nodes[0].address)
+        for mode in MODES:
+            close = (async_client if mode == "tasks" else client).batches.close
+            self.work(mode, lambda item, close=close: item.push("q", "a", batch="child") or close("child"), count=1)
+            self.assertIn(b"call item.close_batch", self.executed(GIVE_BACK)[0])
+        self.assertEqual(self.work("threads", lambda item: client.batches.close("other"), count=1), [ACK])
+
+    def test_each_process_is_initialized_and_replaced_after_its_jobs(self):
+        initialized = []
+
+        def handler(item):
+            item.push("q", f"{os.getpid()} {initialized == [os.getpid()]}")
+
+        self.work("processes", handler, count=5, jobs_per_process=2, initializer=lambda: initialized.append(os.getpid()))
+        pids, ready = zip(*(each[10:].split() for each in self.executed(PUSH)), strict=True)
+        self.assertEqual(([pids.count(each) for each in pids], set(ready)), ([2, 2, 2, 2, 1], {b"True"}))
+        self.assertRaisesRegex(ValueError, "give processes too", self.work, "threads", id, jobs_per_process=2)
+
+    def test_an_initializer_that_fails_is_a_fault_of_the_worker(self):
+        for initializer, told in (
+            (lambda: 1 / 0, "the initializer raised ZeroDivisionError"),
+            (lambda: os._exit(3), "exited with code 3 in the initializer"),
+            (lambda: asyncio.sleep(0), "plain function"),
+        ):
+            self.assertRaisesRegex(WorkerFaultError, told, self.work, "processes", id, initializer=initializer)
+            self.assertEqual((set(self.settlements()), len(self.settlements()) >= 3), ({UNCOUNTED}, True))
+
+
+def item(number, uncounted=0, taken=0, failed_take=0):
+    lease = ftqueue.Lease(1, number, 1 + uncounted)
+    return ftqueue.Item(b"", lease, f"1-{number}", "q", 1, {}, None, None, _taken_millis=taken, _failed_take_millis=failed_take)
+
+
+class ExcusesTest(unittest.TestCase):
+    def setUp(self):
+        self.excuses = Excuses()
+
+    def test_a_worker_that_never_succeeded_excuses_everything(self):
+        self.assertTrue(all(self.excuses.excuse(item(1, take, take, take - 1), take) for take in range(1, 50)))
+
+    def test_only_a_success_since_the_first_excuse_counts(self):
+        self.excuses.succeeded(item(9, taken=100), 1)
+        self.assertTrue(self.excuses.excuse(item(1, taken=200), 2))
+        self.assertTrue(self.excuses.excuse(item(1, 1, 300, 200), 3))
+        self.excuses.succeeded(item(8, taken=200), 2)
+        self.assertFalse(self.excuses.excuse(item(1, 2, 400, 300), 4))
+
+    def test_the_record_tells_of_an_excuse_by_another_worker(self):
+        self.excuses.succeeded(item(9, taken=100), 1)
+        self.assertEqual([self.excuses.excuse(item(at, 1, 200, at), 2) for at in (100, 101)], [False, True])
+
+    def test_any_success_counts_after_ten_excuses(self):
+        self.excuses.succeeded(item(99), 1)
+        self.assertEqual([self.excuses.excuse(item(each, each), 2) for each in (9, 10)], [True, False])
+
+    def test_only_the_latest_items_are_remembered(self):
+        with mock.patch("ftqueue._excuses._MOST_REMEMBERED", 2):
+            for number in (1, 2, 1, 3):
+                self.excuses.excuse(item(number), 1)
+            self.excuses.succeeded(item(9), 2)
+            self.assertEqual([self.excuses.excuse(item(each), 3) for each in (1, 3, 2)], [False, False, True])
