@@ -1,19 +1,29 @@
 """Runs one worker for each line `ADDRESS HANDLER` of WorkerScenariosIT, and prints its end and its log in one line."""
 
 import asyncio
+import contextlib
 import io
 import logging
+import os
+import signal
 import sys
 import time
 
 import ftqueue
 
 FAILURES = {"fails": OSError, "hangs": OSError, "rejects": ftqueue.PermanentFailureError, "broken": ftqueue.WorkerFaultError}
+WAITING = ("hangs", "swallows", "outlasts")
 
 
 def work(mode, address, does):
+    count, does, worker = 2 if does.startswith("good+") else 1, does.removeprefix("good+"), os.getpid()
+
     def handle(item):
-        while does == "hangs" and not item.interrupted:
+        if item.body == b"good":
+            return
+        if does == "outlasts" and mode != "tasks":
+            os.kill(worker, signal.SIGTERM)
+        while does in WAITING and not item.interrupted:
             time.sleep(0.01)
         if does in FAILURES:
             raise FAILURES[does]("on purpose")
@@ -21,14 +31,19 @@ def work(mode, address, does):
             item.push("results", result)
 
     async def handle_async(item):
-        await asyncio.sleep(1000 if does == "hangs" else 0)
-        handle(item)
+        if does == "outlasts":
+            os.kill(worker, signal.SIGTERM)
+        with contextlib.suppress(*[] if does == "hangs" else [asyncio.CancelledError]):
+            await asyncio.sleep(1000 if does in WAITING else 0)
+        if does not in WAITING:
+            handle(item)
 
     async def work_async():
         async with ftqueue.connect_async(address) as client:
             await client.work("jobs", handle_async, **options)
 
-    options = {"count": 1, "until_empty": does != "waits", "backoff": (2, 600), "timeout": 0.1 if does == "hangs" else 3600}
+    timeout = 0.1 if does in ("hangs", "swallows") else 3600
+    options = {"count": count, "until_empty": does != "waits", "backoff": (2, 600), "timeout": timeout, "grace": 0.1}
     if mode == "tasks":
         asyncio.run(work_async())
     else:

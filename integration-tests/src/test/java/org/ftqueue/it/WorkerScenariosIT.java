@@ -42,6 +42,9 @@ class WorkerScenariosIT {
     private static final Path TABLE =
             Python.repository().resolve("ratis-node/client/src/test/resources/worker-scenarios.txt");
 
+    private static final List<String> TIME_OUT = List.of("hangs", "swallows");
+    private static final String AFTER_GOOD = "good+";
+
     private interface Subject {
         /** Runs a worker; returns "returns" or "error", followed by all that it has told. */
         String work(NodeAddress node, String handler) throws Exception;
@@ -68,6 +71,10 @@ class WorkerScenariosIT {
         assertThat(deviations).isEmpty();
     }
 
+    private static int count(String handler) {
+        return handler.startsWith(AFTER_GOOD) ? 2 : 1;
+    }
+
     @Test
     void java() throws Exception {
         assertFollowsTheTable(Level.THIRD, WorkerScenariosIT::workInJava);
@@ -75,15 +82,21 @@ class WorkerScenariosIT {
 
     private static String workInJava(NodeAddress node, String handler) {
         WorkOptions options = WorkOptions.of("jobs")
-                .withCount(1)
+                .withCount(count(handler))
                 .withDelays(Duration.ofSeconds(2), Duration.ofMinutes(10))
-                .withLimit(handler.equals("hangs") ? Duration.ofMillis(100) : Duration.ofHours(1));
+                .withLimit(TIME_OUT.contains(handler) ? Duration.ofMillis(100) : Duration.ofHours(1));
         List<String> told = new CopyOnWriteArrayList<>();
         Logger log = Logger.getLogger(Worker.class.getName());
         log.setFilter(line -> !told.add(line.getMessage() + ": " + line.getThrown()));
         try (FtqClient client = FtqClient.connect(ClientOptions.of(List.of(node)))) {
-            client.work(handler.equals("waits") ? options : options.withUntilEmpty(), item -> handle(handler, item))
-                    .run();
+            CompletableFuture<Worker> worker = new CompletableFuture<>();
+            worker.complete(client.work(handler.equals("waits") ? options : options.withUntilEmpty(), item -> {
+                if (handler.equals("outlasts")) {
+                    worker.join().stop(Duration.ofMillis(100));
+                }
+                handle(item.text().equals("good") ? "succeeds" : handler.replace(AFTER_GOOD, ""), item);
+            }));
+            worker.join().run();
             return "returns " + told;
         } catch (RejectedException | WorkerFaultException cause) {
             return "error " + told;
@@ -99,6 +112,13 @@ class WorkerScenariosIT {
             case "rejects" -> throw new PermanentFailureException("on purpose");
             case "broken" -> throw new WorkerFaultException("on purpose");
             case "hangs" -> new CountDownLatch(1).await();
+            case "swallows", "outlasts" -> {
+                try {
+                    new CountDownLatch(1).await();
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
+            }
             default -> {}
         }
     }
@@ -107,13 +127,17 @@ class WorkerScenariosIT {
     void ftqWork(@TempDir Path home) throws Exception {
         InProcessFtq ftq = new InProcessFtq(UserEnvironment.at(home));
         assertFollowsTheTable(Level.NEWEST, (node, handler) -> {
-            String options = "work jobs --count 1 --backoff 2s..10m --reject-on 9 --to results --lines --connect "
+            String options = "work jobs --count " + count(handler)
+                    + " --grace 100ms --backoff 2s..10m --reject-on 9 --to results --lines --connect "
                     + node + (handler.equals("waits") ? "" : " --until-empty")
-                    + (handler.equals("hangs") ? " --limit 1s" : "");
+                    + (TIME_OUT.contains(handler) ? " --limit 1s" : "");
             List<String> words = new ArrayList<>(List.of(options.split(" ")));
-            words.addAll(List.of("--", "sh", "-c", program(handler)));
+            words.addAll(List.of(
+                    "--", "sh", "-c", "[ $(cat) = good ] && exit; " + program(handler.replace(AFTER_GOOD, ""))));
             var ended = ftq.run(words);
-            return (ended.code() == 0 || ended.err().contains("1 of 1 runs failed") ? "returns " : "error ")
+            return (ended.code() == 0 || ended.err().contains("1 of " + count(handler) + " runs failed")
+                            ? "returns "
+                            : "error ")
                     + ended.err();
         });
     }
@@ -125,6 +149,10 @@ class WorkerScenariosIT {
             case "rejects" -> "exit 9";
             case "broken" -> "exit 127";
             case "hangs" -> "exec sleep 1000";
+            case "swallows" -> "trap 'exit 0' TERM; sleep 1000 & wait";
+            // The worker runs in this JVM, and handles its signals meanwhile.
+            case "outlasts" ->
+                "trap 'exit 0' TERM; kill " + ProcessHandle.current().pid() + "; sleep 1000 & wait";
             default -> "true";
         };
     }
