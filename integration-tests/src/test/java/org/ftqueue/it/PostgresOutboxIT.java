@@ -1,5 +1,15 @@
 package org.ftqueue.it;
 
+import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.ftqueue.api.Label;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -108,6 +118,91 @@ class PostgresOutboxIT extends OutboxCases {
             new OutboxRelay(copy, ftq.client()).flush();
             new OutboxRelay(original, ftq.client()).flush();
             assertThat(ftq.texts("jobs")).containsExactly("before the copy", "of the copy", "of the original");
+        }
+    }
+
+    @Test
+    void aRelayWhoseReadsReachAStandbyPushesNoRowAgainAndSaysWhy() throws Exception {
+        try (InMemoryFtq ftq = new InMemoryFtq();
+                Connection connection = pool.getConnection()) {
+            ftq.create("jobs");
+            new OutboxRelay(pool, ftq.client()).flush();
+            Outbox.push(connection, "jobs", "a");
+            try (Postgres standby = postgres.newStandby()) {
+                execute(standby.dataSource(), "SELECT pg_wal_replay_pause()");
+                await().until(() -> standby.number("SELECT (pg_get_wal_replay_pause_state() = 'paused')::int") == 1);
+                new OutboxRelay(pool, ftq.client()).flush();
+                assertThat(standby.number("SELECT count(*) FROM ftq_outbox")).isOne();
+
+                // Each of a relay's reads is in turn the only one that goes astray.
+                for (int stray = 1; ; stray++) {
+                    Outbox.push(connection, "jobs", "b");
+                    AtomicInteger left = new AtomicInteger(stray);
+                    OutboxRelay relay = new OutboxRelay(
+                            routing(standby, sql -> !sql.matches("(?s).*(INSERT|UPDATE|DELETE) .*") && left.decrementAndGet() == 0),
+                            ftq.client());
+                    Throwable failure = catchThrowable(relay::flush);
+                    new OutboxRelay(pool, ftq.client()).flush();
+                    assertThat(ftq.texts("jobs")).containsOnlyOnce("a").hasSize(1 + stray);
+                    if (left.get() > 0) {
+                        assertThat(stray).isGreaterThan(3);
+                        break;
+                    }
+                    assertThat(failure).hasMessageContaining("give the relay connections to the primary");
+                }
+                try (OutboxRelay relay = new OutboxRelay(standby.dataSource(), ftq.client())) {
+                    assertThatThrownBy(() -> relay.awaitBatch(Label.of("newer"), Duration.ZERO))
+                            .hasMessageContaining("on a standby");
+                    relay.start();
+                    await().until(() -> relay.failure().orElse("").contains("on a standby"));
+                }
+            }
+        }
+    }
+
+    /** Returns a source that chooses the server for each statement, as a load-balancing proxy does. */
+    private static DataSource routing(Postgres standby, Predicate<String> toStandby) {
+        return proxy(DataSource.class, (source, open, none) -> {
+            Connection primary = pool.getConnection();
+            Connection replica = standby.dataSource().getConnection();
+            return proxy(Connection.class, (connection, method, arguments) -> {
+                if (method.getName().equals("close")) {
+                    replica.close();
+                }
+                boolean astray = method.getName().equals("prepareStatement") && toStandby.test((String) arguments[0]);
+                return method.invoke(astray ? replica : primary, arguments);
+            });
+        });
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    @Test
+    void twoRelaysDeleteTheSameRowAlsoWithASerializablePool() throws Exception {
+        try (InMemoryFtq ftq = new InMemoryFtq();
+                HikariDataSource strict = new HikariDataSource();
+                Connection other = pool.getConnection();
+                Statement statement = other.createStatement()) {
+            strict.setDataSource(postgres.dataSource());
+            strict.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
+            strict.setMaximumPoolSize(1);
+            ftq.create("jobs");
+            Outbox.push(other, "jobs", "a");
+            other.setAutoCommit(false);
+            statement.execute("DELETE FROM ftq_outbox");
+            FutureTask<Boolean> flush = new FutureTask<>(() -> {
+                new OutboxRelay(strict, ftq.client()).flush();
+                return true;
+            });
+            new Thread(flush).start();
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> postgres.number("SELECT count(*) FROM pg_locks WHERE NOT granted") == 1);
+            other.commit();
+            flush.get();
+            assertThat(ftq.texts("jobs")).containsExactly("a");
+            execute(strict, "DO $$ BEGIN ASSERT current_setting('transaction_isolation') = 'serializable'; END $$");
         }
     }
 

@@ -29,12 +29,27 @@ public final class Postgres implements AutoCloseable {
 
     /** Returns when the server accepts connections. */
     public Postgres() throws IOException {
+        this("initdb", "--no-sync", "--auth=trust", "--username=postgres", "--encoding=UTF8", "--no-locale");
+    }
+
+    private Postgres(String creator, String... arguments) throws IOException {
         if (ROOT) {
             Program.run("chown", "postgres:", directory.toString());
         }
-        Program.run(command(
-                "initdb", "--no-sync", "--auth=trust", "--username=postgres", "--encoding=UTF8", "--no-locale"));
+        Program.run(command(creator, arguments));
         server = start();
+    }
+
+    /** Starts a streaming standby of this server, and returns when it accepts reads. */
+    public Postgres newStandby() throws IOException {
+        return new Postgres(
+                "pg_basebackup",
+                "--host=127.0.0.1",
+                "--port=" + port,
+                "--username=postgres",
+                "--write-recovery-conf",
+                "--checkpoint=fast",
+                "--no-sync");
     }
 
     private static Path programs() throws IOException {

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -45,9 +46,16 @@ public final class OutboxRelay implements AutoCloseable {
     private volatile @Nullable String failure;
 
     /**
+     * The committed rows that wait in the table.
+     *
+     * @param age since the transaction of the oldest row began, by the database's clock; zero without rows
+     */
+    public record Backlog(long rows, Duration age) {}
+
+    /**
      * Creates a relay that is not started yet.
      *
-     * @param database the primary, not a read replica; its connections must not join the caller's transaction
+     * @param database the primary; a read on a standby is a {@link #failure}. Its connections must not join the caller's transaction
      */
     public OutboxRelay(DataSource database, FtqClient client) {
         this(database, client, Clock.system());
@@ -101,6 +109,22 @@ public final class OutboxRelay implements AutoCloseable {
         return reasons;
     }
 
+    /** Returns those queues of {@link #refusals} that do not exist, which is often a misspelt name. */
+    public Set<String> missingQueues() {
+        return refused.missing();
+    }
+
+    /** Empties {@link #refusals}, as after their rows were deleted. Rows that are still there are tried again. */
+    public synchronized void forgetRefusals() {
+        refused.queues().clear();
+        held.forgetReasons();
+    }
+
+    /** Counts the rows of the table. Blocks. */
+    public Backlog backlog() throws SQLException {
+        return table.backlog();
+    }
+
     /** Waits until no committed row of a batch is left in the table. Returns false at the timeout, or if this relay is closed before. */
     public boolean awaitBatch(Label name, Duration timeout) throws SQLException, InterruptedException {
         long endNanos = clock.monotonicNanos() + timeout.toNanos();
@@ -118,8 +142,7 @@ public final class OutboxRelay implements AutoCloseable {
     private synchronized boolean transfer() throws SQLException, InterruptedException {
         boolean refresh = clock.monotonicNanos() - refreshAtNanos >= 0;
         if (!refresh && table.isEmpty()) {
-            refused.queues().clear();
-            held.forgetReasons();
+            forgetRefusals();
             return true;
         }
         boolean done = new Transfer(table, client, refused, held).run(refresh, this::worked);

@@ -8,6 +8,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -156,13 +158,28 @@ final class OutboxTable {
 
     private List<Identity> identities() throws SQLException {
         return query(
-                "SELECT checkpoint_queue, place <> " + dialect().place() + " FROM ftq_outbox_identity",
+                "SELECT checkpoint_queue, place <> " + dialect().place() + " FROM ftq_outbox_identity WHERE "
+                        + dialect().onPrimary(),
                 row -> new Identity(Label.of(row.getString(1)), row.getBoolean(2)));
     }
 
     boolean isEmpty() throws SQLException {
-        return query("SELECT id FROM ftq_outbox ORDER BY id LIMIT 1", row -> row.getLong(1))
+        return query(
+                        "SELECT id FROM ftq_outbox WHERE " + dialect().onPrimary() + " ORDER BY id LIMIT 1",
+                        row -> row.getLong(1))
                 .isEmpty();
+    }
+
+    OutboxRelay.Backlog backlog() throws SQLException {
+        return query(
+                        "SELECT count(*), COALESCE(min(created_at), CURRENT_TIMESTAMP), CURRENT_TIMESTAMP FROM ftq_outbox WHERE "
+                                + dialect().onPrimary(),
+                        row -> new OutboxRelay.Backlog(
+                                row.getLong(1),
+                                Duration.between(
+                                        row.getObject(2, OffsetDateTime.class),
+                                        row.getObject(3, OffsetDateTime.class))))
+                .get(0);
     }
 
     /** Returns a round of the oldest rows of all queues but these. */
@@ -182,7 +199,8 @@ final class OutboxTable {
     /** Returns held rows in the order of their batches' names, from after this name on. */
     List<Held> heldAfter(String batch, int limit) throws SQLException {
         return query(
-                "SELECT id, token, batch, refusal FROM ftq_outbox WHERE held = TRUE AND batch > ? ORDER BY held, batch, id LIMIT "
+                "SELECT id, token, batch, refusal FROM ftq_outbox WHERE held = TRUE AND batch > ? AND "
+                        + dialect().onPrimary() + " ORDER BY held, batch, id LIMIT "
                         + limit,
                 row -> new Held(new RowKey(row.getLong(1), row.getLong(2)), row.getString(3), row.getString(4)),
                 batch);
@@ -191,7 +209,8 @@ final class OutboxTable {
     boolean hasRowsOf(Label batch) throws SQLException {
         return query(
                         "SELECT COALESCE((SELECT min(id) FROM ftq_outbox WHERE held = TRUE AND batch = ?),"
-                                + " (SELECT min(id) FROM ftq_outbox WHERE held = FALSE AND batch = ?))",
+                                + " (SELECT min(id) FROM ftq_outbox WHERE held = FALSE AND batch = ?)) WHERE "
+                                + dialect().onPrimary(),
                         row -> row.getObject(1) != null,
                         batch.toString(),
                         batch.toString())
@@ -201,7 +220,8 @@ final class OutboxTable {
     private List<Row> oldest(String where, int limit, Object... parameters) throws SQLException {
         List<Row> listed = query(
                 "SELECT id, token, queue, CASE WHEN OCTET_LENGTH(push) <= " + INLINE_BYTES
-                        + " THEN push END, batch, held FROM ftq_outbox o " + where + " ORDER BY id LIMIT " + limit,
+                        + " THEN push END, batch, held FROM ftq_outbox o " + where + " AND "
+                        + dialect().onPrimary() + " ORDER BY id LIMIT " + limit,
                 OutboxTable::row,
                 parameters);
         List<Row> round = new ArrayList<>();
@@ -210,7 +230,8 @@ final class OutboxTable {
             for (Row row : each.push().length > 0
                     ? List.of(each)
                     : query(
-                            "SELECT id, token, queue, push, batch, held FROM ftq_outbox WHERE id = ?",
+                            "SELECT id, token, queue, push, batch, held FROM ftq_outbox WHERE id = ? AND "
+                                    + dialect().onPrimary(),
                             OutboxTable::row,
                             each.key().id())) {
                 bytes += row.push().length;
@@ -260,16 +281,17 @@ final class OutboxTable {
     }
 
     private <T> List<T> query(String sql, Reader<T> reader, Object... parameters) throws SQLException {
+        String sent = dialect().ofRelay(sql);
         try (Connection connection = database.getConnection()) {
             boolean autoCommit = connection.getAutoCommit();
             connection.setAutoCommit(true);
-            try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            try (PreparedStatement statement = connection.prepareStatement(sent)) {
                 statement.setQueryTimeout(TIMEOUT_SECONDS);
                 for (int i = 0; i < parameters.length; i++) {
                     statement.setObject(i + 1, parameters[i]);
                 }
                 List<T> found = new ArrayList<>();
-                if (statement.execute()) {
+                if (statement.execute() || statement.getMoreResults()) {
                     try (ResultSet rows = statement.getResultSet()) {
                         while (rows.next()) {
                             found.add(reader.read(rows));
@@ -277,6 +299,13 @@ final class OutboxTable {
                     }
                 }
                 return found;
+            } catch (SQLException e) {
+                throw String.valueOf(e.getMessage()).contains(Dialect.STANDBY)
+                        ? new SQLException(
+                                Dialect.STANDBY
+                                        + ", whose rows may have been pushed already; give the relay connections to the primary",
+                                e)
+                        : e;
             } finally {
                 if (!autoCommit && !connection.isClosed()) {
                     connection.setAutoCommit(false);

@@ -3,6 +3,7 @@ package org.ftqueue.outbox;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -16,17 +17,17 @@ final class RefusedQueues {
     private final Map<String, Refusal> byQueue = new ConcurrentHashMap<>();
     private final Clock clock;
 
-    private record Refusal(RowKey row, String reason, long atNanos, long pauseNanos) {}
+    private record Refusal(RowKey row, String reason, boolean missing, long atNanos, long pauseNanos) {}
 
     RefusedQueues(Clock clock) {
         this.clock = clock;
     }
 
     /** Notes a refusal, and returns whether it is the first one of this row. */
-    boolean add(OutboxTable.Row row, String reason) {
+    boolean add(OutboxTable.Row row, String reason, boolean queueIsMissing) {
         Refusal before = byQueue.get(row.queue());
         long pauseNanos = before == null ? FIRST_PAUSE_NANOS : Math.min(2 * before.pauseNanos(), LONGEST_PAUSE_NANOS);
-        byQueue.put(row.queue(), new Refusal(row.key(), reason, clock.monotonicNanos(), pauseNanos));
+        byQueue.put(row.queue(), new Refusal(row.key(), reason, queueIsMissing, clock.monotonicNanos(), pauseNanos));
         return before == null || !before.row().equals(row.key());
     }
 
@@ -42,6 +43,13 @@ final class RefusedQueues {
                         >= each.getValue().pauseNanos())
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, each -> each.getValue().row()));
+    }
+
+    Set<String> missing() {
+        return byQueue.entrySet().stream()
+                .filter(each -> each.getValue().missing())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     Map<String, String> reasons() {

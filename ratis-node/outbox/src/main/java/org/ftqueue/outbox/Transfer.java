@@ -189,7 +189,7 @@ final class Transfer {
             if (!row.held()) {
                 warn(row, "batch '" + batch + "'", reason);
             }
-        } else if (refused.add(row, reason)) {
+        } else if (refused.add(row, reason, refusal.reason() == Reason.NO_SUCH_QUEUE)) {
             warn(row, "queue '" + row.queue() + "'", reason);
             table.noteRefusal(row.key(), reason);
         }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -80,6 +81,29 @@ public abstract class OutboxCases {
         relay().flush();
         assertThat(ftq.texts("jobs")).containsExactly("fast", "slow");
         assertThat(sql("SELECT id FROM ftq_outbox")).isEmpty();
+    }
+
+    @Test
+    protected void theBacklogHasTheRowsAndTheAgeOfTheOldest() throws Exception {
+        assertThat(relay().backlog()).isEqualTo(new OutboxRelay.Backlog(0, Duration.ZERO));
+        commit("jobs", "a");
+        sql("UPDATE ftq_outbox SET created_at = created_at - INTERVAL '1' HOUR");
+        commit("jobs", "b");
+        assertThat(relay().backlog().rows()).isEqualTo(2);
+        assertThat(relay().backlog().age().toHours()).isOne();
+    }
+
+    @Test
+    protected void aRelayHoldsNoConnectionWhileItWaitsForTheCluster() throws Exception {
+        commit("jobs", "a");
+        commit("missing", "b");
+        AtomicInteger opensAndCloses = new AtomicInteger();
+        List<Integer> held = new CopyOnWriteArrayList<>();
+        try (FullNode node = new FullNode("jobs")) {
+            node.refuse(step -> !held.add(opensAndCloses.get() % 2));
+            new OutboxRelay(around(opensAndCloses::incrementAndGet), node.client()).flush();
+        }
+        assertThat(held).containsOnly(0);
     }
 
     @Test
@@ -443,7 +467,16 @@ public abstract class OutboxCases {
 
     /** Runs a relay, with the action before and after each of its statements. */
     private void flushWith(Action action) throws InterruptedException {
-        DataSource disturbed = proxy(DataSource.class, (source, open, none) -> {
+        try {
+            new OutboxRelay(around(action), client).flush();
+        } catch (SQLException e) {
+            assertThat(e.getMessage()).isEqualTo("killed");
+        }
+    }
+
+    /** Returns the database, with the action before each connection is opened and after it is closed. */
+    private DataSource around(Action action) {
+        return proxy(DataSource.class, (source, open, none) -> {
             action.run();
             Connection real = database().getConnection();
             return proxy(Connection.class, (connection, method, arguments) -> {
@@ -454,11 +487,6 @@ public abstract class OutboxCases {
                 return result;
             });
         });
-        try {
-            new OutboxRelay(disturbed, client).flush();
-        } catch (SQLException e) {
-            assertThat(e.getMessage()).isEqualTo("killed");
-        }
     }
 
     private static <T> T proxy(Class<T> type, java.lang.reflect.InvocationHandler handler) {
