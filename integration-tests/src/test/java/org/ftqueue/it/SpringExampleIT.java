@@ -222,7 +222,7 @@ class SpringExampleIT {
         try (OutsideBuild build = new OutsideBuild(directory)) {
             for (Path project : List.of(newest, oldest)) {
                 assertThat(build.maven(project, List.of("-ntp", "-DforkCount=0", "package")))
-                        .contains("Tests run: 2, Failures: 0");
+                        .contains("Tests run: 3, Failures: 0");
             }
         }
         return List.of(newest.resolve("target/shop.jar"), oldest.resolve("target/shop.jar"));

@@ -27,6 +27,12 @@ final class AfterCommit implements TransactionSynchronization {
                 && TransactionSynchronizationManager.isSynchronizationActive();
     }
 
+    /** Returns whether this thread runs the last callbacks of a transaction, whose connection it still holds. */
+    static boolean isEnding() {
+        return TransactionSynchronizationManager.isActualTransactionActive()
+                && !TransactionSynchronizationManager.isSynchronizationActive();
+    }
+
     /** Adds an effect to this thread's transaction. {@code subject} names the effect in the log. */
     static void register(String subject, Runnable effect) {
         TransactionSynchronizationManager.registerSynchronization(new AfterCommit(subject, effect));

@@ -23,9 +23,28 @@ record Bodies(FtqJson json) {
         }
     }
 
-    /** Throws {@link PermanentFailureException} if the body is not of this type. */
+    /**
+     * Reads a job.
+     *
+     * @throws PermanentFailureException if the body is not well-formed
+     * @throws IllegalArgumentException if it is JSON of another type, which another version of the application may know
+     */
     Object read(byte[] body, Type type) {
-        return read(body, type, (why, cause) -> new PermanentFailureException("the body " + why, cause));
+        return read(
+                body,
+                type,
+                (why, cause) -> !type.equals(String.class) && isWellFormed(body)
+                        ? new IllegalArgumentException("the body " + why, cause)
+                        : new PermanentFailureException("the body " + why, cause));
+    }
+
+    private boolean isWellFormed(byte[] body) {
+        try {
+            json.read(body, Object.class);
+            return true;
+        } catch (IOException | RuntimeException malformed) {
+            return false;
+        }
     }
 
     /** Throws {@link IllegalArgumentException} if the result is not of this type. */

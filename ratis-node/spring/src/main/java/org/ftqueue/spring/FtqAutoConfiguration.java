@@ -1,5 +1,8 @@
 package org.ftqueue.spring;
 
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -9,6 +12,7 @@ import org.ftqueue.testing.InMemoryFtq;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
@@ -66,8 +70,10 @@ public final class FtqAutoConfiguration {
     }
 
     @Bean
-    JobObservations ftqObservations(ObjectProvider<ObservationRegistry> registry) {
-        return new JobObservations(registry.getIfUnique(() -> ObservationRegistry.NOOP));
+    JobObservations ftqObservations(
+            ObjectProvider<ObservationRegistry> registry, Optional<JobObservations.Returns> returns) {
+        return new JobObservations(
+                registry.getIfUnique(() -> ObservationRegistry.NOOP), returns.orElse(JobObservations.Returns.NONE));
     }
 
     @Bean
@@ -77,16 +83,22 @@ public final class FtqAutoConfiguration {
     }
 
     @Bean
+    WorkersEnd ftqWorkersEnd() {
+        return new WorkersEnd();
+    }
+
+    @Bean
     FtqLifecycle ftqLifecycle(
             Declarations declarations,
             JobObservations observations,
             FtqProperties properties,
-            Optional<JobOutbox> outbox) {
+            Optional<JobOutbox> outbox,
+            WorkersEnd end) {
         return new FtqLifecycle(
-                () -> new Supervisor(
-                        declarations, observations, properties.workers().enabled()),
+                () -> new Supervisor(declarations, observations, properties.workers()),
                 properties,
-                () -> outbox.map(JobOutbox::relay).ifPresent(OutboxRelay::start));
+                () -> outbox.map(JobOutbox::relay).ifPresent(OutboxRelay::start),
+                end);
     }
 
     @Bean
@@ -108,6 +120,34 @@ public final class FtqAutoConfiguration {
         @Primary
         FtqClient inMemoryFtqClient(InMemoryFtq ftq) {
             return ftq.client();
+        }
+
+        @Bean
+        SmartInitializingSingleton ftqOutboxPurge(InMemoryFtq ftq, Optional<JobOutbox> outbox) {
+            return () -> outbox.ifPresent(rows -> ftq.beforePurge(rows::purge));
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MeterRegistry.class)
+    static class WithMeters {
+        @Bean
+        JobObservations.Returns ftqReturns(ObjectProvider<MeterRegistry> registry) {
+            return queue -> {
+                MeterRegistry meters = registry.getIfUnique();
+                return meters == null
+                        ? JobObservations.Returns.NONE.of(queue)
+                        : Counter.builder("ftqueue.returned")
+                                .description("Jobs that went back without using up a delivery")
+                                .tag("messaging.destination.name", queue.toString())
+                                .register(meters)::increment;
+            };
+        }
+
+        /** The outbox is looked up late, since its DataSource may need the registry. */
+        @Bean
+        MeterBinder ftqOutboxGauges(ObjectProvider<JobOutbox> outbox) {
+            return meters -> outbox.ifAvailable(rows -> new OutboxGauges(rows.relay()).bindTo(meters));
         }
     }
 

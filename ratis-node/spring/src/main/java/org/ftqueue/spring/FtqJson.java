@@ -9,7 +9,10 @@ public interface FtqJson {
     /** Returns the JSON of a job. */
     byte[] write(Object job) throws IOException;
 
-    /** Reads a job of the declared type. Null, or any exception, makes the item a dead letter. */
+    /**
+     * Reads a job of the declared type. After null or an exception, the job is retried if its body can be read as an {@code Object}.
+     * Otherwise it becomes a dead letter at once.
+     */
     @Nullable
     Object read(byte[] json, Type type) throws IOException;
 }

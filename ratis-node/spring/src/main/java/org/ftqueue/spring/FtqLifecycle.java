@@ -1,19 +1,22 @@
 package org.ftqueue.spring;
 
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 
-/** Starts workers after everything else in the application, and stops them first. */
+/** Starts workers after everything else in the application, and begins their grace period first. */
 final class FtqLifecycle implements SmartLifecycle {
     private final Supplier<Supervisor> supervisors;
     private final FtqProperties properties;
     private final Runnable startRelay;
+    private final WorkersEnd end;
     private volatile @Nullable Supervisor running;
 
-    FtqLifecycle(Supplier<Supervisor> supervisors, FtqProperties properties, Runnable startRelay) {
+    FtqLifecycle(Supplier<Supervisor> supervisors, FtqProperties properties, Runnable startRelay, WorkersEnd end) {
+        this.end = end;
         this.supervisors = supervisors;
         this.properties = properties;
         this.startRelay = startRelay;
@@ -38,9 +41,11 @@ final class FtqLifecycle implements SmartLifecycle {
         stopped().join();
     }
 
+    /** Spring stops one phase after the other, so a wait here would postpone the web server's grace period. */
     @Override
     public void stop(Runnable done) {
-        var unused = stopped().thenRun(done);
+        end.expect(stopped());
+        done.run();
     }
 
     private CompletableFuture<?> stopped() {
@@ -58,6 +63,11 @@ final class FtqLifecycle implements SmartLifecycle {
 
     Map<String, String> problems() {
         Supervisor supervisor = running;
-        return supervisor == null ? Map.of() : supervisor.problems();
+        if (supervisor == null) {
+            return Map.of();
+        }
+        Map<String, String> all = new TreeMap<>(supervisor.problems());
+        all.putAll(supervisor.conflicts());
+        return all;
     }
 }

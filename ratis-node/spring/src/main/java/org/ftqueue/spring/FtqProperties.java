@@ -33,7 +33,8 @@ record FtqProperties(
 
     record Workers(
             @DefaultValue("true") boolean enabled,
-            @DefaultValue("20s") Duration shutdownGrace) {}
+            @DefaultValue("20s") Duration shutdownGrace,
+            @DefaultValue("false") boolean strictFields) {}
 
     record Outbox(
             @DefaultValue("true") boolean enabled,

@@ -6,49 +6,67 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rate;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.FtqClient;
 
 /** As a bean, declares a queue: it is created and configured at each start. Settings that are not named stay as they are. Immutable. */
 public final class FtqQueue {
+    private static final Log LOG = LogFactory.getLog(FtqQueue.class);
     private static final OptionalLong SAME = OptionalLong.empty();
 
     private final Label label;
     private final List<QueueCommand.Configure> changes;
+    private final OptionalInt maxDeliveries;
+    private final Optional<Label> deadLetters;
 
-    private FtqQueue(Label label, List<QueueCommand.Configure> changes) {
+    private FtqQueue(
+            Label label, List<QueueCommand.Configure> changes, OptionalInt maxDeliveries, Optional<Label> deadLetters) {
         this.label = label;
         this.changes = changes;
+        this.maxDeliveries = maxDeliveries;
+        this.deadLetters = deadLetters;
     }
 
     /** Declares the queue with this label. */
     public static FtqQueue named(String label) {
-        return new FtqQueue(Label.of(label), List.of());
+        return new FtqQueue(Label.of(label), List.of(), OptionalInt.empty(), Optional.empty());
     }
 
-    /** Moves an item to {@code LABEL.dead} after so many failed deliveries; 0 for no limit. */
+    /**
+     * Moves an item to the dead-letter queue after so many failed deliveries; 0 for no limit. Without {@link #deadLetters}, the right
+     * {@code read} is needed to keep the dead-letter queue as it is.
+     */
     public FtqQueue maxDeliveries(int count) {
-        return with(
-                Optional.of(new QueueOptions(count, Optional.empty())), SAME, Optional.empty(), OptionalInt.empty());
+        int checked = new QueueOptions(count, deadLetters).maxDeliveries();
+        return new FtqQueue(label, changes, OptionalInt.of(checked), deadLetters);
+    }
+
+    /** Names the dead-letter queue, on which the right {@code push} is needed. Without {@link #maxDeliveries}, it also needs {@code read}. */
+    public FtqQueue deadLetters(String queue) {
+        return new FtqQueue(label, changes, maxDeliveries, Optional.of(Label.of(queue)));
     }
 
     /** Refuses pushes while the queue holds so many items; 0 for the cluster's limit. */
     public FtqQueue maxItems(long count) {
-        return with(Optional.empty(), OptionalLong.of(count), Optional.empty(), OptionalInt.empty());
+        return with(OptionalLong.of(count), Optional.empty(), OptionalInt.empty());
     }
 
     /** Limits the deliveries to all workers together, such as {@code 100/s}. */
     public FtqQueue rate(String rate) {
-        return with(Optional.empty(), SAME, Optional.of(Rate.parse(rate)), OptionalInt.empty());
+        return with(SAME, Optional.of(Rate.parse(rate)), OptionalInt.empty());
     }
 
     /** Limits the jobs that run at once in all workers together; 0 for no limit. */
     public FtqQueue maxLeased(int count) {
-        return with(Optional.empty(), SAME, Optional.empty(), OptionalInt.of(count));
+        return with(SAME, Optional.empty(), OptionalInt.of(count));
     }
 
     /** Keeps acknowledged jobs with their results for this time. Zero deletes those that are kept. Needs a cluster at level 4. */
@@ -56,15 +74,14 @@ public final class FtqQueue {
         return with(QueueCommand.Configure.keepDone(QueueRef.of(label), time.toMillis()));
     }
 
-    private FtqQueue with(
-            Optional<QueueOptions> options, OptionalLong maxItems, Optional<Rate> rate, OptionalInt maxLeased) {
+    private FtqQueue with(OptionalLong maxItems, Optional<Rate> rate, OptionalInt maxLeased) {
         return with(new QueueCommand.Configure(
-                QueueRef.of(label), options, Optional.empty(), maxItems, SAME, rate, maxLeased));
+                QueueRef.of(label), Optional.empty(), Optional.empty(), maxItems, SAME, rate, maxLeased));
     }
 
     private FtqQueue with(QueueCommand.Configure change) {
         return new FtqQueue(
-                label, Stream.concat(changes.stream(), Stream.of(change)).toList());
+                label, Stream.concat(changes.stream(), Stream.of(change)).toList(), maxDeliveries, deadLetters);
     }
 
     Label label() {
@@ -73,5 +90,32 @@ public final class FtqQueue {
 
     void configure(FtqClient client) {
         changes.forEach(change -> Blocking.get(client.configure(change)));
+        if (maxDeliveries.isEmpty() && deadLetters.isEmpty()) {
+            return;
+        }
+        // The cluster sets these two only together.
+        Optional<QueueOptions> known =
+                maxDeliveries.isPresent() && deadLetters.isPresent() ? Optional.empty() : currentOptions(client);
+        QueueOptions before = known.orElse(QueueOptions.DEFAULT);
+        Optional<QueueOptions> after = Optional.of(
+                new QueueOptions(maxDeliveries.orElse(before.maxDeliveries()), deadLetters.or(before::deadLetters)));
+        if (!after.equals(known)) {
+            Blocking.get(client.configure(
+                    new QueueCommand.Configure(QueueRef.of(label), after, Optional.empty(), SAME, SAME)));
+        }
+    }
+
+    /** Returns nothing if the application may set a limit, but not read the queue. */
+    private Optional<QueueOptions> currentOptions(FtqClient client) {
+        try {
+            return Optional.of(Blocking.get(client.details(QueueRef.of(label))).options());
+        } catch (RejectedException e) {
+            if (e.reason() != Reason.ACCESS_DENIED || maxDeliveries.isEmpty()) {
+                throw e;
+            }
+            LOG.warn("without the right read on queue '" + label
+                    + "', maxDeliveries resets its dead-letter queue; grant that right, or declare deadLetters");
+            return Optional.empty();
+        }
     }
 }

@@ -33,6 +33,7 @@ public class FtqTemplate {
     private final JobObservations observations;
     private final Declarations declarations;
     private final @Nullable JobOutbox outbox;
+    private final PushAfterCommit afterCommit;
 
     FtqTemplate(
             FtqClient client,
@@ -45,6 +46,7 @@ public class FtqTemplate {
         this.observations = observations;
         this.declarations = declarations;
         this.outbox = outbox;
+        this.afterCommit = new PushAfterCommit(declarations);
     }
 
     /** As {@link #push(String, Object, PushOptions)}, without options. */
@@ -53,8 +55,8 @@ public class FtqTemplate {
     }
 
     /**
-     * Pushes a job. In a transaction, the push goes to the outbox, or without an outbox waits for the commit. Otherwise this blocks until
-     * the cluster has stored it.
+     * Pushes a job. In a transaction, the push goes to the outbox, or without an outbox is sent after the commit. A listener for the
+     * end of a transaction only sends it, unless it is a member of a batch. Otherwise this blocks until the cluster has stored it.
      *
      * @param job a {@code byte[]} or {@code String} is the body itself; anything else is written as JSON
      * @throws org.ftqueue.api.RejectedException if the cluster refuses it
@@ -66,13 +68,15 @@ public class FtqTemplate {
         observations.push(queue, options, traced -> {
             Label label = Label.of(queue);
             QueueCommand.Push push = command(label, job, traced);
-            if (!inTransaction()) {
+            if (AfterCommit.isEnding() && traced.batch().isEmpty()) {
+                afterCommit.sendNow(label, push);
+            } else if (!inTransaction()) {
                 send(label, push);
             } else if (outbox != null) {
                 outbox.write(transaction ->
                         Outbox.push(transaction, label, push.items().get(0), traced));
             } else {
-                PushAfterCommit.register(label, () -> send(label, push));
+                afterCommit.register(label, push);
             }
         });
     }

@@ -41,6 +41,12 @@ final class HealthCheck {
             details.put("cluster", "the check was interrupted");
         }
         relay.flatMap(OutboxRelay::failure).ifPresent(failure -> details.put("outbox", failure));
+        relay.map(OutboxRelay::missingQueues)
+                .filter(missing -> !missing.isEmpty())
+                .ifPresent(missing -> details.put(
+                        "missing",
+                        "rows of ftq_outbox wait for queues that do not exist: " + missing
+                                + "; declare these queues, or delete the rows"));
         String status = details.isEmpty() ? "UP" : "DOWN";
         // A full queue is no fault of this instance.
         relay.map(OutboxRelay::refusals)

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.jsontype.PolymorphicTypeValidator;
 import com.fasterxml.jackson.databind.module.SimpleModule;
@@ -15,7 +16,7 @@ import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
-/** A copy of the application's Jackson 2 mapper that takes no class name from a body. */
+/** A copy of the application's Jackson 2 mapper that takes no class name from a body, and keeps offsets and zones. */
 final class Jackson2Json implements FtqJson {
     private final ObjectMapper mapper;
 
@@ -26,7 +27,10 @@ final class Jackson2Json implements FtqJson {
                         .addKeyDeserializer(Class.class, new NoClassKeys()))
                 .deactivateDefaultTyping()
                 .setPolymorphicTypeValidator(new NoClassNames())
-                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                .disable(SerializationFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE)
+                .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID);
     }
 
     @Override

@@ -10,11 +10,12 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.KeyDeserializer;
 import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.PolymorphicTypeValidator;
 import tools.jackson.databind.module.SimpleModule;
 
-/** A copy of the application's Jackson 3 mapper that takes no class name from a body. */
+/** A copy of the application's Jackson 3 mapper that takes no class name from a body, and keeps offsets and zones. */
 final class Jackson3Json implements FtqJson {
     private final JsonMapper mapper;
 
@@ -28,6 +29,9 @@ final class Jackson3Json implements FtqJson {
                 .deactivateDefaultTyping()
                 .polymorphicTypeValidator(new NoClassNames())
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                .disable(DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE)
+                .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
                 .build();
     }
 

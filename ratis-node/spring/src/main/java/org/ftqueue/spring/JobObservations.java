@@ -8,11 +8,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.client.WorkHandler;
 
 /** The observations {@code ftqueue.push} and {@code ftqueue.process}. A tracer's context travels in the attributes of the item. */
-record JobObservations(ObservationRegistry registry) {
+record JobObservations(ObservationRegistry registry, Returns returns) {
+    /** The counters of jobs that go back uncounted. The application may lack Micrometer's meters. */
+    @FunctionalInterface
+    interface Returns {
+        Returns NONE = queue -> () -> {};
+
+        /** Registers the counter of a queue, and returns what increments it. */
+        Runnable of(Label queue);
+    }
+
     /** Runs a push, and gives it the options with the trace context. */
     void push(String queue, PushOptions options, Consumer<PushOptions> push) {
         AtomicReference<PushOptions> traced = new AtomicReference<>(options);

@@ -15,6 +15,9 @@ interface JobOutbox {
     /** Blocks until the committed rows of a batch are in the cluster, or throws {@link IllegalStateException}. Not for a transaction. */
     void awaitBatch(Label name);
 
+    /** Deletes all committed rows. For tests. Blocks. */
+    void purge();
+
     /** A call of {@link org.ftqueue.outbox.Outbox}. */
     @FunctionalInterface
     interface Row {

@@ -69,7 +69,7 @@ final class LazyWorkers implements SmartInitializingSingleton, BeanPostProcessor
         BeanDefinition definition = beans.getMergedBeanDefinition(name);
         return definition.isSingleton()
                 && !definition.isAbstract()
-                && !declaringPackage(name).startsWith("org.springframework.")
+                && !WorkerMethod.isOfSpring(declaringPackage(name) + ".")
                 && WorkerMethod.annotated(typeOf(name)).isEmpty();
     }
 

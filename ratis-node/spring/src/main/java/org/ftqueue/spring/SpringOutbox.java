@@ -2,6 +2,7 @@ package org.ftqueue.spring;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Objects;
 import javax.sql.DataSource;
@@ -12,6 +13,7 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.OutboxRelay;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
@@ -85,6 +87,25 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while rows of batch '" + name + "' wait in ftq_outbox", e);
         }
+    }
+
+    @Override
+    public void purge() {
+        // A connection of its own, since the transaction of a test rolls back.
+        try (Connection connection = database.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.executeUpdate("DELETE FROM ftq_outbox");
+            if (!connection.getAutoCommit()) {
+                connection.commit();
+            }
+        } catch (SQLException e) {
+            DataAccessException failure = translated(e);
+            // Without the table, there are no rows.
+            if (!(failure instanceof BadSqlGrammarException)) {
+                throw failure;
+            }
+        }
+        relay.forgetRefusals();
     }
 
     /** So a test need not wait for the relay. */

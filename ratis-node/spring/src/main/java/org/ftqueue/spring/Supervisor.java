@@ -3,7 +3,6 @@ package org.ftqueue.spring;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -13,10 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-import org.ftqueue.api.Label;
 import org.ftqueue.client.WorkHandler;
-import org.ftqueue.client.WorkItem;
-import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.Worker;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +22,10 @@ final class Supervisor {
     private static final long RETRY_SECONDS = 5;
 
     private final Declarations declarations;
+    private final JobObservations observations;
     private final ConcurrentLinkedQueue<Task> pending = new ConcurrentLinkedQueue<>();
     private final Map<String, String> problems = new ConcurrentHashMap<>();
+    private final Map<String, String> conflicts = new ConcurrentHashMap<>();
     private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final boolean hasWorkers;
@@ -36,7 +34,8 @@ final class Supervisor {
     private record Task(String subject, Runnable action) {}
 
     /** Checks all declarations, without asking the cluster. */
-    Supervisor(Declarations declarations, JobObservations observations, boolean runsWorkers) {
+    Supervisor(Declarations declarations, JobObservations observations, FtqProperties.Workers settings) {
+        this.observations = observations;
         this.declarations = declarations;
         declarations
                 .queues()
@@ -45,14 +44,20 @@ final class Supervisor {
                 .schedules()
                 .forEach(schedule -> pending.add(
                         new Task("schedule '" + schedule.name() + "'", () -> declarations.declare(schedule))));
-        List<WorkerMethod> methods = runsWorkers ? declarations.workers() : List.of();
+        List<WorkerMethod> methods = settings.enabled() ? declarations.workers() : List.of();
         this.hasWorkers = !methods.isEmpty();
+        WorkerMethod.conflicts(methods).forEach((queue, error) -> {
+            String subject = "workers of queue '" + queue + "'";
+            LOG.error(subject + ": " + error);
+            conflicts.put(subject, error);
+        });
         for (WorkerMethod method : methods) {
             pending.add(workerTask(
                     method,
                     observations.process(
                             method.queue().toString(),
-                            RunningJob.around(method.handler(declarations.beans(), declarations.bodies())))));
+                            RunningJob.around(method.handler(
+                                    declarations.beans(), declarations.bodies(), settings.strictFields())))));
         }
     }
 
@@ -69,17 +74,11 @@ final class Supervisor {
             return;
         }
         workers.removeIf(worker -> worker.ended().isDone());
-        workers.add(declarations.client().work(method.options(), handler, new WorkListener() {
-            @Override
-            public void dead(WorkItem item, Throwable why, Optional<Label> deadLetters) {
-                LOG.error(method + ": item " + item.id() + " is now a dead letter", why);
-            }
-
-            @Override
-            public void workerFailed(RuntimeException why) {
-                Supervisor.this.failed(workerTask(method, handler), why);
-            }
-        }));
+        WorkerLog log = new WorkerLog(
+                method.toString(),
+                observations.returns().of(method.queue()),
+                why -> failed(workerTask(method, handler), why));
+        workers.add(declarations.client().work(method.options(), handler, log));
     }
 
     /** Tries each pending task once. Blocks; for one thread at a time. */
@@ -131,6 +130,11 @@ final class Supervisor {
     /** Returns the reason for each queue, schedule and worker whose last attempt failed. */
     Map<String, String> problems() {
         return new TreeMap<>(problems);
+    }
+
+    /** Returns the error of each queue whose workers read different types. These workers run all the same. */
+    Map<String, String> conflicts() {
+        return conflicts;
     }
 
     /** Takes no more jobs, and interrupts those that outlast the grace period. Completes when all workers have ended. */

@@ -5,8 +5,11 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -24,6 +27,7 @@ import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
+import org.springframework.stereotype.Component;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -56,9 +60,44 @@ record WorkerMethod(String bean, Method method, List<Type> parameters, Label que
     static Map<Method, FtqWorker> annotated(Class<?> type) {
         MethodIntrospector.MetadataLookup<FtqWorker> lookup =
                 method -> AnnotatedElementUtils.findMergedAnnotation(method, FtqWorker.class);
-        return type.getName().startsWith("org.springframework.")
+        return isOfSpring(type.getName()) && !AnnotatedElementUtils.hasAnnotation(type, Component.class)
                 ? Map.of()
                 : MethodIntrospector.selectMethods(type, lookup);
+    }
+
+    /** Returns whether a class, or a package with its final dot, is part of Spring. Its sample applications are not. */
+    static boolean isOfSpring(String name) {
+        return name.startsWith("org.springframework.") && !name.startsWith("org.springframework.samples.");
+    }
+
+    /** Returns an error for each queue whose workers read different types, and so would take each other's jobs. */
+    static Map<Label, String> conflicts(List<WorkerMethod> workers) {
+        Map<Label, WorkerMethod> first = new HashMap<>();
+        Map<Label, String> errors = new TreeMap<>();
+        for (WorkerMethod worker : workers) {
+            if (worker.body().isEmpty()) {
+                continue;
+            }
+            WorkerMethod other = first.computeIfAbsent(worker.queue(), queue -> worker);
+            if (!other.body().equals(worker.body())) {
+                errors.putIfAbsent(
+                        worker.queue(),
+                        other.signature() + " and " + worker.signature()
+                                + " take each other's jobs; give each type its own queue, or use one method with named subtypes");
+            }
+        }
+        return errors;
+    }
+
+    private Optional<String> body() {
+        return parameters.stream()
+                .filter(each -> !each.equals(WorkItem.class))
+                .map(Type::getTypeName)
+                .findFirst();
+    }
+
+    private String signature() {
+        return bean + "." + method.getName() + "(" + body().orElse("") + ")";
     }
 
     private static WorkerMethod of(
@@ -93,7 +132,8 @@ record WorkerMethod(String bean, Method method, List<Type> parameters, Label que
     }
 
     /** Returns a handler that calls the method through the bean's proxy, so that {@code @Transactional} applies. */
-    WorkHandler handler(BeanFactory beans, Bodies bodies) {
+    WorkHandler handler(BeanFactory beans, Bodies bodies, boolean strictFields) {
+        RenamedFields fields = new RenamedFields(bodies.json(), toString(), strictFields);
         Object target = beans.getBean(bean);
         Method invocable = AopUtils.selectInvocableMethod(method, target.getClass());
         ReflectionUtils.makeAccessible(invocable);
@@ -102,7 +142,9 @@ record WorkerMethod(String bean, Method method, List<Type> parameters, Label que
                 invocable.invoke(
                         target,
                         parameters.stream()
-                                .map(type -> type.equals(WorkItem.class) ? item : bodies.read(item.bytes(), type))
+                                .map(type -> type.equals(WorkItem.class)
+                                        ? item
+                                        : fields.checked(item.bytes(), bodies.read(item.bytes(), type)))
                                 .toArray());
             } catch (InvocationTargetException e) {
                 ReflectionUtils.rethrowException(e.getTargetException());

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.jsontype.impl.LaissezFaireSubTypeValidator;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.TimeZone;
 import java.util.stream.Stream;
 import org.ftqueue.api.Item;
-import org.ftqueue.client.PermanentFailureException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -51,7 +54,7 @@ class JsonTest {
                 .isInstanceOf(List.class);
         byte[] chosen = bodies.write(new Chosen());
         assertThatThrownBy(() -> bodies.read(chosen, Open.class))
-                .isInstanceOf(PermanentFailureException.class)
+                .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("denied");
         assertThat(bodies.read(bodies.write(new Listed(1)), Closed.class)).isEqualTo(new Listed(1));
     }
@@ -66,6 +69,27 @@ class JsonTest {
             assertThatThrownBy(() -> bodies.read(Item.of(body), Task.class))
                     .hasMessageContaining("must not name a class");
         }
+    }
+
+    record Times(OffsetDateTime offset, ZonedDateTime zoned) {}
+
+    static Stream<Object> mappersWithDates() {
+        return Stream.of(
+                new ObjectMapper()
+                        .findAndRegisterModules()
+                        .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+                        .setTimeZone(TimeZone.getTimeZone("Asia/Tokyo")),
+                new JsonMapper());
+    }
+
+    @ParameterizedTest
+    @MethodSource("mappersWithDates")
+    void offsetsAndZonesArrive(Object mapper) {
+        Bodies bodies = bodiesOf(mapper);
+        Times sent = new Times(
+                OffsetDateTime.parse("2027-03-28T00:30+02:00"),
+                ZonedDateTime.parse("2027-03-28T00:30+01:00[Europe/Berlin]"));
+        assertThat(bodies.read(bodies.write(sent), Times.class)).isEqualTo(sent);
     }
 
     @Test

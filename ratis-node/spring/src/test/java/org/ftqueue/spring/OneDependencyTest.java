@@ -20,8 +20,8 @@ import org.springframework.util.ClassUtils;
 
 /** An application that has only the starter: no JDBC, no Actuator, and one Jackson. */
 class OneDependencyTest {
-    private static final Pattern OPTIONAL =
-            Pattern.compile("spring-jdbc|spring-orm|spring-boot-actuator|spring-boot-health|tools/jackson");
+    private static final Pattern OPTIONAL = Pattern.compile(
+            "spring-jdbc|spring-orm|spring-boot-actuator|spring-boot-health|micrometer-core|tools/jackson");
 
     @Test
     void itStartsAndRunsAJob() throws Exception {

@@ -98,10 +98,10 @@ class StarterTest {
     void aBodyThatCannotBeParsedIsADeadLetterAtOnce() {
         application.run(context -> {
             InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
-            ftq.push("receipts", "[{", "null", "", "[] []", "[{\"orderId\":\"x\"}]");
+            ftq.push("receipts", "[{", "", "[] []", "[{\"orderId\":\"x\"");
             ftq.runDueJobs();
             assertThat(ftq.deadLetters("receipts"))
-                    .hasSize(5)
+                    .hasSize(4)
                     .allSatisfy(item -> assertThat(item.failure().orElseThrow().reason())
                             .startsWith("the body is not a valid java.util.List<"));
         });
@@ -170,7 +170,8 @@ class StarterTest {
                     InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
                     CountDownLatch stopped = new CountDownLatch(1);
                     context.getBean(Mailer.class).also = item -> {
-                        context.getBean(FtqLifecycle.class).stop(stopped::countDown);
+                        context.getBean(FtqLifecycle.class).stop(() -> {});
+                        context.getBean(WorkersEnd.class).stop(stopped::countDown);
                         if (!finishes) {
                             new CountDownLatch(1).await();
                         }
@@ -190,8 +191,10 @@ class StarterTest {
     void aWorkerThatHasEndedIsReportedAndStartedAgain() {
         application.withPropertyValues("ftqueue.workers.enabled=false").run(context -> {
             InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
-            Supervisor supervisor =
-                    new Supervisor(context.getBean(Declarations.class), context.getBean(JobObservations.class), true);
+            Supervisor supervisor = new Supervisor(
+                    context.getBean(Declarations.class),
+                    context.getBean(JobObservations.class),
+                    new FtqProperties.Workers(true, Duration.ZERO, false));
             supervisor.runPending();
             ftq.client().destroy(QueueRef.of(Label.of("receipts")), true).join();
             assertThatThrownBy(ftq::runDueJobs).hasMessageContaining("a worker has ended");

@@ -2,15 +2,30 @@ package org.ftqueue.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.testing.FullNode;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -112,6 +127,137 @@ class TransactionsTest {
             assertThat(context.getBean(HealthCheck.class).check().details().get("refused"))
                     .asString()
                     .contains("missing=row 1: ");
+        });
+    }
+
+    @Test
+    void aMisspeltQueueMakesHealthDownAndAFullOneDoesNot() {
+        application(true)
+                .withBean("full", FtqQueue.class, () -> FtqQueue.named("full").maxItems(1))
+                .run(context -> {
+                    HealthCheck health = context.getBean(HealthCheck.class);
+                    commit(context, "full");
+                    commit(context, "full");
+                    assertThat(health.check().details()).containsOnlyKeys("refused");
+                    assertThat(health.check().status()).isEqualTo("UP");
+                    commit(context, "jbos");
+                    assertThat(health.check().details().get("missing"))
+                            .asString()
+                            .contains("[jbos]");
+                    assertThat(health.check().status()).isEqualTo("DOWN");
+                });
+    }
+
+    @Test
+    void aPurgeEmptiesTheOutbox() {
+        application(true).run(context -> {
+            InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
+            commit(context, "later");
+            ftq.purge();
+            assertThat(context.getBean(HealthCheck.class).check().details()).isEmpty();
+            ftq.create("later");
+            commit(context, "later");
+            assertThat(ftq.texts("later")).hasSize(1);
+        });
+    }
+
+    @Test
+    void gaugesShowTheSizeTheAgeAndTheRefusalsOfTheOutbox() {
+        application(true).run(context -> {
+            MeterRegistry meters = new SimpleMeterRegistry();
+            context.getBean(MeterBinder.class).bindTo(meters);
+            assertThat(meters.getMeters()).hasSize(3);
+            Gauge size = meters.get("ftqueue.outbox.size").gauge();
+            Gauge age = meters.get("ftqueue.outbox.age").gauge();
+            await().until(() -> size.value() == 0 && age.value() == 0);
+            commit(context, "missing");
+            commit(context, "missing");
+            JdbcTemplate database = new JdbcTemplate(context.getBean(DataSource.class));
+            database.update("UPDATE ftq_outbox SET created_at = created_at - INTERVAL '1' HOUR WHERE id = 1");
+            await().until(() -> size.value() == 2 && age.value() >= 3_600 && age.value() < 7_200);
+            assertThat(meters.get("ftqueue.outbox.refusals").gauge().value()).isOne();
+            database.execute("DROP TABLE ftq_outbox");
+            await().until(() -> Double.isNaN(size.value()));
+        });
+    }
+
+    /** The first pushes also come before the declaration of their queue. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSilentClusterHoldsNoConnection(boolean outbox) {
+        try (FullNode node = new FullNode()) {
+            CompletableFuture<Boolean> answers = new CompletableFuture<>();
+            node.refuse(step -> !answers.join());
+            application(outbox)
+                    .withPropertyValues("ftqueue.in-memory=false", "spring.datasource.hikari.maximum-pool-size=1")
+                    .withBean(FtqClient.class, node::client)
+                    .run(context -> {
+                        FtqTemplate jobs = context.getBean(FtqTemplate.class);
+                        TransactionTemplate transactions = context.getBean(TransactionTemplate.class);
+                        try {
+                            assertThat(CompletableFuture.runAsync(() -> {
+                                        transactions.executeWithoutResult(status -> jobs.push("jobs", "a"));
+                                        transactions.executeWithoutResult(status -> {
+                                            jobs.push("jobs", "b");
+                                            afterCompletion(() -> jobs.push("jobs", "c"));
+                                        });
+                                    }))
+                                    .succeedsWithin(Duration.ofMinutes(1));
+                        } finally {
+                            answers.complete(true);
+                        }
+                        QueueRef queue = QueueRef.of(Label.of("jobs"));
+                        await().atMost(Duration.ofMinutes(1))
+                                .ignoreExceptions()
+                                .until(() -> node.client().size(queue).join() == 3);
+                        if (!outbox) {
+                            assertThat(node.client().pop(queue, 3).join())
+                                    .map(Item::text)
+                                    .containsExactly("a", "b", "c");
+                        }
+                    });
+        }
+    }
+
+    @Test
+    void withoutTheOutboxTheJobsThatWaitForTheClusterAreBounded() {
+        try (FullNode node = new FullNode("jobs")) {
+            CompletableFuture<Boolean> answers = new CompletableFuture<>();
+            node.refuse(step -> step instanceof QueueCommand.Push && answers.join());
+            application(false)
+                    .withPropertyValues("ftqueue.in-memory=false")
+                    .withBean(FtqClient.class, node::client)
+                    .run(context -> {
+                        Runnable large = () -> context.getBean(TransactionTemplate.class)
+                                .executeWithoutResult(status ->
+                                        context.getBean(FtqTemplate.class).push("jobs", new byte[1 << 20]));
+                        try (LogLines log = new LogLines()) {
+                            try {
+                                Collections.nCopies(64, large).forEach(Runnable::run);
+                                assertThatThrownBy(large::run).hasMessageContaining("64 MiB of committed jobs wait");
+                            } finally {
+                                answers.complete(true);
+                            }
+                            await().atMost(Duration.ofMinutes(1))
+                                    .until(() -> log.lines().size() == 64);
+                            assertThat(log.lines()).allMatch(line -> line.contains("queue 'jobs' may be lost"));
+                        }
+                        commit(context, "jobs");
+                    });
+        }
+    }
+
+    private static void commit(BeanFactory beans, String queue) {
+        beans.getBean(TransactionTemplate.class)
+                .executeWithoutResult(status -> beans.getBean(FtqTemplate.class).push(queue, "a"));
+    }
+
+    private static void afterCompletion(Runnable action) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCompletion(int status) {
+                action.run();
+            }
         });
     }
 

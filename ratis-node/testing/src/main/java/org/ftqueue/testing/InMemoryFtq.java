@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.ftqueue.api.BatchInfo;
@@ -40,6 +41,7 @@ public final class InMemoryFtq implements AutoCloseable {
 
     private final KitThread thread = new KitThread();
     private final ConcurrentLinkedQueue<Runnable> jobs = new ConcurrentLinkedQueue<>();
+    private final List<Runnable> purges = new CopyOnWriteArrayList<>();
     private final MemoryNode node;
     private final SteppedWorkers workers;
 
@@ -195,8 +197,14 @@ public final class InMemoryFtq implements AutoCloseable {
         return items;
     }
 
+    /** Makes each {@link #purge} begin with this action. The Spring Boot starter empties its outbox in this way. */
+    public void beforePurge(Runnable action) {
+        purges.add(action);
+    }
+
     /** Deletes all items, also dead and done ones, and all batches. Queues, schedules, deduplication keys and the time stay. */
     public void purge() {
+        purges.forEach(Runnable::run);
         // Batches go first: purging their members would push their follow-ups.
         client().batches()
                 .list()
