@@ -1,29 +1,29 @@
 package org.ftqueue.it;
 
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
-import java.time.Duration;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
-import org.ftqueue.api.Label;
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import javax.sql.DataSource;
+import org.ftqueue.api.Label;
 import org.ftqueue.it.process.Postgres;
 import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.OutboxCases;
@@ -139,7 +139,10 @@ class PostgresOutboxIT extends OutboxCases {
                     Outbox.push(connection, "jobs", "b");
                     AtomicInteger left = new AtomicInteger(stray);
                     OutboxRelay relay = new OutboxRelay(
-                            routing(standby, sql -> !sql.matches("(?s).*(INSERT|UPDATE|DELETE) .*") && left.decrementAndGet() == 0),
+                            routing(
+                                    standby,
+                                    sql -> !sql.matches("(?s).*(INSERT|UPDATE|DELETE) .*")
+                                            && left.decrementAndGet() == 0),
                             ftq.client());
                     Throwable failure = catchThrowable(relay::flush);
                     new OutboxRelay(pool, ftq.client()).flush();
