@@ -22,6 +22,7 @@ import org.ftqueue.wire.queue.QueueOps;
 public final class FullNode implements AutoCloseable {
     private final FtqClient client;
     private volatile Predicate<QueueCommand> refused = step -> false;
+    private volatile boolean readsDenied;
 
     /** Starts with these queues, and with enough space. */
     public FullNode(String... queues) {
@@ -32,6 +33,11 @@ public final class FullNode implements AutoCloseable {
                 if (frame instanceof ClientFrame.Submit submit && refuses(submit.envelope())) {
                     replies.accept(new NodeFrame.Answer(
                             submit.correlation(), Outcome.rejected(Reason.NO_SPACE, "the disk is full")));
+                } else if (readsDenied
+                        && frame instanceof ClientFrame.Submit read
+                        && read.envelope().kind() == Envelope.Kind.READ) {
+                    replies.accept(new NodeFrame.Answer(
+                            read.correlation(), Outcome.rejected(Reason.ACCESS_DENIED, "the right read is missing")));
                 } else {
                     node.handle(frame, replies);
                 }
@@ -56,6 +62,11 @@ public final class FullNode implements AutoCloseable {
     /** From now on, refuses each request that adds to the state and has such a step. */
     public void refuse(Predicate<QueueCommand> steps) {
         refused = steps;
+    }
+
+    /** Sets whether reads are answered as for a client without the right to them. */
+    public void denyReads(boolean denied) {
+        readsDenied = denied;
     }
 
     private boolean refuses(Envelope request) {

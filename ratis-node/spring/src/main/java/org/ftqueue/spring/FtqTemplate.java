@@ -149,6 +149,7 @@ public class FtqTemplate {
 
     /** As {@link #pushResult(WorkItem, String, Object)}, with options. */
     public void pushResult(WorkItem item, String queue, Object job, PushOptions options) {
+        options.batch().ifPresent(batch -> RunningJob.onThisThread().ifPresent(running -> running.addsTo(batch)));
         observations.push(
                 queue,
                 options,
@@ -175,8 +176,7 @@ public class FtqTemplate {
 
     /** As {@link #openBatch(String, String, Object)}. {@code settings} can add a time limit, and outside a transaction a parent. */
     public PushOptions openBatch(String name, String queue, Object followUp, UnaryOperator<BatchDefinition> settings) {
-        BatchDefinition batch =
-                settings.apply(new BatchDefinition(Label.of(name), Label.of(queue), bodies.write(followUp)));
+        BatchDefinition batch = settings.apply(definition(name, queue, followUp));
         if (inTransaction()) {
             outboxForBatches().write(transaction -> Outbox.openBatch(transaction, batch));
         } else {
@@ -186,12 +186,38 @@ public class FtqTemplate {
     }
 
     /**
+     * Opens a batch in the step that acknowledges this item, and drops it as {@link #pushResult(WorkItem, String, Object)} drops a job. If the
+     * item is a member of a batch, that is the parent. Does not block.
+     *
+     * @return the options that make a {@code pushResult} a member
+     */
+    public PushOptions openBatch(WorkItem item, String name, String queue, Object followUp) {
+        return openBatch(item, name, queue, followUp, UnaryOperator.identity());
+    }
+
+    /** As {@link #openBatch(WorkItem, String, String, Object)}. {@code settings} can add a time limit, or choose another parent. */
+    public PushOptions openBatch(
+            WorkItem item, String name, String queue, Object followUp, UnaryOperator<BatchDefinition> settings) {
+        BatchDefinition alone = definition(name, queue, followUp);
+        BatchDefinition batch = settings.apply(item.batch().map(alone::inBatch).orElse(alone));
+        RunningJob.followingTransactions(item).openBatch(batch);
+        return PushOptions.NONE.inBatch(batch.name());
+    }
+
+    /** Closes a batch in the step that acknowledges this item, after the results so far, unless the transaction rolls back. Does not block. */
+    public void closeBatch(WorkItem item, String name) {
+        RunningJob.followingTransactions(item).closeBatch(Label.of(name));
+    }
+
+    /**
      * Closes a batch, after the members of this transaction and of committed ones. In a transaction, this goes to the outbox. Blocks.
      *
-     * @throws IllegalStateException in a transaction without an outbox; outside one, if members stay in the outbox for {@code ftqueue.timeout}
+     * @throws IllegalStateException in a transaction without an outbox; outside one, if members stay in the outbox for {@code ftqueue.timeout};
+     *     in a worker method, if its results are members of the batch
      */
     public void closeBatch(String name) {
         Label batch = Label.of(name);
+        RunningJob.onThisThread().ifPresent(job -> job.checkClose(batch));
         if (inTransaction()) {
             outboxForBatches().write(transaction -> Outbox.closeBatch(transaction, batch));
             return;
@@ -222,6 +248,10 @@ public class FtqTemplate {
                     "a transaction needs the outbox to open or close a batch; open it before the transaction, and close it after the commit");
         }
         return outbox;
+    }
+
+    private BatchDefinition definition(String name, String queue, Object followUp) {
+        return new BatchDefinition(Label.of(name), Label.of(queue), bodies.write(followUp));
     }
 
     private QueueCommand.Push command(Label queue, Object job, PushOptions options) {

@@ -29,7 +29,7 @@ final class PushAfterCommit {
     private static final int MAX_MIB = 64;
 
     /** An estimate of what the client holds for a command besides its bytes. */
-    private static final int OVERHEAD_BYTES = 1 << 10;
+    private static final long OVERHEAD_BYTES = 1 << 10;
 
     private final Declarations declarations;
     private final AtomicLong unconfirmedBytes = new AtomicLong();

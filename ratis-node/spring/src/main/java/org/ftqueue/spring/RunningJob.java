@@ -1,10 +1,13 @@
 package org.ftqueue.spring;
 
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.ftqueue.api.Label;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +20,9 @@ final class RunningJob {
     private static final ThreadLocal<RunningJob> CURRENT = new ThreadLocal<>();
 
     private final WorkItem item;
+
+    /** The batches, other than the item's own, that must still be open when the job is acknowledged. */
+    private final Set<Label> joined = new HashSet<>();
 
     /** Marks a transaction that began before the job and outlasts it: that of a test which runs jobs on its own thread. */
     private @Nullable TransactionSynchronization surrounding;
@@ -83,6 +89,21 @@ final class RunningJob {
         if (item.wasInterrupted() && Thread.currentThread().isInterrupted()) {
             refusedCommit = new CancellationException("the job was interrupted, so its transaction is rolled back");
             throw refusedCommit;
+        }
+    }
+
+    /** Notes that a result is a member of this batch. */
+    void addsTo(Label batch) {
+        if (!item.batch().equals(Optional.of(batch))) {
+            joined.add(batch);
+        }
+    }
+
+    /** Throws if a close that does not wait for the acknowledgement would overtake the job's results. */
+    void checkClose(Label batch) {
+        if (joined.contains(batch)) {
+            throw new IllegalStateException("batch '" + batch
+                    + "' would be closed before the results of this job join it; call closeBatch with the WorkItem");
         }
     }
 

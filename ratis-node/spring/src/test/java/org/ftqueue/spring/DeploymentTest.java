@@ -1,6 +1,7 @@
 package org.ftqueue.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
@@ -17,6 +18,7 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
+import org.ftqueue.testing.FullNode;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -163,6 +165,24 @@ class DeploymentTest {
             assertThat(declared(ftq, mail.maxDeliveries(5).maxItems(7))).isEqualTo(options(5, "all.dead"));
             assertThat(declared(ftq, mail.deadLetters("other.dead"))).isEqualTo(options(5, "other.dead"));
             assertThat(declared(ftq, mail.rate("1/s"))).isEqualTo(options(5, "other.dead"));
+        }
+    }
+
+    @Test
+    void aDeclarationThatMayNotReadItsQueueWarnsOrIsRefused() {
+        try (FullNode node = new FullNode("mail");
+                LogLines log = new LogLines()) {
+            FtqQueue mail = FtqQueue.named("mail");
+            node.denyReads(true);
+            mail.deadLetters("all.dead").maxDeliveries(9).configure(node.client());
+            assertThat(log.lines()).isEmpty();
+            assertThatThrownBy(() -> mail.deadLetters("all.dead").configure(node.client()))
+                    .hasMessageContaining("the right read");
+            mail.maxDeliveries(5).configure(node.client());
+            assertThat(log.lines()).singleElement().asString().contains("resets its dead-letter queue");
+            node.denyReads(false);
+            assertThat(node.client().details(QueueRef.of(mail.label())).join().options())
+                    .isEqualTo(new QueueOptions(5, Optional.empty()));
         }
     }
 

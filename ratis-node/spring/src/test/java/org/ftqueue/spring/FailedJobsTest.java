@@ -285,6 +285,49 @@ class FailedJobsTest {
     }
 
     @Test
+    void aChildBatchFollowsItsTransactionAndHoldsItsParent() {
+        ftq.create("parts");
+        context.getBean(Script.class).handler = item -> {
+            fails(() -> service.required(() -> {
+                split(item, "rolled-back");
+                throw new IOException();
+            }));
+            service.required(() -> split(item, "child"));
+        };
+        jobs.push("plain", "job", jobs.openBatch("parent", "results", "parent is done"));
+        jobs.closeBatch("parent");
+        ftq.runDueJobs();
+        assertThat(ftq.client().batches().list().join())
+                .map(batch -> batch.name().toString())
+                .containsExactlyInAnyOrder("parent", "child");
+        assertThat(ftq.texts("parts")).containsExactly("child");
+        assertThat(ftq.texts("results")).isEmpty();
+
+        ftq.client().work("parts", item -> {});
+        ftq.runDueJobs();
+        assertThat(ftq.texts("results")).containsExactly("child is done");
+        ftq.client().work("results", item -> step(item.text()));
+        ftq.runDueJobs();
+        assertThat(steps()).containsExactly("child is done", "parent is done");
+    }
+
+    private void split(WorkItem item, String name) {
+        jobs.pushResult(item, "parts", name, jobs.openBatch(item, name, "results", name + " is done"));
+        jobs.closeBatch(item, name);
+    }
+
+    @Test
+    void aCloseThatWouldOvertakeTheResultsIsRefused() {
+        run("method", item -> {
+            jobs.pushResult(item, "results", "member", jobs.openBatch("early", "results", "done"));
+            jobs.closeBatch("early");
+        });
+        assertThat(ftq.items("method").get(0).failure().orElseThrow().reason())
+                .contains("closeBatch with the WorkItem");
+        assertThat(ftq.texts("results")).isEmpty();
+    }
+
+    @Test
     void aJobThatATransactionalTestRunsHasItsResults() {
         template().executeWithoutResult(test -> {
             run("method", item -> jobs.pushResult(item, "results", "a"));
