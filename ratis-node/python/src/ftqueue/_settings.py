@@ -1,14 +1,17 @@
 """Finds the cluster and the credentials in the arguments of `connect`, the environment, and the state of ftq."""
 
+import hashlib
 import json
 import os
 import re
+import shlex
 from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from uuid import UUID
 
+from . import _plain_yaml
 from ._tls import Tls
 from .commands import Duration, _as_seconds
 
@@ -96,37 +99,36 @@ def _current_cluster() -> tuple[str, dict[str, str], UUID | None]:
     current = _read(state / "current").strip()
     if not current:
         raise ValueError("no cluster is chosen: pass HOST:PORT, set FTQ_CONNECT, or start one with 'ftq local start'")
+    if current.startswith("udp://") or os.path.exists(os.path.join(current, "group.yaml")):
+        remedy = "choose a Raft cluster with 'ftq use', or start one with 'ftq local start'"
+        raise ValueError(f"the current cluster of ftq is a sequencer group, which Python does not support; {remedy}")
     if Path(current).is_absolute():
-        return _cluster_in(Path(current))
+        return _cluster_in(Path(current), state / "resolved")
     rows = [line.split("\t") for line in _read(state / "certificates").splitlines()]
     fields = next((row[1:] for row in rows if row[0] == current), [])
     return current, {name: value for name, value in zip(_CREDENTIALS, fields, strict=False) if value}, None
 
 
-def _cluster_in(directory: Path) -> tuple[str, dict[str, str], UUID | None]:
-    """Reads the few keys of cluster.yaml that a client needs. The standard library has no YAML parser."""
-    text = re.sub(r"(?m)(^|\s)#[^'\"\n]*$|^\s*#.*", "", _read(directory / "cluster.yaml"))
-    nodes = [node for node in re.split(r"(?m)^\s*-\s|\{", text) if _value(node, "binary")]
-    if not nodes:
-        raise ValueError(f"the current cluster of ftq has no nodes in {directory / 'cluster.yaml'}; set FTQ_CONNECT")
-    hosts = [(_value(node, "host") or "127.0.0.1", _value(node, "binary")) for node in nodes]
-    addresses = ",".join(f"[{host}]:{port}" if ":" in host else f"{host}:{port}" for host, port in hosts)
-    credentials = {name: str(directory / path) for name in ("certificate", "authority") if (path := _value(text, name))}
-    if credentials:
+def _cluster_in(directory: Path, resolved: Path) -> tuple[str, dict[str, str], UUID | None]:
+    """The standard library has no YAML parser, so ftq writes what a client needs of cluster.yaml into the file `resolved`."""
+    file = directory / "cluster.yaml"
+    if not (text := _read(file)):
+        raise ValueError(f"the current cluster of ftq has no nodes in {file}; set FTQ_CONNECT")
+    written = dict(line.partition("\t")[::2] for line in _read(resolved).split("\n"))
+    is_current = (written.get("file"), written.get("sha256")) == (str(file), hashlib.sha256(file.read_bytes()).hexdigest())
+    values = written if is_current else _plain_yaml.read(text)
+    if not values:
+        remedy = f"run 'ftq use {shlex.quote(str(directory))}' with ftq 0.5.0 or later, or set FTQ_CONNECT"
+        raise ValueError(f"ftq has not resolved the addresses in {file}; {remedy}")
+    credentials = {name: str(directory / values[name]) for name in ("certificate", "authority") if name in values}
+    if "certificate" in credentials:
         credentials["certificate"] += "/admin.pem"
     # Another local cluster may use the same ports while this one is stopped.
     ids = set()
-    for identity in (directory / _value(text, "data")).glob("*/node.json"):
+    for identity in (directory / values.get("data", "")).glob("*/node.json"):
         with suppress(ValueError, KeyError):
             ids.add(UUID(json.loads(_read(identity))["clusterId"]))
-    return addresses, credentials, ids.pop() if len(ids) == 1 else None
-
-
-def _value(yaml: str, key: str) -> str:
-    match = re.search(rf"""(?:^|[\s,{{]){key}: *(?:'((?:[^']|'')*)'|("(?:[^"\\]|\\.)*")|([^,}}\r\n]*))""", yaml)
-    if not match:
-        return ""
-    return str(json.loads(match[2])) if match[2] else (match[1] or "").replace("''", "'") or (match[3] or "").strip()
+    return values.get("addresses", ""), credentials, ids.pop() if len(ids) == 1 else None
 
 
 def _read(file: Path) -> str:

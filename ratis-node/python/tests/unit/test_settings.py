@@ -1,5 +1,6 @@
 """Where `connect` finds the cluster."""
 
+import hashlib
 import json
 import os
 import re
@@ -45,6 +46,33 @@ class SettingsTest(unittest.TestCase):
             self.assertEqual((resolve().addresses, resolve().cluster_id), (["[::1]:7201", "127.0.0.1:7202"], cluster_id))
         (cluster / "cluster.yaml").write_bytes((REPOSITORY / "conf/raft-3.yaml").read_bytes())
         self.assertEqual(resolve().addresses, [f"127.0.0.1:720{i}" for i in (1, 2, 3)])
+
+    def test_a_file_that_ftq_has_not_resolved_is_read_rightly_or_refused(self):
+        (self.state / "current").write_text(f"{self.home}\n")
+        cases = (REPOSITORY / "ratis-node/client/src/test/resources/cluster-files.txt").read_text().split("\n== ")[1:]
+        self.assertTrue(cases)
+        for expected, text in (case.split("\n", 1) for case in cases):
+            (self.home / "cluster.yaml").write_text(text)
+            with self.subTest(text):
+                if expected == "refused":
+                    self.assertRaisesRegex(ValueError, "has not resolved .* run 'ftq use ", resolve)
+                else:
+                    self.assertEqual(resolve().addresses, expected.split(","))
+
+    def test_what_ftq_has_resolved_counts_until_the_file_changes(self):
+        file, text = self.home / "cluster.yaml", b"nodes: [{host: &h 127.0.0.2, binary: 7201}]"
+        file.write_bytes(text)
+        (self.state / "current").write_text(f"{self.home}\n")
+        (self.state / "resolved").write_text(f"file\t{file}\nsha256\t{hashlib.sha256(text).hexdigest()}\naddresses\t127.0.0.2:7201\n")
+        self.assertEqual(resolve().addresses, ["127.0.0.2:7201"])
+        file.write_bytes(text.replace(b"7201", b"7202"))
+        self.assertRaisesRegex(ValueError, "has not resolved", resolve)
+
+    def test_a_sequencer_group_is_named_as_the_cause(self):
+        (self.home / "group.yaml").touch()
+        for current in (self.home, "udp://127.0.0.1:9000"):
+            (self.state / "current").write_text(f"{current}\n")
+            self.assertRaisesRegex(ValueError, "sequencer group, which Python does not support; choose", resolve)
 
     def test_wrong_settings_say_what_is_right_and_show_no_secret(self):
         for address in ("", "localhost", "http://h:1", "udp://h:9000", "h:0", "h:65536"):

@@ -4,54 +4,71 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.ftqueue.text.ShellWord;
 import org.ftqueue.text.TextLines;
 
-/** Reads the few keys that a client needs from the directory of a local cluster. The client's jar has no YAML parser. Immutable. */
+/**
+ * The addresses and paths of a cluster that ftq knows by its directory. The client's jar has no YAML parser, so ftq writes them into its
+ * file {@code resolved}. If that is missing or outdated, {@link PlainYaml} reads the cluster's file. Immutable.
+ */
 final class ClusterDirectory {
-    private static final String FILE = "cluster.yaml";
     private static final int LONGEST_FILE = 1 << 20;
-    private static final Pattern COMMENT = Pattern.compile("(?m)(^|\\s)#[^'\"\n]*$|^ *#.*");
-    private static final Pattern NODE_START = Pattern.compile("(?m)^ *-\\s|\\{");
     private static final Pattern CLUSTER_ID = Pattern.compile("\"clusterId\"\\s*:\\s*\"([0-9a-f-]{36})\"");
 
     private final Path directory;
-    private final String yaml;
+    private final Map<String, String> values;
 
-    ClusterDirectory(Path directory) throws IOException {
+    /**
+     * Reads files.
+     *
+     * @param resolved the file that 'ftq use' writes
+     * @throws IOException if the addresses are not certain
+     */
+    ClusterDirectory(Path directory, Path resolved) throws IOException {
         this.directory = directory;
-        this.yaml = COMMENT.matcher(read(directory.resolve(FILE))).replaceAll("");
+        Path group = directory.resolve("group.yaml");
+        Path file = Files.exists(group) ? group : directory.resolve("cluster.yaml");
+        String yaml = read(file);
+        if (yaml.isEmpty()) {
+            throw new IOException("the current cluster of ftq has no nodes in " + file + "; set FTQ_CONNECT");
+        }
+        Map<String, String> written = new HashMap<>();
+        read(resolved)
+                .lines()
+                .map(line -> line.split("\t", 2))
+                .filter(row -> row.length == 2)
+                .forEach(row -> written.put(row[0], row[1]));
+        boolean current =
+                file.toString().equals(written.get("file")) && sha256(file).equals(written.get("sha256"));
+        this.values = current
+                ? written
+                : PlainYaml.read(yaml)
+                        .orElseThrow(() -> new IOException("ftq has not resolved the addresses in " + file
+                                + "; run 'ftq use " + ShellWord.of(directory) + "' with ftq 0.5.0 or later, or set FTQ_CONNECT"));
     }
 
     /** Returns at least one address. They have the cluster's id, since another cluster may use the ports while this one is stopped. */
     List<NodeAddress> nodes() throws IOException {
         Optional<UUID> id = clusterId();
-        List<NodeAddress> nodes = NODE_START
-                .splitAsStream(yaml)
-                .flatMap(node -> address(node).stream())
+        return NodeAddress.parseList(values.getOrDefault("addresses", "")).stream()
                 .map(address -> address.inCluster(id))
                 .toList();
-        if (nodes.isEmpty()) {
-            throw new IOException(
-                    "the current cluster of ftq has no nodes in " + directory.resolve(FILE) + "; set FTQ_CONNECT");
-        }
-        return nodes;
-    }
-
-    private static Optional<NodeAddress> address(String node) {
-        return value(node, "binary")
-                .map(port -> new NodeAddress(value(node, "host").orElse("127.0.0.1"), Integer.parseInt(port)));
     }
 
     /** Returns the path that a key names; empty if the key is missing. */
     Optional<Path> path(String key) {
-        return value(yaml, key).map(directory::resolve);
+        return Optional.ofNullable(values.get(key)).map(directory::resolve);
     }
 
     private Optional<UUID> clusterId() throws IOException {
@@ -70,20 +87,12 @@ final class ClusterDirectory {
         return ids.size() == 1 ? ids.stream().findAny() : Optional.empty();
     }
 
-    private static Optional<String> value(String yaml, String key) {
-        Matcher value = Pattern.compile(
-                        "(?:^|[\\s,{])" + key + ": *(?:'((?:[^']|'')*+)'|\"((?:[^\"\\\\]|\\\\.)*+)\"|([^,}\n]+))")
-                .matcher(yaml);
-        if (!value.find()) {
-            return Optional.empty();
+    private static String sha256(Path file) throws IOException {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
         }
-        if (value.group(1) != null) {
-            return Optional.of(value.group(1).replace("''", "'"));
-        }
-        return Optional.of(
-                value.group(2) != null
-                        ? value.group(2).translateEscapes()
-                        : value.group(3).strip());
     }
 
     /** Returns the text of a small file; nothing if the file is missing or may not be read. */

@@ -69,7 +69,7 @@ final class ClusterDiscovery {
             throw new IOException("none is chosen; set FTQ_CONNECT to HOST:PORT, or start one with 'ftq local start'");
         }
         if (current.startsWith("/")) {
-            ClusterDirectory cluster = new ClusterDirectory(Path.of(current));
+            ClusterDirectory cluster = new ClusterDirectory(Path.of(current), state.resolve("resolved"));
             cluster.path("certificate")
                     .ifPresent(all -> credentials.put(
                             CERTIFICATE, all.resolve("admin.pem").toString()));

@@ -53,6 +53,22 @@ class ClusterDiscoveryTest {
     }
 
     @Test
+    void aFileThatFtqHasNotResolvedIsReadRightlyOrRefused() throws IOException {
+        write(CURRENT, home + "\n");
+        List<String> cases = List.of(
+                Files.readString(Path.of("src/test/resources/cluster-files.txt")).split("\n== "));
+        assertThat(cases.subList(1, cases.size())).isNotEmpty().allSatisfy(each -> {
+            String[] expectedAndText = each.split("\n", 2);
+            write("cluster.yaml", expectedAndText[1]);
+            if (expectedAndText[0].equals("refused")) {
+                assertThatThrownBy(() -> find("FTQ_CONNECT", "")).hasMessageContaining("run 'ftq use ");
+            } else {
+                assertThat(NodeAddress.join(find("FTQ_CONNECT", ""))).isEqualTo(expectedAndText[0].replace(",", ", "));
+            }
+        });
+    }
+
+    @Test
     void mistakesAreNamedWithoutSecrets() throws IOException {
         String secret = "1".repeat(64);
         assertThatThrownBy(() -> find("FTQ_CONNECT", "")).hasMessageContaining("ftq local start");

@@ -99,7 +99,13 @@ public final class StateDirectory {
     public Known makeCurrent(ClusterPlace place, String wish) {
         Known known = clusters.add(place, wish);
         current.set(place.text());
+        resolveForClients();
         return known;
+    }
+
+    private void resolveForClients() {
+        ResolvedCluster.write(
+                path.resolve("resolved"), current.stored().map(ClusterPlace::new).flatMap(ClusterPlace::directory));
     }
 
     /** Whether it is the current cluster of this process, and whether it is that of processes that begin now. */
@@ -110,6 +116,7 @@ public final class StateDirectory {
     /** Where the one is the current cluster, the other one is afterwards; without another one, none is. */
     public void replaceCurrent(ClusterPlace before, Optional<ClusterPlace> after) {
         current.replace(before.text(), after.map(ClusterPlace::text));
+        resolveForClients();
     }
 
     /** Whether the current cluster was chosen in this process, which counts more than {@code FTQ_CONNECT}. */
