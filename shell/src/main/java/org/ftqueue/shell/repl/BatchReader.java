@@ -86,7 +86,7 @@ public final class BatchReader {
             if (statement.leaves()) {
                 return false;
             }
-            statement.warning().ifPresent(errors::remark);
+            statement.warning().ifPresent(warning -> errors.remark("ftq: " + warning));
             int code = runner.run(statement.words());
             boolean failed = code != 0 && !statement.ignoreFailure();
             firstFailure = failed && firstFailure == 0 ? code : firstFailure;

@@ -101,7 +101,7 @@ public final class LineParser {
     private void quoted(char quote) throws LineSyntaxException {
         int column = at;
         if (quote == '"' && followsBracket()) {
-            warning = Optional.of("ftq: the \" in column " + column
+            warning = Optional.of("the \" in column " + column
                     + " is removed, as in a shell; put JSON in single quotes: '{\"a\": 1}'");
         }
         StringBuilder text = word();

@@ -64,11 +64,16 @@ public final class PromptLoop {
             errors.failure(e.getMessage());
             return true;
         }
+        Optional<String> mistake =
+                statements.stream().flatMap(one -> one.warning().stream()).findFirst();
+        if (mistake.isPresent()) {
+            errors.failure("the line was not run: " + mistake.get());
+            return true;
+        }
         for (Statement statement : statements) {
             if (statement.leaves()) {
                 return false;
             }
-            statement.warning().ifPresent(errors::remark);
             int code = runner.run(statement.words());
             // Who presses Ctrl-C means all that is left of the line.
             if (code == ExitCode.INTERRUPTED.code() || code != 0 && !statement.ignoreFailure()) {

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param words         its arguments, at least one
  * @param ignoreFailure it was written with a {@code -} in front
- * @param warning       to print before it runs
+ * @param warning       a likely mistake: a script prints it and goes on, and a prompt refuses the line
  */
 public record Statement(List<String> words, boolean ignoreFailure, Optional<String> warning) {
     /** A statement without a warning. */

@@ -40,6 +40,14 @@ class PromptLoopTest {
     }
 
     @Test
+    void aLineWithUnquotedJsonIsRefusedWhole() throws IOException {
+        Deque<String> lines = new ArrayDeque<>(List.of("a; push {\"to\": \"ann\", \"n\": 1}", "b"));
+        loop(() -> Optional.ofNullable(lines.poll())).run();
+        assertThat(run).containsExactly("b");
+        assertThat(err.toString(UTF_8)).startsWith("ftq: the line was not run").contains("put JSON in single quotes");
+    }
+
+    @Test
     void neitherIsOneThatSomethingElseDecoded() throws IOException {
         Deque<String> lines = new ArrayDeque<>(List.of("push Gr\uFFFD\uFFFDe", "b"));
         loop(() -> Optional.ofNullable(lines.poll())).run();
