@@ -62,6 +62,17 @@ class ChatIT {
     }
 
     @Test
+    void aRegularExpressionThatMatchesNoNameAsWildcardsGetsAHint() {
+        accounts("quentin");
+        Ended wildcards = DESK.inProcess().run("chat", "list", "qu.*");
+        assertThat(wildcards.code()).isZero();
+        assertThat(wildcards.out()).isEmpty();
+        assertThat(wildcards.err()).contains("add --regex");
+        assertThat(DESK.inProcess().run("chat", "list", "qu.*", "--regex").out()).contains("quentin");
+        assertThat(DESK.inProcess().run("chat", "list", "qux*")).isEqualTo(new Ended(0, "", ""));
+    }
+
+    @Test
     void theDeathOfTheNodeIsToldAndSurvived() {
         accounts("elsa", "fay");
         TerminalSession elsa = open("elsa");

@@ -1,5 +1,7 @@
 package org.ftqueue.shell.command.chat;
 
+import java.util.List;
+import java.util.regex.Pattern;
 import org.ftqueue.api.AccountPage.AccountSummary;
 import org.ftqueue.api.NamePattern;
 import org.ftqueue.shell.environment.ExitCode;
@@ -26,6 +28,7 @@ import picocli.CommandLine.Parameters;
             "  ftq chat list -o json"
         })
 final class ChatList extends ShellCommand {
+    private static final Pattern REGEX_SIGN = Pattern.compile("\\.[*?]|[\\[(|+^$]|\\\\[dws]");
     private static final Table<AccountSummary> TABLE = new Table<AccountSummary>()
             .column(Column.everywhere("id"), AccountSummary::id)
             .column(Column.everywhere("name"), AccountSummary::name)
@@ -47,6 +50,12 @@ final class ChatList extends ShellCommand {
         NamePattern.Syntax syntax =
                 regularExpression ? NamePattern.Syntax.REGULAR_EXPRESSION : NamePattern.Syntax.WILDCARD;
         NamePattern names = Invocation.checked(() -> new NamePattern(syntax, pattern));
-        return shell.print(TABLE.of("accounts", new ChatOperations(shell).accounts(names)));
+        List<AccountSummary> accounts = new ChatOperations(shell).accounts(names);
+        ExitCode code = shell.print(TABLE.of("accounts", accounts));
+        if (accounts.isEmpty() && !regularExpression && REGEX_SIGN.matcher(pattern).find()) {
+            shell.output()
+                    .remark("no name matches: a pattern has only the wildcards * and ?; for a regular expression, add --regex");
+        }
+        return code;
     }
 }
