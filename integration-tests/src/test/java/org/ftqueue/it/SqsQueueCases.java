@@ -88,10 +88,7 @@ abstract class SqsQueueCases {
         for (String name : List.of("two words", "x".repeat(81), "standard.fifo")) {
             assertInvalidParameter(() -> SqsTestQueue.create(sqs(), name, Map.of()));
         }
-        assertError(
-                InvalidAttributeNameException.class,
-                "InvalidAttributeName",
-                () -> SqsTestQueue.create(sqs(), "no-suffix", Map.of("FifoQueue", "true")));
+        assertInvalidParameter(() -> SqsTestQueue.create(sqs(), "no-suffix", Map.of("FifoQueue", "true")));
         assertError(InvalidAttributeNameException.class, "InvalidAttributeName", () -> queue.set("Colour", "red"));
         assertError(
                 InvalidAttributeValueException.class, "InvalidAttributeValue", () -> queue.set("DelaySeconds", "901"));

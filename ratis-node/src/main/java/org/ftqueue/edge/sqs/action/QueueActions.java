@@ -73,7 +73,7 @@ record QueueActions(Call call) {
             Map<String, String> tags,
             List<String> untagged) {
         String fifo = attributes.get(FIFO);
-        if (Boolean.parseBoolean(fifo) && !QueueNames.isFifo(queue)) {
+        if (!create && Boolean.parseBoolean(fifo) && !QueueNames.isFifo(queue)) {
             throw INVALID_ATTRIBUTE_NAME.because(
                     "a standard queue has no attribute FifoQueue; the name of a FIFO queue ends in .fifo");
         } else if (fifo != null && !fifo.equalsIgnoreCase(Boolean.toString(QueueNames.isFifo(queue)))) {

@@ -128,6 +128,13 @@ class SqsActionsTest implements SqsBackend {
         assertThat(ask("DeleteMessageBatch", batch).names()).containsExactly("Failed");
     }
 
+    @Test
+    void aNewFifoQueueNeedsTheSuffixAndAStandardQueueLacksTheAttribute() {
+        Map<String, String> fifo = Map.of("FifoQueue", "true");
+        assertFails(SqsError.INVALID_PARAMETER, "CreateQueue", Map.of("QueueName", "new", "Attributes", fifo));
+        assertFails(SqsError.INVALID_ATTRIBUTE_NAME, "SetQueueAttributes", Map.of("QueueUrl", "q", "Attributes", fifo));
+    }
+
     private void assertFails(SqsError error, String action, Map<String, Object> parameters) {
         assertThatThrownBy(() -> ask(action, parameters))
                 .cause()
