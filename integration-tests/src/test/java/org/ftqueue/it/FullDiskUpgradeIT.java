@@ -25,10 +25,12 @@ import org.ftqueue.it.process.Operator;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.upgrade.Release;
 import org.ftqueue.wire.queue.QueueOps;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Failing jobs make a full node of 0.3.0 reject all requests. The steps in {@code full-cluster.md} get it out. */
 @NeedsRoot
+@Tag("full")
 class FullDiskUpgradeIT {
     private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

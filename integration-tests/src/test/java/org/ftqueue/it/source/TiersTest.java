@@ -20,9 +20,9 @@ class TiersTest {
     private static final Path REPOSITORY = Path.of("..");
     private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
 
-    /** {@code ImageBuildTest}, {@code BacklogIT} and {@code TwoClustersIT} cover their features in the other tiers. */
-    private static final List<String> THIRD_TIER =
-            List.of("/ImageIT.java", "/LargestItemsIT.java", "/TwoClustersThroughGrpcIT.java");
+    /** {@code ImageBuildTest}, {@code BacklogIT}, {@code TwoClustersIT} and {@code RollingUpgradeIT} cover their features in the other tiers. */
+    private static final List<String> THIRD_TIER = List.of(
+            "/ImageIT.java", "/LargestItemsIT.java", "/TwoClustersThroughGrpcIT.java", "/FullDiskUpgradeIT.java");
 
     @Test
     void everyTestClassBelongsToATier() throws IOException {

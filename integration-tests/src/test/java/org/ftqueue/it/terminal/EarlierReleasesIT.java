@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -40,6 +41,7 @@ import org.ftqueue.it.process.FileTree;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.protocol.Json;
 import org.ftqueue.it.release.Releases;
+import org.ftqueue.it.upgrade.Release;
 import org.ftqueue.it.upgrade.StoredTransaction;
 import org.ftqueue.lab.causal.node.DataCentreNode;
 import org.ftqueue.shell.environment.ClusterChoice;
@@ -74,29 +76,49 @@ class EarlierReleasesIT {
     private InProcessFtq ftq;
 
     static Stream<Path> releases() {
-        return Releases.files("left.zip").stream().map(Path::getParent);
+        return releasesWith("left.zip");
     }
 
     static Stream<Path> releasesWithWorkQueues() {
-        return Releases.files("secured.txt").stream().map(Path::getParent);
+        return releasesWith("secured.txt");
     }
 
-    static Stream<Path> releasesWithRecords() {
-        return Releases.files("records.txt").stream().map(Path::getParent);
+    /** The second tier takes only the last release. */
+    private static Stream<Path> releasesWith(String file) {
+        List<Path> all = Releases.files(file).stream().map(Path::getParent).toList();
+        return Tier.sized(all.stream().skip(all.size() - 1L), all.stream());
+    }
+
+    static Stream<Arguments> backupsWithChunks() {
+        return Stream.of("records", "jobs")
+                .flatMap(cluster -> releasesWith(cluster + ".txt").map(release -> Arguments.of(release, cluster)));
     }
 
     /** Each release with the directory of each cluster that it left; a transcript has the same name. */
-    static Stream<Arguments> clusters() {
-        return Stream.of("stopped", "killed", "secured", "records")
+    private static Stream<Arguments> allClusters() {
+        return Stream.of("stopped", "killed", "secured", "records", "jobs")
                 .flatMap(cluster -> Releases.files(cluster + ".txt").stream()
                         .map(transcript -> Arguments.of(transcript.getParent(), cluster)));
     }
 
-    /** The second tier opens every cluster, and raises the one of each release that has the most kinds of data. */
-    static Stream<Arguments> clustersToRaise() {
+    /** The cluster of each release that has the most kinds of data. */
+    private static Stream<Arguments> richestClusters() {
         Map<Object, Arguments> lastOfRelease = new LinkedHashMap<>();
-        clusters().forEach(cluster -> lastOfRelease.put(cluster.get()[0], cluster));
-        return Tier.sized(lastOfRelease.values().stream(), clusters());
+        allClusters().forEach(cluster -> lastOfRelease.put(cluster.get()[0], cluster));
+        return lastOfRelease.values().stream();
+    }
+
+    /** The second tier opens every cluster of the last release, and the richest of each earlier one. */
+    static Stream<Arguments> clusters() {
+        Predicate<Arguments> ofLast = cluster -> ((Path) cluster.get()[0]).endsWith(Release.PREVIOUS.toString());
+        return Tier.sized(
+                Stream.concat(
+                        richestClusters().filter(ofLast.negate()), allClusters().filter(ofLast)),
+                allClusters());
+    }
+
+    static Stream<Arguments> clustersToRaise() {
+        return Tier.sized(richestClusters(), allClusters());
     }
 
     @BeforeAll
@@ -231,7 +253,7 @@ class EarlierReleasesIT {
     /** The commands of 0.2.0 have newer forms. They fall back at level 2, and a request of then can be asked for after the upgrade. */
     @Test
     void itemRecordsBeginWithLevelThree() throws IOException {
-        unpack(releasesWithWorkQueues().findFirst().orElseThrow());
+        unpack(Releases.files("secured.txt").get(0).getParent());
         startCluster("stopped");
         succeed("stopped", "queue create late; queue set late --max-deliveries 9; queue show late; queue list");
         assertThat(run("stopped", "queue push late a b").out()).contains("\"size\":2,\"ids\":null");
@@ -319,12 +341,12 @@ class EarlierReleasesIT {
     }
 
     @ParameterizedTest
-    @MethodSource("releasesWithRecords")
-    void aBackupWithChunksGroupsSchedulesAndSqsQueuesIsRestored(Path release) throws IOException {
+    @MethodSource("backupsWithChunks")
+    void aBackupWithChunksIsRestored(Path release, String cluster) throws IOException {
         unpack(release);
-        start("restored", "local", "--nodes 1 --from " + quoted("records.ftqb"));
+        start("restored", "local", "--nodes 1 --from " + quoted(cluster + ".ftqb"));
 
-        repeat(release, "records", "restored");
+        repeat(release, cluster, "restored");
     }
 
     /** The backup was made when the first cluster was stopped. */

@@ -65,12 +65,8 @@ record Transcript(List<Exchange> exchanges) {
         assertThat(exchanges).isNotEmpty();
         for (Exchange exchange : exchanges) {
             FtqCommand.Ended ended = ftq.apply(exchange.command());
-            List<Object> then =
-                    exchange.answer().stream().map(Transcript::value).toList();
-            List<Object> now = answer(exchange.command(), ended).stream()
-                    .map(line -> ID_IN_HANDLE.matcher(line).replaceAll("$1\""))
-                    .map(Transcript::value)
-                    .toList();
+            List<Object> then = values(exchange.answer());
+            List<Object> now = values(answer(exchange.command(), ended));
             assertThat(common(now, then))
                     .as("%s: %s", exchange.command(), ended.err())
                     .isEqualTo(then);
@@ -88,6 +84,13 @@ record Transcript(List<Exchange> exchanges) {
             lines.add("exit " + ended.code());
         }
         return lines;
+    }
+
+    private static List<Object> values(List<String> lines) {
+        return lines.stream()
+                .map(line -> ID_IN_HANDLE.matcher(line).replaceAll("$1\""))
+                .map(Transcript::value)
+                .toList();
     }
 
     private static Object value(String line) {

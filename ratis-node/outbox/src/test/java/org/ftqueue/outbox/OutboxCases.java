@@ -307,6 +307,11 @@ public abstract class OutboxCases {
         }
     }
 
+    @Test
+    protected void theTablesOfEveryReleaseAreRelayed() throws Exception {
+        ReleasedTables.assertRelayed(database());
+    }
+
     /** Rows and a checkpoint as 0.4.0 stores them. */
     @Test
     protected void theFirstFormatIsRead() throws Exception {

@@ -1,10 +1,25 @@
 package org.ftqueue.outbox;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import javax.sql.DataSource;
+import org.ftqueue.api.Level;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.BeforeAll;
 
 /** The outbox on H2, which needs no server. */
 class OutboxTest extends OutboxCases {
+    @BeforeAll
+    static void recordForARelease() throws Exception {
+        if (Boolean.getBoolean("ftq.write")) {
+            JdbcDataSource database = new JdbcDataSource();
+            database.setURL("jdbc:h2:mem:released;DB_CLOSE_DELAY=-1");
+            Path directory = Files.createDirectories(Path.of("src/test/resources/org/ftqueue/outbox"));
+            Files.writeString(
+                    directory.resolve("released-" + Level.NEWEST.since() + ".sql"), ReleasedTables.record(database));
+        }
+    }
+
     @Override
     protected DataSource database() {
         JdbcDataSource database = new JdbcDataSource();

@@ -1,0 +1,136 @@
+package org.ftqueue.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
+import javax.sql.DataSource;
+import org.ftqueue.api.Attributes;
+import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.testing.InMemoryFtq;
+
+/** The outbox tables that each release left, as SQL scripts with one row of each kind. Methods block. */
+final class ReleasedTables {
+    private static final List<String> RELEASES = List.of("0.4.0");
+    private static final Label BATCH = Label.of("import");
+    private static final Label LATE_BATCH = Label.of("late");
+    private static final Attributes ATTRIBUTES = new Attributes(Map.of("note", "Grüße 🎈"));
+
+    private ReleasedTables() {}
+
+    /** Fills an empty H2 database with this build, and returns the script that makes the same tables. */
+    static String record(DataSource database) throws Exception {
+        Outbox.createTables(database);
+        try (InMemoryFtq ftq = new InMemoryFtq();
+                Connection connection = database.getConnection()) {
+            ftq.create("members");
+            Outbox.push(connection, "missing", "refused");
+            push(connection, "members", "held", PushOptions.NONE.inBatch(LATE_BATCH));
+            new OutboxRelay(database, ftq.client()).flush();
+
+            Outbox.push(connection, "jobs", "plain 🎈");
+            push(
+                    connection,
+                    "jobs",
+                    "options",
+                    PushOptions.NONE.withAttributes(ATTRIBUTES).inGroup(Label.of("ann")));
+            push(connection, "jobs", "replaced", PushOptions.NONE.uniqueBy(Label.of("key")));
+            push(connection, "jobs", "unique", PushOptions.NONE.replacing(Label.of("key")));
+            push(connection, "later", "delayed", PushOptions.NONE.delayedBy(3_600_000));
+            Outbox.openBatch(connection, new BatchDefinition(BATCH, Label.of("then"), Item.of("follow-up")));
+            push(connection, "members", "member", PushOptions.NONE.inBatch(BATCH));
+            Outbox.closeBatch(connection, BATCH);
+            return resource("schema.sql")
+                    + inserts(connection, "ftq_outbox", "token, queue, push, refusal, batch, closes, held")
+                    + inserts(connection, "ftq_outbox_identity", "id, checkpoint_queue, place");
+        }
+    }
+
+    /** Replaces the tables with those of each release, and checks that this build adds to them and relays every row. */
+    static void assertRelayed(DataSource database) throws Exception {
+        for (String release : RELEASES) {
+            try (InMemoryFtq ftq = new InMemoryFtq();
+                    Connection connection = database.getConnection();
+                    Statement statement = connection.createStatement()) {
+                statement.execute("DROP TABLE IF EXISTS ftq_outbox, ftq_outbox_identity");
+                String script = resource("released-" + release + ".sql");
+                statement.execute(Dialect.of(connection) == Dialect.H2 ? script : forPostgres(script));
+                ftq.create("jobs", "later", "members", "missing", "then");
+                ftq.client()
+                        .transaction(List.of(new QueueCommand.OpenBatch(
+                                new BatchDefinition(LATE_BATCH, Label.of("then"), Item.of("late")))))
+                        .join();
+
+                Outbox.createTables(database);
+                Outbox.push(connection, "jobs", "new");
+                new OutboxRelay(database, ftq.client()).flush();
+
+                assertThat(ftq.texts("jobs")).containsExactly("plain 🎈", "options", "unique", "new");
+                assertThat(ftq.items("jobs").get(1).attributes()).isEqualTo(ATTRIBUTES);
+                assertThat(ftq.items("jobs").get(1).group()).contains(Label.of("ann"));
+                assertThat(ftq.items("later"))
+                        .singleElement()
+                        .matches(item -> item.dueAt().isPresent());
+                assertThat(ftq.texts("missing")).containsExactly("refused");
+                assertThat(ftq.texts("members")).containsExactlyInAnyOrder("held", "member");
+                assertThat(ftq.batch("import").state().word()).isEqualTo("closed");
+                assertThat(ftq.batch("import").pending()).isOne();
+                assertThat(ftq.batch("late").pending()).isOne();
+                assertThat(inserts(connection, "ftq_outbox", "token")).isEmpty();
+            }
+        }
+    }
+
+    private static String forPostgres(String script) {
+        return script.replaceAll("X('[0-9a-f]*')", "decode($1, 'hex')")
+                .replaceAll("(ftq_outbox_identity .*)''\\);", "$1'postgres.public');");
+    }
+
+    private static void push(Connection connection, String queue, String body, PushOptions options)
+            throws SQLException {
+        Outbox.push(connection, Label.of(queue), Item.of(body), options);
+    }
+
+    private static String inserts(Connection connection, String table, String columns) throws SQLException {
+        StringBuilder script = new StringBuilder();
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SELECT " + columns + " FROM " + table + " ORDER BY id")) {
+            while (rows.next()) {
+                StringJoiner insert =
+                        new StringJoiner(", ", "INSERT INTO " + table + " (" + columns + ") VALUES (", ");\n");
+                for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
+                    insert.add(literal(rows.getObject(i)));
+                }
+                script.append(insert);
+            }
+        }
+        return script.toString();
+    }
+
+    private static String literal(Object value) {
+        if (value instanceof byte[] bytes) {
+            return "X'" + HexFormat.of().formatHex(bytes) + "'";
+        }
+        return value instanceof String text ? "'" + text.replace("'", "''") + "'" : String.valueOf(value);
+    }
+
+    private static String resource(String name) throws IOException {
+        try (InputStream in = Objects.requireNonNull(ReleasedTables.class.getResourceAsStream(name), name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}
