@@ -34,16 +34,7 @@ final class ItemRows {
 
     // ---- take and give back
 
-    static void write(WireWriter out, TakeItems take) {
-        LongRows.write(out, take.take());
-        out.text8(take.worker());
-    }
-
-    static TakeItems readTake(WireReader in) {
-        return new TakeItems(LongRows.readTake(in), atMost(TakeItems.MAX_WORKER_BYTES, "worker", in.text8("worker")));
-    }
-
-    private static String atMost(int maxBytes, String field, String text) {
+    static String atMost(int maxBytes, String field, String text) {
         int bytes = text.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > maxBytes) {
             throw new WireException(field + " has " + bytes + " bytes, at most " + maxBytes + " are allowed");

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.PushOptions;
@@ -133,7 +135,7 @@ public final class PushTable {
     static String text(Push push, boolean payload) {
         PushOptions options = push.options();
         Attributes attributes = options.attributes();
-        return LongRows.text(push, payload)
+        return plainText(push, payload)
                 + options.dueAt().map(time -> ", ready at " + time).orElse("")
                 + (options.ttlMillis() == 0 ? "" : ", expires after " + options.ttlMillis() + " ms")
                 + options.group()
@@ -202,13 +204,17 @@ public final class PushTable {
         return options(tags);
     }
 
-    /** Each push has one spelling, so that a retry has the same bytes. */
-    static Push readTagged(WireReader in, Level level) {
-        Push push = read(in, level);
-        if (!push.options().needsLevel3()) {
-            throw new WireException("a push without attributes, a time of day, a time to live or a group has opcode "
-                    + QueueOps.of(push).opcode());
-        }
-        return push;
+    /** Describes the items, the delay and the key. */
+    static String plainText(Push push, boolean payload) {
+        PushOptions options = push.options();
+        int count = push.items().size();
+        String items = payload
+                ? push.items().stream().map(Item::text).collect(Collectors.joining(", "))
+                : count + (count == 1 ? " item" : " items");
+        String delay = options.delayMillis() == 0 ? "" : ", ready after " + options.delayMillis() + " ms";
+        String once = options.key()
+                .map(key -> ", once in " + options.keyMillis() + " ms for " + (payload ? "'" + key + "'" : "a key"))
+                .orElse("");
+        return push.queue() + ": " + items + delay + once;
     }
 }

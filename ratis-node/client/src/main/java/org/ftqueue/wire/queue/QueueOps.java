@@ -1,26 +1,11 @@
 package org.ftqueue.wire.queue;
 
-import static org.ftqueue.api.Level.FIRST;
-import static org.ftqueue.api.Level.SECOND;
-import static org.ftqueue.api.Level.THIRD;
-import static org.ftqueue.wire.QueueFields.items;
-import static org.ftqueue.wire.QueueFields.label;
-import static org.ftqueue.wire.QueueFields.lease;
-import static org.ftqueue.wire.QueueFields.limits;
-import static org.ftqueue.wire.QueueFields.options;
-import static org.ftqueue.wire.QueueFields.ref;
-import static org.ftqueue.wire.queue.Growth.Kind.ADDS;
-import static org.ftqueue.wire.queue.Growth.Kind.FREES;
-import static org.ftqueue.wire.queue.Growth.Kind.KEEPS;
-import static org.ftqueue.wire.queue.Growth.always;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
@@ -57,402 +42,91 @@ import org.ftqueue.api.QueueCommand.Transaction;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueuePage;
-import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
-import org.ftqueue.wire.WireWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of all queue commands and queries, one {@link Op} for each opcode. Encoding, levels, admission, metrics and the log's
- * text all come from it. Thread-safe.
+ * Finds the {@link Op} of each queue command and query. The rows are in one table for each subject, such as {@link PushOps}. Encoding,
+ * levels, admission, metrics and the log's text all come from them. Thread-safe.
  */
 public final class QueueOps {
-    /** Filled while the rows below are made. */
     private static final @Nullable Op<?, ?>[] BY_OPCODE = new Op<?, ?>[256];
 
     private static final Map<Class<?>, Op<?, ?>> BY_TYPE = new HashMap<>();
-    private static final Function<byte[], Long> NUMBER = QueueReplies::decodeNumber;
-    private static final Function<byte[], Void> NOTHING = QueueOps::nothing;
 
-    // ---- commands
+    // Released names of rows. A new row has its name only in the table of its subject.
 
-    public static final Op<Create, Long> CREATE = command(
-            new Op.Id(0x01, "create", FIRST),
-            Create.class,
-            (out, create) -> out.bytes8(create.label().utf8()),
-            in -> new Create(label(in)),
-            NUMBER,
-            create -> Growth.adds(QueueRef.of(create.label()), 0, 0, 1, 0),
-            (create, payload) -> "'" + create.label() + "'");
+    public static final Op<Create, Long> CREATE = ManagementOps.CREATE;
+    public static final Op<Destroy, Long> DESTROY = ManagementOps.DESTROY;
+    public static final Op<Purge, Long> PURGE = ManagementOps.PURGE;
+    public static final Op<SetLimits, Void> SET_LIMITS = ManagementOps.SET_LIMITS;
+    public static final Op<SetOptions, Void> SET_OPTIONS = ManagementOps.SET_OPTIONS;
+    public static final Op<Pause, Long> PAUSE = ManagementOps.PAUSE;
+    public static final Op<Resume, Long> RESUME = ManagementOps.RESUME;
+    public static final Op<SkipLost, Long> SKIP_LOST = ManagementOps.SKIP_LOST;
+    public static final Op<Configure, Void> CONFIGURE = ManagementOps.CONFIGURE;
+    public static final Op<Query.Id, Long> ID = ManagementOps.ID;
+    public static final Op<Query.Size, Long> SIZE = ManagementOps.SIZE;
+    public static final Op<Query.ListQueues, QueuePage> LIST = ManagementOps.LIST;
+    public static final Op<Query.Limits, QueueLimits> LIMITS = ManagementOps.LIMITS;
+    public static final Op<Query.ListDetails, QueueDetails.Page> LIST_DETAILS = ManagementOps.LIST_DETAILS;
+    public static final Op<Query.Details, QueueDetails> DETAILS = ManagementOps.DETAILS;
+    public static final Op<Query.DescribeAll, QueueDetails.Page> DESCRIBE_ALL = ManagementOps.DESCRIBE_ALL;
+    public static final Op<Query.Describe, QueueDetails> DESCRIBE = ManagementOps.DESCRIBE;
 
-    public static final Op<Destroy, Long> DESTROY = command(
-            new Op.Id(0x02, "destroy", FIRST),
-            Destroy.class,
-            (out, destroy) -> ref(out, destroy.queue()).flag(destroy.onlyIfEmpty()),
-            in -> new Destroy(ref(in), in.flag("only-if-empty")),
-            NUMBER,
-            always(Growth.Kind.CLEARS, 0),
-            (destroy, payload) -> destroy.queue().toString());
+    public static final Op<Push, Long> PUSH = PushOps.PUSH;
+    public static final Op<Push, Long> PUSH_WITH = PushOps.PUSH_WITH;
+    public static final Op<Push, Long> PUSH_TAGGED = PushOps.PUSH_TAGGED;
+    public static final Op<PushForIds, Pushed> PUSH_FOR_IDS = PushOps.PUSH_FOR_IDS;
+    public static final Op<ForgetKey, Long> FORGET_KEY = PushOps.FORGET_KEY;
 
-    /** A push without options. {@link #of(QueueCommand)} chooses this, {@link #PUSH_WITH} or {@link #PUSH_TAGGED}. */
-    public static final Op<Push, Long> PUSH = command(
-            new Op.Id(0x03, "push", FIRST),
-            Push.class,
-            (out, push) -> items(ref(out, push.queue()), push.items()),
-            in -> new Push(ref(in), items(in)),
-            NUMBER,
-            PushTable::growth,
-            LongRows::text);
+    public static final Op<Pop, List<byte[]>> POP = DeliveryOps.POP;
+    public static final Op<Take, List<LeasedItem>> TAKE = DeliveryOps.TAKE;
+    public static final Op<Acknowledge, Void> ACK = DeliveryOps.ACK;
+    public static final Op<Release, Void> RELEASE = DeliveryOps.RELEASE;
+    public static final Op<Extend, Void> EXTEND = DeliveryOps.EXTEND;
+    public static final Op<Reject, Void> REJECT = DeliveryOps.REJECT;
+    public static final Op<TakeItems, List<TakenItem>> TAKE_ITEMS = DeliveryOps.TAKE_ITEMS;
+    public static final Op<GiveBack, GivenBack> GIVE_BACK = DeliveryOps.GIVE_BACK;
+    public static final Op<Query.Top, List<byte[]>> TOP = DeliveryOps.TOP;
 
-    public static final Op<Pop, List<byte[]>> POP = command(
-            new Op.Id(0x04, "pop", FIRST),
-            Pop.class,
-            (out, pop) -> ref(out, pop.queue()).u16(pop.count()).flag(pop.intOnly()),
-            in -> new Pop(ref(in), in.u16("count"), in.flag("int-only")),
-            QueueReplies::decodeItems,
-            pop -> Growth.delivers(List.of(pop.queue()), pop.count(), false, 0),
-            (pop, payload) -> pop.queue() + ": " + pop.count());
+    public static final Op<Move, Long> MOVE = ItemOps.MOVE;
+    public static final Op<DeleteItems, List<Optional<ItemState>>> DELETE = ItemOps.DELETE;
+    public static final Op<RetryItems, List<Optional<ItemState>>> RETRY = ItemOps.RETRY;
+    public static final Op<Query.Items, ItemPage> ITEMS = ItemOps.ITEMS;
 
-    public static final Op<Purge, Long> PURGE = command(
-            new Op.Id(0x05, "purge", FIRST),
-            Purge.class,
-            (out, purge) -> ref(out, purge.queue()),
-            in -> new Purge(ref(in)),
-            NUMBER,
-            always(Growth.Kind.CLEARS, 0),
-            (purge, payload) -> purge.queue().toString());
+    public static final Op<QueueCommand.AddSchedule, Long> ADD_SCHEDULE = ScheduleOps.ADD_SCHEDULE;
+    public static final Op<QueueCommand.RemoveSchedule, Void> REMOVE_SCHEDULE = ScheduleOps.REMOVE_SCHEDULE;
+    public static final Op<Query.ListSchedules, ScheduleInfo.Page> LIST_SCHEDULES = ScheduleOps.LIST_SCHEDULES;
 
-    public static final Op<SetLimits, Void> SET_LIMITS = command(
-            new Op.Id(0x06, "set-limits", FIRST),
-            SetLimits.class,
-            (out, set) -> limits(out, set.limits()),
-            in -> new SetLimits(limits(in)),
-            NOTHING,
-            always(KEEPS, 0),
-            (set, payload) -> "");
-
-    public static final Op<Move, Long> MOVE = command(
-            new Op.Id(0x07, "move", SECOND),
-            Move.class,
-            (out, move) -> ref(ref(out, move.from()), move.to()).u16(move.count()),
-            in -> new Move(ref(in), ref(in), in.u16("count")),
-            NUMBER,
-            move -> Growth.moves(List.of(move.from(), move.to()), move.count(), 0),
-            (move, payload) -> move.from() + " to " + move.to() + ": " + move.count());
-
-    public static final Op<Push, Long> PUSH_WITH = command(
-            new Op.Id(0x08, "push", " with a delay or a key", SECOND),
-            Push.class,
-            LongRows::write,
-            LongRows::readPush,
-            NUMBER,
-            PushTable::growth,
-            LongRows::text);
-
-    public static final Op<Take, List<LeasedItem>> TAKE = command(
-            new Op.Id(0x09, "take", SECOND),
-            Take.class,
-            LongRows::write,
-            LongRows::readTake,
-            QueueReplies::decodeLeasedItems,
-            take -> Growth.delivers(take, 0),
-            (take, payload) -> LongRows.text(take));
-
-    public static final Op<Acknowledge, Void> ACK = command(
-            new Op.Id(0x0a, "ack", SECOND),
-            Acknowledge.class,
-            (out, ack) -> lease(out, ack.lease()),
-            in -> new Acknowledge(lease(in)),
-            NOTHING,
-            ack -> Growth.settles(FREES, ack.lease(), 0),
-            (ack, payload) -> ack.lease().toString());
-
-    public static final Op<Release, Void> RELEASE = command(
-            new Op.Id(0x0b, "release", SECOND),
-            Release.class,
-            (out, release) -> lease(out, release.lease()).u64(release.delayMillis()),
-            in -> new Release(lease(in), in.i64("delay")),
-            NOTHING,
-            always(KEEPS, 0),
-            (release, payload) -> release.lease() + " for " + release.delayMillis() + " ms");
-
-    public static final Op<Extend, Void> EXTEND = command(
-            new Op.Id(0x0c, "extend", SECOND),
-            Extend.class,
-            (out, extend) -> lease(out, extend.lease()).u64(extend.leaseMillis()),
-            in -> new Extend(lease(in), in.i64("lease length")),
-            NOTHING,
-            always(KEEPS, 0),
-            (extend, payload) -> extend.lease() + " by " + extend.leaseMillis() + " ms");
-
-    public static final Op<Reject, Void> REJECT = command(
-            new Op.Id(0x0d, "reject", SECOND),
-            Reject.class,
-            (out, reject) -> lease(out, reject.lease()),
-            in -> new Reject(lease(in)),
-            NOTHING,
-            always(KEEPS, 0),
-            (reject, payload) -> reject.lease().toString());
-
-    /** Grows as its {@link #steps} do. */
-    public static final Op<Transaction, List<byte[]>> TRANSACTION = add(new Op<>(
-            new Op.Id(0x0e, "transaction", SECOND),
-            Transaction.class,
-            LongRows::write,
-            (in, level) -> LongRows.readTransaction(in, level.isAtLeast(SECOND) ? level : Level.NEWEST),
-            QueueReplies::decodeReplies,
-            always(KEEPS, 0),
-            LongRows::text));
-
-    public static final Op<SetOptions, Void> SET_OPTIONS = command(
-            new Op.Id(0x0f, "set-options", SECOND),
-            SetOptions.class,
-            (out, set) -> options(ref(out, set.queue()), set.options()),
-            in -> new SetOptions(ref(in), options(in)),
-            NOTHING,
-            always(KEEPS, 0),
-            (set, payload) -> set.queue() + ": " + LongRows.text(set.options()));
-
-    public static final Op<Push, Long> PUSH_TAGGED = add(new Op<>(
-            new Op.Id(0x10, "push", " with attributes, a time of day or a time to live", THIRD),
-            Push.class,
-            PushTable::write,
-            PushTable::readTagged,
-            NUMBER,
-            PushTable::growth,
-            PushTable::text));
-
-    public static final Op<PushForIds, Pushed> PUSH_FOR_IDS = add(new Op<>(
-            new Op.Id(0x11, "push", " that answers ids", THIRD),
-            PushForIds.class,
-            (out, push) -> PushTable.write(out, push.push()),
-            (in, level) -> new PushForIds(PushTable.read(in, level)),
-            ItemCodec::decodePushed,
-            push -> PushTable.growth(push.push()),
-            (push, payload) -> PushTable.text(push.push(), payload)));
-
-    public static final Op<TakeItems, List<TakenItem>> TAKE_ITEMS = command(
-            new Op.Id(0x12, "take", " with the records of the items", THIRD),
-            TakeItems.class,
-            ItemRows::write,
-            ItemRows::readTake,
-            ItemCodec::decodeTaken,
-            ItemRows::growth,
-            (take, payload) -> LongRows.text(take.take()) + (take.worker().isEmpty() ? "" : " by " + take.worker()));
-
-    public static final Op<GiveBack, GivenBack> GIVE_BACK = command(
-            new Op.Id(0x13, "give-back", THIRD),
-            GiveBack.class,
-            ItemRows::write,
-            ItemRows::readGiveBack,
-            ItemCodec::decodeGivenBack,
-            ItemRows::growth,
-            ItemRows::text);
-
-    public static final Op<DeleteItems, List<Optional<ItemState>>> DELETE = command(
-            new Op.Id(0x14, "delete", THIRD),
-            DeleteItems.class,
-            (out, delete) -> ItemRows.write(out, delete.queue(), delete.ids()),
-            in -> new DeleteItems(ref(in), ItemRows.readIds(in)),
-            ItemCodec::decodeStates,
-            delete -> Growth.picks(Growth.Kind.DELETES, delete.queue(), delete.ids()),
-            (delete, payload) -> ItemRows.text(delete.queue(), delete.ids()));
-
-    public static final Op<RetryItems, List<Optional<ItemState>>> RETRY = command(
-            new Op.Id(0x15, "retry", THIRD),
-            RetryItems.class,
-            (out, retry) -> ItemRows.write(out, retry.queue(), retry.ids()),
-            in -> new RetryItems(ref(in), ItemRows.readIds(in)),
-            ItemCodec::decodeStates,
-            retry -> Growth.picks(Growth.Kind.MOVES, retry.queue(), retry.ids()),
-            (retry, payload) -> ItemRows.text(retry.queue(), retry.ids()));
-
-    public static final Op<Pause, Long> PAUSE = command(
-            new Op.Id(0x16, "pause", THIRD),
-            Pause.class,
-            (out, pause) -> ref(out, pause.queue()),
-            in -> new Pause(ref(in)),
-            NUMBER,
-            always(KEEPS, 0),
-            (pause, payload) -> pause.queue().toString());
-
-    public static final Op<Resume, Long> RESUME = command(
-            new Op.Id(0x17, "resume", THIRD),
-            Resume.class,
-            (out, resume) -> ref(out, resume.queue()),
-            in -> new Resume(ref(in)),
-            NUMBER,
-            always(KEEPS, 0),
-            (resume, payload) -> resume.queue().toString());
-
-    public static final Op<SkipLost, Long> SKIP_LOST = command(
-            new Op.Id(0x3f, "skip-lost", THIRD),
-            SkipLost.class,
-            (out, skip) -> ref(out, skip.queue()),
-            in -> new SkipLost(ref(in)),
-            NUMBER,
-            always(KEEPS, 0),
-            (skip, payload) -> skip.queue().toString());
-
-    public static final Op<ForgetKey, Long> FORGET_KEY = command(
-            new Op.Id(0x18, "forget-key", THIRD),
-            ForgetKey.class,
-            (out, forget) -> ref(out, forget.queue()).bytes8(forget.key().utf8()),
-            in -> new ForgetKey(ref(in), label(in)),
-            NUMBER,
-            always(KEEPS, 0),
-            (forget, payload) -> forget.queue() + (payload ? ": '" + forget.key() + "'" : ""));
-
-    public static final Op<Configure, Void> CONFIGURE = add(new Op<>(
-            new Op.Id(0x19, "configure", THIRD),
-            Configure.class,
-            SettingTable::write,
-            SettingTable::read,
-            NOTHING,
-            always(KEEPS, 0),
-            (change, payload) -> SettingTable.text(change)));
-
-    public static final Op<QueueCommand.AddSchedule, Long> ADD_SCHEDULE = add(new Op<>(
-            new Op.Id(0x20, "add-schedule", THIRD),
-            QueueCommand.AddSchedule.class,
-            ScheduleCodec::write,
-            ScheduleCodec::readAdd,
-            NUMBER,
-            always(ADDS, 1),
-            ScheduleCodec::text));
-
-    public static final Op<QueueCommand.RemoveSchedule, Void> REMOVE_SCHEDULE = command(
-            new Op.Id(0x21, "remove-schedule", THIRD),
-            QueueCommand.RemoveSchedule.class,
-            (out, remove) -> out.text8(remove.name()),
-            in -> new QueueCommand.RemoveSchedule(in.text8("name")),
-            NOTHING,
-            always(KEEPS, 0),
-            (remove, payload) -> "'" + remove.name() + "'");
-
-    // ---- queries
-
-    public static final Op<Query.Id, Long> ID = query(
-            new Op.Id(0x41, "id", FIRST),
-            Query.Id.class,
-            (out, id) -> out.bytes8(id.label().utf8()),
-            in -> new Query.Id(label(in)),
-            NUMBER);
-
-    public static final Op<Query.Top, List<byte[]>> TOP = query(
-            new Op.Id(0x42, "top", FIRST),
-            Query.Top.class,
-            (out, top) -> ref(out, top.queue()).flag(top.intOnly()),
-            in -> new Query.Top(ref(in), in.flag("int-only")),
-            QueueReplies::decodeItems);
-
-    public static final Op<Query.Size, Long> SIZE = query(
-            new Op.Id(0x43, "size", FIRST),
-            Query.Size.class,
-            (out, size) -> ref(out, size.queue()),
-            in -> new Query.Size(ref(in)),
-            NUMBER);
-
-    public static final Op<Query.ListQueues, QueuePage> LIST = query(
-            new Op.Id(0x44, "list", FIRST),
-            Query.ListQueues.class,
-            LongRows::write,
-            LongRows::readList,
-            QueueReplies::decodePage);
-
-    public static final Op<Query.Limits, QueueLimits> LIMITS = query(
-            new Op.Id(0x45, "limits", FIRST),
-            Query.Limits.class,
-            (out, limits) -> {},
-            in -> new Query.Limits(),
-            QueueReplies::decodeLimits);
-
-    public static final Op<Query.ListDetails, QueueDetails.Page> LIST_DETAILS = query(
-            new Op.Id(0x46, "list", " with details", SECOND),
-            Query.ListDetails.class,
-            (out, list) -> LongRows.write(out, list.queues()),
-            in -> new Query.ListDetails(LongRows.readList(in)),
-            QueueReplies::decodeDetailsPage);
-
-    public static final Op<Query.Details, QueueDetails> DETAILS = query(
-            new Op.Id(0x47, "show", SECOND),
-            Query.Details.class,
-            (out, show) -> ref(out, show.queue()),
-            in -> new Query.Details(ref(in)),
-            QueueReplies::decodeDetails);
-
-    public static final Op<Query.DescribeAll, QueueDetails.Page> DESCRIBE_ALL = query(
-            new Op.Id(0x48, "list", " with settings", THIRD),
-            Query.DescribeAll.class,
-            (out, list) -> LongRows.write(out, list.queues()),
-            in -> new Query.DescribeAll(LongRows.readList(in)),
-            QueueReplies::decodeDescriptions);
-
-    public static final Op<Query.Describe, QueueDetails> DESCRIBE = query(
-            new Op.Id(0x49, "show", " with settings", THIRD),
-            Query.Describe.class,
-            (out, show) -> ref(out, show.queue()),
-            in -> new Query.Describe(ref(in)),
-            QueueReplies::decodeDescription);
-
-    public static final Op<Query.Items, ItemPage> ITEMS = add(new Op<>(
-            new Op.Id(0x4a, "items", THIRD),
-            Query.Items.class,
-            ItemRows::write,
-            ItemRows::readItems,
-            ItemCodec::decodePage,
-            always(KEEPS, 0),
-            (list, payload) -> ""));
-
-    public static final Op<Query.ListSchedules, ScheduleInfo.Page> LIST_SCHEDULES = query(
-            new Op.Id(0x4d, "schedules", THIRD),
-            Query.ListSchedules.class,
-            (out, list) -> out.text8(list.after()),
-            in -> new Query.ListSchedules(in.text8("after")),
-            ScheduleCodec::decodePage);
+    public static final Op<Transaction, List<byte[]>> TRANSACTION = TransactionOps.TRANSACTION;
 
     static {
-        SqsOps.ALL.forEach(QueueOps::add);
-        JobOps.ALL.forEach(QueueOps::add);
+        Stream.of(
+                        ManagementOps.ROWS.all(),
+                        PushOps.ROWS.all(),
+                        DeliveryOps.ROWS.all(),
+                        ItemOps.ROWS.all(),
+                        ScheduleOps.ROWS.all(),
+                        TransactionOps.ROWS.all(),
+                        JobOps.ALL,
+                        SqsOps.ALL)
+                .flatMap(List::stream)
+                .forEach(QueueOps::add);
     }
 
     private QueueOps() {}
 
-    private static @Nullable Void nothing(byte[] reply) {
-        return null;
-    }
-
-    private static <C extends QueueCommand, R> Op<C, R> command(
-            Op.Id id,
-            Class<C> type,
-            BiConsumer<WireWriter, C> write,
-            Function<WireReader, C> read,
-            Function<byte[], R> reply,
-            Function<C, Growth> growth,
-            Op.Text<C> text) {
-        return add(new Op<>(id, type, write, read, reply, growth, text));
-    }
-
-    private static <Q extends Query, R> Op<Q, R> query(
-            Op.Id id,
-            Class<Q> type,
-            BiConsumer<WireWriter, Q> write,
-            Function<WireReader, Q> read,
-            Function<byte[], R> reply) {
-        return add(new Op<>(id, type, write, read, reply, always(KEEPS, 0), (query, payload) -> ""));
-    }
-
-    private static <C, R> Op<C, R> add(Op<C, R> op) {
+    private static void add(Op<?, ?> op) {
         if (BY_OPCODE[op.opcode()] != null || op.isQuery() != Query.class.isAssignableFrom(op.type())) {
             throw new IllegalStateException("opcode " + op.opcode() + " is not free for " + op);
         }
         BY_OPCODE[op.opcode()] = op;
         BY_TYPE.putIfAbsent(op.type(), op);
-        return op;
     }
 
     // ---- finding a row
@@ -479,7 +153,7 @@ public final class QueueOps {
 
     /** Returns the row that decides the level of these bytes: as {@link #find(byte[])}, or that of a later step of a transaction. */
     public static @Nullable Op<?, ?> findNewest(byte[] bytes) {
-        return TRANSACTION.begins(bytes) ? LongRows.newestOf(bytes) : find(bytes);
+        return TRANSACTION.begins(bytes) ? TransactionOps.newestOf(bytes) : find(bytes);
     }
 
     /** Returns the row by which this command is sent. */

@@ -171,7 +171,7 @@ public final class SettingTable {
 
     static String text(Configure change) {
         List<String> parts = new ArrayList<>();
-        change.options().ifPresent(options -> parts.add(LongRows.text(options)));
+        change.options().ifPresent(options -> parts.add(text(options)));
         forEachChanged(
                 change,
                 (row, value) -> parts.add(
@@ -226,5 +226,13 @@ public final class SettingTable {
                 in.count64("dropped"),
                 in.count64("done"),
                 in.count64("evicted"));
+    }
+
+    static String text(QueueOptions options) {
+        int most = options.maxDeliveries();
+        return (most == 0 ? "no limit of" : "at most " + most) + " deliveries"
+                + options.deadLetters()
+                        .map(label -> ", then to '" + label + "'")
+                        .orElse("");
     }
 }

@@ -181,7 +181,7 @@ public final class SqsOps {
                 in -> readSend(in, withLarge),
                 SqsCodec::decodeStored,
                 SqsOps::growth,
-                (send, payload) -> LongRows.text(
+                (send, payload) -> PushTable.plainText(
                         new QueueCommand.Push(
                                 QueueRef.of(send.queue()),
                                 send.messages().stream().map(Message::body).toList()),

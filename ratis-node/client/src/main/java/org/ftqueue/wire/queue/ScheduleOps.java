@@ -1,0 +1,42 @@
+package org.ftqueue.wire.queue;
+
+import static org.ftqueue.api.Level.THIRD;
+import static org.ftqueue.wire.queue.Growth.Kind.ADDS;
+import static org.ftqueue.wire.queue.Growth.Kind.KEEPS;
+import static org.ftqueue.wire.queue.Growth.always;
+
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.ScheduleInfo;
+
+/** The operations that add, remove and list schedules. Thread-safe. */
+public final class ScheduleOps {
+    static final Rows ROWS = new Rows();
+
+    public static final Op<QueueCommand.AddSchedule, Long> ADD_SCHEDULE = ROWS.add(new Op<>(
+            new Op.Id(0x20, "add-schedule", THIRD),
+            QueueCommand.AddSchedule.class,
+            ScheduleCodec::write,
+            ScheduleCodec::readAdd,
+            Rows.NUMBER,
+            always(ADDS, 1),
+            ScheduleCodec::text));
+
+    public static final Op<QueueCommand.RemoveSchedule, Void> REMOVE_SCHEDULE = ROWS.command(
+            new Op.Id(0x21, "remove-schedule", THIRD),
+            QueueCommand.RemoveSchedule.class,
+            (out, remove) -> out.text8(remove.name()),
+            in -> new QueueCommand.RemoveSchedule(in.text8("name")),
+            Rows.NOTHING,
+            always(KEEPS, 0),
+            (remove, payload) -> "'" + remove.name() + "'");
+
+    public static final Op<Query.ListSchedules, ScheduleInfo.Page> LIST_SCHEDULES = ROWS.query(
+            new Op.Id(0x4d, "schedules", THIRD),
+            Query.ListSchedules.class,
+            (out, list) -> out.text8(list.after()),
+            in -> new Query.ListSchedules(in.text8("after")),
+            ScheduleCodec::decodePage);
+
+    private ScheduleOps() {}
+}
