@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ftqueue.it.process.Distribution;
@@ -54,6 +56,16 @@ class DistributionArchiveIT {
         assertThat(Pattern.compile("\\]\\((docs/[^)#]+)").matcher(readme).results())
                 .isNotEmpty()
                 .allSatisfy(link -> assertThat(home.resolve(link.group(1))).exists());
+    }
+
+    @Test
+    void theShellHasNoBuildTools() throws IOException {
+        String jar = BUILT.getFileName().toString().replace("ftqueue", "shell") + ".jar";
+        try (JarFile shell = new JarFile(home.resolve("lib").resolve(jar).toFile())) {
+            assertThat(shell.stream().map(JarEntry::getName))
+                    .contains("org/ftqueue/shell/training/ArchiveTraining.class")
+                    .noneMatch(name -> name.contains("/packaging/"));
+        }
     }
 
     @Test

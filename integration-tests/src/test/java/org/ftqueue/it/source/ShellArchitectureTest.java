@@ -66,10 +66,11 @@ class ShellArchitectureTest {
         return Map.entry("command." + folder, all);
     }
 
-    /** The root of the tree, {@code command}, knows every folder; {@code packaging} describes all of it, for the build. */
+    /** The root of the tree, {@code command}, knows every folder; {@code packaging} and {@code training} use all of it. */
     private static boolean isRoot(String packageName) {
         return packageName.equals(ROOT + "command")
                 || packageName.equals(ROOT + "packaging")
+                || packageName.equals(ROOT + "training")
                 || (packageName + ".").equals(ROOT);
     }
 

@@ -1,2 +1,2 @@
-/** Run by the build, not by users: writes the files of an installed package that are made from others. */
+/** Run by the build, and left out of the jar: writes the files of an installed package that are made from others. */
 package org.ftqueue.shell.packaging;

@@ -1,4 +1,4 @@
-package org.ftqueue.shell.packaging;
+package org.ftqueue.shell.training;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,0 +1,2 @@
+/** Runs on the user's machine to make the CDS archive. */
+package org.ftqueue.shell.training;
