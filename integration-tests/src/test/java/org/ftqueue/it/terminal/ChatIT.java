@@ -68,7 +68,8 @@ class ChatIT {
         assertThat(wildcards.code()).isZero();
         assertThat(wildcards.out()).isEmpty();
         assertThat(wildcards.err()).contains("add --regex");
-        assertThat(DESK.inProcess().run("chat", "list", "qu.*", "--regex").out()).contains("quentin");
+        assertThat(DESK.inProcess().run("chat", "list", "qu.*", "--regex").out())
+                .contains("quentin");
         assertThat(DESK.inProcess().run("chat", "list", "qux*")).isEqualTo(new Ended(0, "", ""));
     }
 

@@ -54,8 +54,9 @@ final class ClusterDirectory {
         this.values = current
                 ? written
                 : PlainYaml.read(yaml)
-                        .orElseThrow(() -> new IOException("ftq has not resolved the addresses in " + file
-                                + "; run 'ftq use " + ShellWord.of(directory) + "' with ftq 0.5.0 or later, or set FTQ_CONNECT"));
+                        .orElseThrow(() ->
+                                new IOException("ftq has not resolved the addresses in " + file + "; run 'ftq use "
+                                        + ShellWord.of(directory) + "' with ftq 0.5.0 or later, or set FTQ_CONNECT"));
     }
 
     /** Returns at least one address. They have the cluster's id, since another cluster may use the ports while this one is stopped. */

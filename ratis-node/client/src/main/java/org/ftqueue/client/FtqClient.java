@@ -5,10 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.function.Supplier;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Envelope;
@@ -419,27 +417,20 @@ public final class FtqClient implements AutoCloseable {
 
     /** A queue with its leased, delayed and dead items, and its settings. */
     public CompletableFuture<QueueDetails> details(QueueRef queue) {
-        return orBelowLevel(
-                query(QueueOps.DESCRIBE, new QueueCommand.Query.Describe(queue)),
-                () -> query(QueueOps.DETAILS, new QueueCommand.Query.Details(queue)));
+        return queryEither(QueueOps.DESCRIBE, QueueOps.DETAILS, new QueueCommand.Query.Describe(queue));
     }
 
     /** As {@link #list}, with details. */
     public CompletableFuture<QueueDetails.Page> listDetails(String glob, int afterId, int rows) {
         QueueCommand.Query.ListQueues list = new QueueCommand.Query.ListQueues(glob, afterId, rows);
-        return orBelowLevel(
-                query(QueueOps.DESCRIBE_ALL, new QueueCommand.Query.DescribeAll(list)),
-                () -> query(QueueOps.LIST_DETAILS, new QueueCommand.Query.ListDetails(list)));
+        return queryEither(QueueOps.DESCRIBE_ALL, QueueOps.LIST_DETAILS, new QueueCommand.Query.DescribeAll(list));
     }
 
-    private static <T> CompletableFuture<T> orBelowLevel(
-            CompletableFuture<T> newer, Supplier<CompletableFuture<T>> older) {
-        return newer.exceptionallyCompose(thrown -> {
-            Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
-            return cause instanceof RejectedException refusal
-                            && refusal.reason().mayMeanLowerLevel()
-                    ? older.get()
-                    : CompletableFuture.failedFuture(cause);
+    private <Q extends QueueCommand.Query, R> CompletableFuture<R> queryEither(
+            Op<Q, R> newer, Op<?, R> older, Q query) {
+        return Fallback.readAsync(query, this::read).thenApply(sent -> {
+            byte[] reply = applied(sent.result()).reply();
+            return sent.newer() ? newer.decodeReply(reply) : older.decodeReply(reply);
         });
     }
 

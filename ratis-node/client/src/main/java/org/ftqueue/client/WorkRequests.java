@@ -37,7 +37,7 @@ final class WorkRequests {
     /** The order of the next take. */
     private final List<QueueRef> queues;
 
-    private boolean belowLevel3;
+    private final Fallback fallback = new Fallback();
 
     /**
      * What became of an item that was given back.
@@ -63,7 +63,7 @@ final class WorkRequests {
 
     /** Returns whether an item can go back without using up a delivery. */
     boolean canLeaveUncounted() {
-        return !belowLevel3;
+        return !fallback.isBelow();
     }
 
     // ---- taking
@@ -74,7 +74,7 @@ final class WorkRequests {
         int count = options.fair() ? (free + queues.size() - 1) / queues.size() : free;
         Take take = new Take(List.copyOf(queues), count, options.lease().toMillis());
         served(queues.get(0));
-        return belowLevel3 ? take : new TakeItems(take, options.name());
+        return fallback.formOf(new TakeItems(take, options.name()));
     }
 
     private void served(QueueRef queue) {
@@ -85,9 +85,7 @@ final class WorkRequests {
 
     /** Returns whether the take was refused for the cluster's level, so that the next one can succeed. */
     boolean fallsBack(QueueCommand take, Outcome outcome) {
-        boolean tooNew = take instanceof TakeItems && isTooNew(outcome);
-        belowLevel3 |= tooNew;
-        return tooNew;
+        return take instanceof TakeItems && fallback.note(outcome);
     }
 
     /** Returns the items in the reply to a take. If the level was raised meanwhile they go back, to be taken with their records. */
@@ -104,7 +102,7 @@ final class WorkRequests {
             return CompletableFuture.completedFuture(items);
         }
         return askForLevel()
-                .thenCompose(asked -> belowLevel3
+                .thenCompose(asked -> fallback.isBelow()
                         ? CompletableFuture.completedFuture(noted(items))
                         : returnUntouched(items).thenApply(returned -> List.of()));
     }
@@ -123,7 +121,7 @@ final class WorkRequests {
 
     /** Completes when an answer has told the level, or the client is closed. */
     private CompletableFuture<Void> askForLevel() {
-        if (!belowLevel3) {
+        if (!fallback.isBelow()) {
             return CompletableFuture.completedFuture(null);
         }
         return client.read(new QueueCommand.Query.Describe(queues.get(0)))
@@ -133,8 +131,11 @@ final class WorkRequests {
     }
 
     private CompletableFuture<Void> levelAnswered(Outcome outcome) {
-        if (wasUnderstood(outcome) || isTooNew(outcome)) {
-            belowLevel3 &= isTooNew(outcome);
+        if (wasUnderstood(outcome) || Fallback.isTooNew(outcome)) {
+            if (fallback.isBelow()) {
+                // A late refusal must not undo what a later answer has told.
+                fallback.note(outcome);
+            }
             trouble.accept(Optional.empty());
         } else if (!client.dispatcher().isClosed()) {
             trouble.accept(Optional.of(
@@ -146,10 +147,6 @@ final class WorkRequests {
             return paused.thenCompose(over -> askForLevel());
         }
         return CompletableFuture.completedFuture(null);
-    }
-
-    private static boolean isTooNew(Outcome outcome) {
-        return outcome instanceof Outcome.Rejected refusal && refusal.reason().mayMeanLowerLevel();
     }
 
     private static boolean wasUnderstood(Outcome outcome) {
@@ -173,14 +170,14 @@ final class WorkRequests {
 
     /** Gives an item back as asked, or in the nearest way that the cluster accepts. */
     CompletableFuture<Returned> giveBack(GiveBack back) {
-        return askForLevel().thenCompose(asked -> belowLevel3 ? withoutRecord(back) : withRecord(back));
+        return askForLevel().thenCompose(asked -> fallback.isBelow() ? withoutRecord(back) : withRecord(back));
     }
 
     private CompletableFuture<Returned> withoutRecord(GiveBack back) {
-        return back.how() == How.REJECT
-                ? send(new QueueCommand.Reject(back.lease())).thenApply(outcome -> returned(outcome, How.REJECT, 0))
-                : send(new QueueCommand.Release(back.lease(), back.delayMillis()))
-                        .thenApply(outcome -> returned(outcome, How.RELEASE, back.delayMillis()));
+        boolean rejects = back.how() == How.REJECT;
+        return send(fallback.formOf(back))
+                .thenApply(outcome ->
+                        returned(outcome, rejects ? How.REJECT : How.RELEASE, rejects ? 0 : back.delayMillis()));
     }
 
     private CompletableFuture<Returned> withRecord(GiveBack back) {

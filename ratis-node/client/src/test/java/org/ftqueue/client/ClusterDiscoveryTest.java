@@ -55,8 +55,8 @@ class ClusterDiscoveryTest {
     @Test
     void aFileThatFtqHasNotResolvedIsReadRightlyOrRefused() throws IOException {
         write(CURRENT, home + "\n");
-        List<String> cases = List.of(
-                Files.readString(Path.of("src/test/resources/cluster-files.txt")).split("\n== "));
+        List<String> cases = List.of(Files.readString(Path.of("src/test/resources/cluster-files.txt"))
+                .split("\n== "));
         assertThat(cases.subList(1, cases.size())).isNotEmpty().allSatisfy(each -> {
             String[] expectedAndText = each.split("\n", 2);
             write("cluster.yaml", expectedAndText[1]);

@@ -105,7 +105,8 @@ public final class StateDirectory {
 
     private void resolveForClients() {
         ResolvedCluster.write(
-                path.resolve("resolved"), current.stored().map(ClusterPlace::new).flatMap(ClusterPlace::directory));
+                path.resolve("resolved"),
+                current.stored().map(ClusterPlace::new).flatMap(ClusterPlace::directory));
     }
 
     /** Whether it is the current cluster of this process, and whether it is that of processes that begin now. */

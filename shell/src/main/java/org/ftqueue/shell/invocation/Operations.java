@@ -17,6 +17,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.client.Answer;
+import org.ftqueue.client.Fallback;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.Replies;
 import org.ftqueue.shell.environment.ExitCode;
@@ -36,6 +37,7 @@ public final class Operations {
 
     private final Invocation shell;
     private final FtqClient client;
+    private final NeededLevel neededLevel;
     private final Thread onInterrupt = new Thread(this::endBecauseOfInterrupt, "interrupted");
     private volatile boolean interrupted;
     private volatile Done unprinted;
@@ -45,6 +47,12 @@ public final class Operations {
     public Operations(Invocation shell) {
         this.shell = shell;
         this.client = shell.client();
+        this.neededLevel = new NeededLevel(query -> await(client.read(query)));
+    }
+
+    /** Returns what explains refusals for the cluster's level. The methods that take a command or a query use it by themselves. */
+    public NeededLevel neededLevel() {
+        return neededLevel;
     }
 
     /** An applied operation; {@code request} is empty for reads. */
@@ -74,9 +82,30 @@ public final class Operations {
                 || command instanceof QueueCommand.TakeItems;
         Optional<RequestId> asked = shell.options().requestId();
         if (asked.isPresent()) {
-            return askAgain(client.ask(asked.get(), command));
+            return neededLevel.of(command, () -> askAgain(client.ask(asked.get(), command)));
         }
         return changeAnew(command);
+    }
+
+    /**
+     * Sends the request that {@code --request-id} names, in whichever of its two forms it was sent first.
+     *
+     * @param wantsNewer which form to execute if the request has not been executed yet
+     */
+    public Fallback.Sent<Done> askAgainInEitherForm(QueueCommand newer, boolean wantsNewer) {
+        // A cluster at level 1 would use up the number for a form that it does not know.
+        return Fallback.askAgain(newer, wantsNewer && knowsNewerForms(), this::change);
+    }
+
+    /** Lists no queue, which needs no right. */
+    private boolean knowsNewerForms() {
+        try {
+            readNow(new Query.DescribeAll(new Query.ListQueues("*", Integer.MAX_VALUE - 1, 1)));
+            return true;
+        } catch (Failure failure) {
+            // Not the place to fail: the request itself reports an outage with its id.
+            return false;
+        }
     }
 
     /** The same for access control. */
@@ -102,7 +131,7 @@ public final class Operations {
     /** A new numbered request. */
     public Done changeAnew(QueueCommand command) {
         shell.clients().usesSession(client);
-        return awaitChange(client.submit(command));
+        return neededLevel.of(command, () -> awaitChange(client.submit(command)));
     }
 
     /** A pop or take that waits until the deadline for an item. */
@@ -151,7 +180,7 @@ public final class Operations {
     /** @param stale read what the connected node has, and say of which position that is */
     public Done read(Query query, boolean stale) {
         requireNoRequestId();
-        Done done = stale ? await(client.staleRead(query)) : readNow(query);
+        Done done = stale ? neededLevel.of(query, () -> glance(query)) : readNow(query);
         if (stale && shell.output().forPeople() && !staleTold) {
             staleTold = true;
             shell.output().remark("as of position " + done.applied().position() + " on the connected node");
@@ -196,7 +225,7 @@ public final class Operations {
 
     /** A strict read on behalf of a command that changes something. */
     public Done readNow(Query query) {
-        return await(client.read(query));
+        return neededLevel.of(query, () -> await(client.read(query)));
     }
 
     /** Reads what the connected node has, to explain another answer. It adds nothing to the log. */

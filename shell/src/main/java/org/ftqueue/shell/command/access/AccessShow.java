@@ -7,7 +7,7 @@ import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.AccessRules;
 import org.ftqueue.api.ChatRules;
-import org.ftqueue.api.Reason;
+import org.ftqueue.client.Fallback;
 import org.ftqueue.client.Replies;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -74,7 +74,7 @@ final class AccessShow extends ShellCommand {
             return Replies.chatRules(
                     operations.read(new AccessCommand.Query.Chat()).applied());
         } catch (Failure failure) {
-            if (failure.isRejected(Reason.NOT_YET) || failure.isRejected(Reason.MALFORMED)) {
+            if (Fallback.isTooNew(failure)) {
                 return new ChatRules(ChatRules.Mode.OPEN, List.of());
             }
             throw failure;

@@ -4,7 +4,6 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.LevelFour;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Field;
@@ -27,8 +26,7 @@ final class BatchClose extends ShellCommand {
     protected ExitCode run(Invocation shell) {
         Label name = argument.name();
         Operations operations = new Operations(shell);
-        Operations.Done done =
-                LevelFour.required(operations, () -> operations.change(new QueueCommand.CloseBatch(name)));
+        Operations.Done done = operations.change(new QueueCommand.CloseBatch(name));
         boolean changed = done.number() > 0;
         if (!changed) {
             shell.output().remark("batch '" + name + "' was no longer open");

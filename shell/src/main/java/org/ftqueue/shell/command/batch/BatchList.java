@@ -5,7 +5,6 @@ import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.LevelFour;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Output;
@@ -33,7 +32,7 @@ final class BatchList extends ShellCommand {
         Optional<Query.ListBatches> next = Optional.of(new Query.ListBatches(Optional.empty()));
         while (next.isPresent()) {
             Query.ListBatches query = next.get();
-            Operations.Done done = LevelFour.required(operations, () -> operations.read(query, false));
+            Operations.Done done = operations.read(query, false);
             BatchInfo.Page page = JobOps.LIST_BATCHES.decodeReply(done.applied().reply());
             next = page.next();
             Result result = columns.of("batches", page.batches(), done.position());

@@ -11,7 +11,6 @@ import org.ftqueue.shell.command.queue.RowOptions;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.LevelFour;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Field;
@@ -71,8 +70,7 @@ final class BatchOpen extends ShellCommand {
                 within.toMillis(),
                 Optional.ofNullable(parent).map(text -> RowOptions.key("--batch", text))));
         Operations operations = new Operations(shell);
-        Operations.Done done =
-                LevelFour.required(operations, () -> operations.change(new QueueCommand.OpenBatch(batch)));
+        Operations.Done done = operations.change(new QueueCommand.OpenBatch(batch));
         boolean changed = done.number() > 0;
         if (!changed) {
             shell.output().remark("nothing changed: batch '" + name + "' exists already");

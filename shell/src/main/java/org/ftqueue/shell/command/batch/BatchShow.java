@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.Optional;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.shell.command.queue.EndWaitOption;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.LevelFour;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Output;
@@ -41,7 +41,9 @@ final class BatchShow extends ShellCommand {
     protected ExitCode run(Invocation shell) {
         Label name = argument.name();
         Operations operations = new Operations(shell);
-        BatchInfo batch = LevelFour.required(operations, () -> read(name, operations, shell));
+        BatchInfo batch = operations
+                .neededLevel()
+                .of(new QueueCommand.Query.ShowBatch(name), () -> read(name, operations, shell));
         Output output = shell.output();
         output.print(BatchColumns.of(output.format()).one(batch));
         if (output.forPeople()) {

@@ -52,9 +52,12 @@ final class ChatList extends ShellCommand {
         NamePattern names = Invocation.checked(() -> new NamePattern(syntax, pattern));
         List<AccountSummary> accounts = new ChatOperations(shell).accounts(names);
         ExitCode code = shell.print(TABLE.of("accounts", accounts));
-        if (accounts.isEmpty() && !regularExpression && REGEX_SIGN.matcher(pattern).find()) {
+        if (accounts.isEmpty()
+                && !regularExpression
+                && REGEX_SIGN.matcher(pattern).find()) {
             shell.output()
-                    .remark("no name matches: a pattern has only the wildcards * and ?; for a regular expression, add --regex");
+                    .remark(
+                            "no name matches: a pattern has only the wildcards * and ?; for a regular expression, add --regex");
         }
         return code;
     }

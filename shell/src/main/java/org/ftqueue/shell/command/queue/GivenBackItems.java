@@ -6,6 +6,7 @@ import java.util.Map;
 import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.client.Fallback;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.render.Cell;
@@ -30,28 +31,26 @@ final class GivenBackItems {
     /**
      * Gives one item back and blocks until that is answered.
      *
-     * @param older what a cluster below level 3 gets, if it means the same
      * @param first whether it is the command's first request, which {@code --request-id} names
      */
-    Operations.Done send(QueueCommand.GiveBack giveBack, QueueCommand.Settlement older, boolean first) {
-        LevelThree.Either either;
+    Operations.Done send(QueueCommand.GiveBack giveBack, boolean first) {
+        Fallback.Sent<Operations.Done> either;
         if (giveBack.how() == QueueCommand.GiveBack.How.UNCOUNTED
                 || !giveBack.reason().isEmpty()) {
-            either = new LevelThree.Either(
-                    LevelThree.required(() -> first ? operations.change(giveBack) : operations.changeAnew(giveBack)),
-                    true);
+            // The older form would mean something else.
+            either = new Fallback.Sent<>(first ? operations.change(giveBack) : operations.changeAnew(giveBack), true);
         } else if (first && shell.options().requestId().isPresent()) {
-            either = LevelThree.askAgain(giveBack, older, true, operations);
+            either = operations.askAgainInEitherForm(giveBack, true);
         } else {
-            either = LevelThree.orOlder(() -> operations.changeAnew(giveBack), () -> operations.changeAnew(older));
+            either = Fallback.send(giveBack, operations::changeAnew);
         }
         if (either.newer()) {
             GivenBack back =
-                    QueueOps.GIVE_BACK.decodeReply(either.done().applied().reply());
+                    QueueOps.GIVE_BACK.decodeReply(either.result().applied().reply());
             items.put(giveBack.lease(), back);
             remark(giveBack, back);
         }
-        return either.done();
+        return either.result();
     }
 
     /** A script is told only what it did not ask for. */

@@ -53,9 +53,7 @@ final class ItemChanges {
         List<ItemId> ids = left.subList(0, Math.min(left.size(), mostIds));
         Operations.Done done;
         try {
-            done = LevelThree.required(() -> states.isEmpty()
-                    ? operations.change(command.apply(ids))
-                    : operations.changeAnew(command.apply(ids)));
+            done = states.isEmpty() ? operations.change(command.apply(ids)) : operations.changeAnew(command.apply(ids));
         } catch (Failure failure) {
             throw states.isEmpty()
                     ? failure

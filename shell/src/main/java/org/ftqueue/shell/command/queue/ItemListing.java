@@ -45,7 +45,7 @@ final class ItemListing {
             // One item more than is wanted shows whether the listing ends here.
             int count = (int) Math.min(left, Query.MAX_PAGE - 1) + 1;
             var query = new Query.Items(queue, filter, from, count, bodyBytes);
-            Operations.Done done = LevelThree.required(() -> read.apply(query));
+            Operations.Done done = read.apply(query);
             position = done.position();
             ItemPage page = QueueOps.ITEMS.decodeReply(done.applied().reply());
             List<QueuedItem> items = page.items().stream().filter(wanted).toList();

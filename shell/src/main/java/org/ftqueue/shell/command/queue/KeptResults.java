@@ -2,7 +2,6 @@ package org.ftqueue.shell.command.queue;
 
 import java.util.stream.Stream;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.shell.invocation.LevelFour;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
@@ -21,8 +20,7 @@ final class KeptResults {
 
     /** Blocks until it is answered. The first request of a command is the one that {@code --request-id} names. */
     Operations.Done send(QueueCommand.AcknowledgeWith ack, boolean first) {
-        Operations.Done done =
-                LevelFour.required(operations, () -> first ? operations.change(ack) : operations.changeAnew(ack));
+        Operations.Done done = first ? operations.change(ack) : operations.changeAnew(ack);
         sent++;
         if (done.number() > 0) {
             kept++;

@@ -73,7 +73,7 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
                 QueueCommand.Settlement settlement = settlements.get(i);
                 Optional<QueueCommand.GiveBack> giveBack = giveBack(settlement.lease());
                 if (giveBack.isPresent()) {
-                    done = givenBack.send(giveBack.get(), settlement, i == 0);
+                    done = givenBack.send(giveBack.get(), i == 0);
                 } else if (settlement instanceof QueueCommand.AcknowledgeWith ack) {
                     done = results.send(ack, i == 0);
                 } else {

@@ -3,6 +3,7 @@ package org.ftqueue.shell.command.queue;
 import java.util.Optional;
 import org.ftqueue.api.Pushed;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.client.Fallback;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.render.Cell;
@@ -31,30 +32,30 @@ final class PushRequests {
 
     /** Sends one step and blocks until it is answered. The first is the one that {@code --request-id} names. */
     Operations.Done send(QueueCommand.Push push) {
-        LevelThree.Either either = LevelThree.required(() -> either(push));
+        Fallback.Sent<Operations.Done> either = either(push);
         asksAgain = false;
         withIds &= either.newer();
         if (either.newer()) {
             Pushed pushed =
-                    QueueOps.PUSH_FOR_IDS.decodeReply(either.done().applied().reply());
+                    QueueOps.PUSH_FOR_IDS.decodeReply(either.result().applied().reply());
             ready = pushed.ready();
             ids.add(pushed.ids());
         } else {
-            ready = either.done().number();
+            ready = either.result().number();
         }
-        return either.done();
+        return either.result();
     }
 
-    private LevelThree.Either either(QueueCommand.Push push) {
+    private Fallback.Sent<Operations.Done> either(QueueCommand.Push push) {
         var forIds = new QueueCommand.PushForIds(push);
         // Asking for ids takes a byte, which the largest item of a sequencer group does not leave.
         withIds = withIds && !(toGroup && QueueOps.encode(forIds).length > operations.maxCommandBytes());
         if (asksAgain) {
-            return LevelThree.askAgain(forIds, push, withIds, operations);
+            return operations.askAgainInEitherForm(forIds, withIds);
         }
         return withIds
-                ? LevelThree.orOlder(() -> operations.changeAnew(forIds), () -> operations.changeAnew(push))
-                : new LevelThree.Either(operations.changeAnew(push), false);
+                ? Fallback.send(forIds, operations::changeAnew)
+                : new Fallback.Sent<>(operations.changeAnew(push), false);
     }
 
     /** Returns the ready items of the queue after the last step, or {@link QueueCommand#STORED_BEFORE}. */

@@ -45,7 +45,7 @@ final class QueueForgetKey extends ShellCommand implements DashedWords {
         var forget = Invocation.checked(() -> new QueueCommand.ForgetKey(
                 id == null ? QueueRef.of(Label.of(words.get(0))) : QueueRef.of(id), Label.of(key)));
         Operations operations = new Operations(shell);
-        var done = LevelThree.required(() -> operations.change(forget));
+        var done = operations.change(forget);
         boolean forgotten = done.number() > 0;
         if (!forgotten) {
             shell.output().remark("nothing changed: the queue does not remember the key '" + key + "'");

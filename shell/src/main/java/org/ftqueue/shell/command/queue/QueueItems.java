@@ -19,7 +19,6 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.LevelFour;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Column;
@@ -99,7 +98,7 @@ final class QueueItems extends ShellCommand implements DashedWords {
         ItemFilter filter = Invocation.checked(() -> (state == null ? ItemFilter.ALL : state.filter()).matching(match));
         List<ItemId> ids = arguments.ids();
         if (ids.isEmpty() && (state == ListedState.RETRYING || state == ListedState.DONE)) {
-            LevelFour.require("--state " + state.word(), new Operations(shell));
+            new Operations(shell).neededLevel().requireResults("--state " + state.word());
         }
         if (!ids.isEmpty()) {
             if (state != null || count != null || !match.isEmpty()) {
@@ -173,7 +172,7 @@ final class QueueItems extends ShellCommand implements DashedWords {
         });
         if (arguments.namesQueue()) {
             remarkOn(
-                    LevelThree.describe(arguments.queue(), operations::readNow)
+                    QueueDescriptions.describe(arguments.queue(), operations::readNow)
                             .details()
                             .settings(),
                     output);
@@ -218,7 +217,7 @@ final class QueueItems extends ShellCommand implements DashedWords {
         }
         // Without a state, a dead letter would come twice: through its queue, and as an item of the dead-letter queue.
         Predicate<QueuedItem> wanted = item -> state != null || item.state() != ItemState.DEAD;
-        for (QueueDetails queue : LevelThree.allQueues(operations)) {
+        for (QueueDetails queue : QueueDescriptions.allQueues(operations)) {
             try {
                 if (hasItems(queue)) {
                     listing.list(QueueRef.of(queue.summary().id()), filter, wanted, pages);

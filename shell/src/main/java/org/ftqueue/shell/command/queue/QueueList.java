@@ -6,6 +6,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
+import org.ftqueue.client.Fallback;
 import org.ftqueue.client.Replies;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -76,7 +77,7 @@ final class QueueList extends ShellCommand {
             try {
                 page = details ? detailed(operations, query) : brief(operations, query);
             } catch (Failure failure) {
-                if (page != null || !LevelThree.isMissing(failure)) {
+                if (page != null || !Fallback.isTooNew(failure)) {
                     throw failure;
                 }
                 details = false;
@@ -102,10 +103,9 @@ final class QueueList extends ShellCommand {
     }
 
     private Page detailed(Operations operations, Query.ListQueues query) {
-        LevelThree.Either either = LevelThree.orOlder(
-                () -> operations.read(new Query.DescribeAll(query), read.stale()),
-                () -> operations.read(new Query.ListDetails(query), read.stale()));
-        Operations.Done done = either.done();
+        Fallback.Sent<Operations.Done> either =
+                Fallback.read(new Query.DescribeAll(query), form -> operations.read(form, read.stale()));
+        Operations.Done done = either.result();
         QueueDetails.Page page = either.newer()
                 ? QueueOps.DESCRIBE_ALL.decodeReply(done.applied().reply())
                 : Replies.detailsPage(done.applied());

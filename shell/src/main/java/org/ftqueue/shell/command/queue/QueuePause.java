@@ -27,7 +27,7 @@ final class QueuePause extends ShellCommand implements DashedWords {
     protected ExitCode run(Invocation shell) {
         var pause = new QueueCommand.Pause(argument.queue());
         Operations operations = new Operations(shell);
-        var done = LevelThree.required(() -> operations.change(pause));
+        var done = operations.change(pause);
         boolean changed = done.number() > 0;
         if (shell.output().forPeople()) {
             shell.output().remark("queue " + argument.display() + (changed ? " is paused" : " was paused already"));

@@ -18,7 +18,6 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.LevelFour;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
@@ -187,7 +186,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
             var push = new QueueCommand.Push(queue, batch, options);
             steps.next(batch.size(), batches.lastLine());
             try {
-                done = LevelFour.requiredIf(given.needsLevelFour(), operations, () -> requests.send(push));
+                done = requests.send(push);
             } catch (Failure failure) {
                 throw steps.interrupted(failure);
             }

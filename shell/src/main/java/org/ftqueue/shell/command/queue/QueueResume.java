@@ -23,7 +23,7 @@ final class QueueResume extends ShellCommand implements DashedWords {
     protected ExitCode run(Invocation shell) {
         var resume = new QueueCommand.Resume(argument.queue());
         Operations operations = new Operations(shell);
-        var done = LevelThree.required(() -> operations.change(resume));
+        var done = operations.change(resume);
         boolean changed = done.number() > 0;
         if (shell.output().forPeople()) {
             shell.output().remark("queue " + argument.display() + (changed ? " delivers again" : " was not paused"));

@@ -152,10 +152,11 @@ final class QueueRetry extends ShellCommand implements DashedWords {
 
         /** Dead letters are ready items of the queue that has them, and only the options of other queues tell that it has any. */
         boolean isDeadLetterQueue() {
-            QueueDetails named = LevelThree.describe(queue, operations::readNow).details();
+            QueueDetails named =
+                    QueueDescriptions.describe(queue, operations::readNow).details();
             Label label = named.summary().label();
             return label.toString().endsWith(".dead")
-                    || LevelThree.allQueues(operations).stream()
+                    || QueueDescriptions.allQueues(operations).stream()
                             .anyMatch(other -> other.options().deadLetters().equals(Optional.of(label)));
         }
 

@@ -13,7 +13,6 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.LevelFour;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
@@ -95,7 +94,7 @@ final class QueueSet extends ShellCommand implements DashedWords {
         QueueCommand.Configure onlySettings =
                 Invocation.checked(() -> SettingTable.change(queue, Optional.empty(), given));
         Operations operations = new Operations(shell);
-        LevelThree.Described described = LevelThree.describe(queue, operations::readNow);
+        QueueDescriptions.Described described = QueueDescriptions.describe(queue, operations::readNow);
         QueueDetails now = described.details();
         Label label = now.summary().label();
         VisibilityTimeout before = VisibilityTimeout.read(described, operations::readNow);
@@ -109,8 +108,7 @@ final class QueueSet extends ShellCommand implements DashedWords {
         QueueCommand command = setsSettings
                 ? changes
                 : setsOptions ? new QueueCommand.SetOptions(queue, options) : visibility.commandFor(label);
-        Supplier<Operations.Done> change = () -> LevelFour.requiredIf(
-                given.needsLevelFour(), operations, () -> LevelThree.required(() -> operations.change(command)));
+        Supplier<Operations.Done> change = () -> operations.change(command);
         var done = (setsSettings || setsOptions) && !visibility.equals(before)
                 ? visibility.setBefore(change, label, operations)
                 : change.get();

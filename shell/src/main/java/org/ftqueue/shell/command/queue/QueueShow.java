@@ -44,7 +44,7 @@ final class QueueShow extends ShellCommand implements DashedWords {
     @Override
     protected ExitCode run(Invocation shell) {
         Operations operations = new Operations(shell);
-        var described = LevelThree.describe(argument.queue(), query -> operations.read(query, read.stale()));
+        var described = QueueDescriptions.describe(argument.queue(), query -> operations.read(query, read.stale()));
         QueueDetails details = described.details();
         QueueSummary queue = details.summary();
         QueueOptions options = details.options();

@@ -31,7 +31,7 @@ final class QueueSkipLost extends ShellCommand implements DashedWords {
         Operations operations = new Operations(shell);
         shell.confirm(
                 "permanently delete the items of the chunk at which the queue " + argument.display() + " is stalled");
-        var done = LevelThree.required(() -> operations.change(skip));
+        var done = operations.change(skip);
         if (done.number() == 0 && shell.output().forPeople()) {
             shell.output().remark("queue " + argument.display() + " is not stalled");
         }

@@ -5,13 +5,13 @@ import java.time.ZoneId;
 import java.util.List;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.LevelFour;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Field;
@@ -53,11 +53,13 @@ final class QueueStatus extends ShellCommand implements DashedWords {
         }
         ItemId id = ids.get(0);
         Operations operations = new Operations(shell);
-        QueuedItem item = LevelFour.required(
-                operations,
-                () -> operations.readWaiting(client -> wait.duration()
-                        .map(time -> client.status(queue, id, time))
-                        .orElseGet(() -> client.status(queue, id))));
+        QueuedItem item = operations
+                .neededLevel()
+                .of(
+                        new QueueCommand.Query.Status(queue, id),
+                        () -> operations.readWaiting(client -> wait.duration()
+                                .map(time -> client.status(queue, id, time))
+                                .orElseGet(() -> client.status(queue, id))));
         print(item, shell.output());
         return wait.exitCode(
                 item.state() == ItemState.DONE || item.state() == ItemState.DEAD,

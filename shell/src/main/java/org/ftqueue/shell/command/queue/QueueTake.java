@@ -7,6 +7,7 @@ import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.TakenItem;
+import org.ftqueue.client.Fallback;
 import org.ftqueue.client.Replies;
 import org.ftqueue.env.ProcessName;
 import org.ftqueue.shell.environment.ExitCode;
@@ -82,12 +83,12 @@ final class QueueTake extends ShellCommand implements DashedWords {
         // No process id: this process ends at once, and the one that asks again must send the same bytes.
         var named = new QueueCommand.TakeItems(
                 take, worker != null ? worker : System.getProperty("user.name") + "@" + ProcessName.host());
-        LevelThree.Either taken = ItemCounts.explaining(
+        Fallback.Sent<Operations.Done> taken = ItemCounts.explaining(
                 queues,
                 operations,
                 () -> wait.takeItems(
                         named, operations, shell.options().requestId().isPresent()));
-        var done = taken.done();
+        var done = taken.result();
         List<TakenItem> records =
                 taken.newer() ? QueueOps.TAKE_ITEMS.decodeReply(done.applied().reply()) : List.of();
         boolean grouped = records.stream().anyMatch(each -> each.item().group().isPresent());

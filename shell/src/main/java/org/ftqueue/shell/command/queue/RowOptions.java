@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.Rate;
 import org.ftqueue.shell.environment.Failure;
@@ -25,10 +24,8 @@ import picocli.CommandLine.TypeConversionException;
 /** The options of a command that follow from the rows of a table, and what was typed for them. A wrong value is a {@link Failure}. */
 public final class RowOptions implements OptionRow.Values {
     private final Map<String, OptionSpec> byFlag = new LinkedHashMap<>();
-    private final List<OptionRow> rows;
 
     public RowOptions(List<OptionRow> rows) {
-        this.rows = rows;
         for (OptionRow row : rows) {
             row.flags()
                     .forEach(flag -> byFlag.put(flag.name(), option(row, flag).build()));
@@ -67,14 +64,6 @@ public final class RowOptions implements OptionRow.Values {
             throw Failure.usage("--ttl 0 leaves no time to take an item; leave it out for no limit");
         }
         return options;
-    }
-
-    /** Returns whether a flag was typed that begins at level 4. */
-    boolean needsLevelFour() {
-        return rows.stream()
-                .filter(row -> row.level().isAtLeast(Level.FOURTH))
-                .flatMap(row -> row.flags().stream())
-                .anyMatch(flag -> has(flag.name()));
     }
 
     /** Declares the flags; called once, before parsing. */

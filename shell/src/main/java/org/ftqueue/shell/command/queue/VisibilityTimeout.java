@@ -38,8 +38,8 @@ record VisibilityTimeout(String seconds) {
     }
 
     /** Reads that of a queue; {@code read} runs a query. Below level 3 it is the default. */
-    static VisibilityTimeout read(LevelThree.Described queue, Function<Query, Operations.Done> read) {
-        if (!queue.atLevelThree()) {
+    static VisibilityTimeout read(QueueDescriptions.Described queue, Function<Query, Operations.Done> read) {
+        if (!queue.hasSettings()) {
             return DEFAULT;
         }
         Operations.Done done =
@@ -58,7 +58,7 @@ record VisibilityTimeout(String seconds) {
     /** Sets it, then runs a second change. Only the second can be asked about with {@code --request-id}. */
     Operations.Done setBefore(Supplier<Operations.Done> second, Label queue, Operations operations) {
         try {
-            LevelThree.required(() -> operations.changeAnew(commandFor(queue)));
+            operations.changeAnew(commandFor(queue));
         } catch (Failure failure) {
             throw failure.code() == ExitCode.REJECTED || failure.request().isEmpty()
                     ? failure

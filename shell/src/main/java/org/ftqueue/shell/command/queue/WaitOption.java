@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Stack;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.client.Fallback;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Operations;
@@ -38,17 +39,17 @@ final class WaitOption {
     }
 
     /** As {@link #take(QueueCommand, Operations, boolean)}, with the records of the items if the cluster has records. */
-    LevelThree.Either takeItems(QueueCommand.TakeItems command, Operations operations, boolean asksAgain) {
+    Fallback.Sent<Operations.Done> takeItems(QueueCommand.TakeItems command, Operations operations, boolean asksAgain) {
         if (asksAgain) {
             try {
-                return LevelThree.askAgain(command, command.take(), true, operations);
+                return operations.askAgainInEitherForm(command, true);
             } catch (Failure failure) {
                 if (wait == null || failure.code() != ExitCode.EMPTY) {
                     throw failure;
                 }
             }
         }
-        return LevelThree.orOlder(() -> takeAnew(command, operations), () -> takeAnew(command.take(), operations));
+        return Fallback.send(command, form -> takeAnew(form, operations));
     }
 
     private Operations.Done takeAnew(QueueCommand command, Operations operations) {

@@ -6,20 +6,17 @@ import java.util.List;
 import java.util.Objects;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand.AddSchedule;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.schedule.DueTimes;
 import org.ftqueue.schedule.Zones;
-import org.ftqueue.shell.command.queue.LevelThree;
 import org.ftqueue.shell.command.queue.RowOptions;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.LevelFour;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Field;
@@ -107,12 +104,10 @@ final class ScheduleAdd extends ShellCommand implements DashedWords {
         ScheduleDefinition schedule = Invocation.checked(
                 () -> new ScheduleDefinition(name, timetable, Label.of(label), Item.of(item), given.pushOptions()));
         AddSchedule add = Invocation.checked(() -> new AddSchedule(unique ? schedule.unique() : schedule, replace));
-        boolean hasOptions = unique || !schedule.options().equals(PushOptions.NONE);
         Operations operations = new Operations(shell);
         Operations.Done done;
         try {
-            done = LevelFour.requiredIf(
-                    hasOptions, operations, () -> LevelThree.required(() -> operations.change(add)));
+            done = operations.change(add);
         } catch (Failure failure) {
             throw failure.isRejected(Reason.SCHEDULE_EXISTS)
                     ? failure.because("schedule '" + name

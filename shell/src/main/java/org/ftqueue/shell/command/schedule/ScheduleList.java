@@ -15,7 +15,6 @@ import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.api.ScheduleInfo.Run;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.shell.command.queue.ItemColumns;
-import org.ftqueue.shell.command.queue.LevelThree;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
@@ -74,7 +73,7 @@ final class ScheduleList extends ShellCommand {
         Operations.Done done;
         do {
             ListSchedules query = next.orElseThrow();
-            done = LevelThree.required(() -> operations.read(query, false));
+            done = operations.read(query, false);
             ScheduleInfo.Page page =
                     QueueOps.LIST_SCHEDULES.decodeReply(done.applied().reply());
             all.addAll(page.schedules());

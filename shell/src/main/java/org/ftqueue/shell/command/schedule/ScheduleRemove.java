@@ -1,7 +1,6 @@
 package org.ftqueue.shell.command.schedule;
 
 import org.ftqueue.api.QueueCommand.RemoveSchedule;
-import org.ftqueue.shell.command.queue.LevelThree;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
@@ -22,7 +21,7 @@ final class ScheduleRemove extends ShellCommand {
     protected ExitCode run(Invocation shell) {
         RemoveSchedule remove = Invocation.checked(() -> new RemoveSchedule(name));
         Operations operations = new Operations(shell);
-        Operations.Done done = LevelThree.required(() -> operations.change(remove));
+        Operations.Done done = operations.change(remove);
         if (shell.output().forPeople()) {
             shell.output().remark("removed schedule '" + name + "'");
         }

@@ -11,6 +11,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.Reason;
 import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.Fallback;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.Replies;
@@ -74,8 +75,7 @@ final class Listing implements AutoCloseable {
             if (outcome instanceof Outcome.Applied applied) {
                 return ListedQueues.of(QueueOps.DESCRIBE_ALL.decodeReply(applied.reply()));
             }
-            describes = !(outcome instanceof Outcome.Rejected refusal
-                    && (refusal.reason() == Reason.MALFORMED || refusal.reason() == Reason.NOT_YET));
+            describes = !Fallback.isTooNew(outcome);
         }
         if (!describes && tellsDetails) {
             Outcome outcome = ask(new Query.ListDetails(page));

@@ -24,7 +24,6 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.LevelFour;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.text.Durations;
@@ -189,7 +188,7 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
         Stream.concat(labels.stream().map(Label::of), Stream.ofNullable(to))
                 .forEach(label -> byId.put(requireQueue(label, shell), label));
         if (keepOutput) {
-            LevelFour.require("--keep-output", new Operations(shell));
+            new Operations(shell).neededLevel().requireResults("--keep-output");
         }
         try (Program program =
                 Program.of(words.subList(labels.size(), words.size()), secrets(shell), shell.environment())) {

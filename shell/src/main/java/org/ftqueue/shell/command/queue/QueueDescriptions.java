@@ -1,0 +1,46 @@
+package org.ftqueue.shell.command.queue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.Fallback;
+import org.ftqueue.client.Replies;
+import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.wire.queue.QueueOps;
+
+/** Reads queues with their settings. All methods block. */
+final class QueueDescriptions {
+    private QueueDescriptions() {}
+
+    /** A queue with its settings, which are the defaults below level 3. */
+    record Described(QueueDetails details, Operations.Done done, boolean hasSettings) {}
+
+    /** Reads one queue; {@code read} runs a query. */
+    static Described describe(QueueRef queue, Function<Query, Operations.Done> read) {
+        Fallback.Sent<Operations.Done> either = Fallback.read(new Query.Describe(queue), read);
+        Operations.Done done = either.result();
+        return new Described(
+                either.newer()
+                        ? QueueOps.DESCRIBE.decodeReply(done.applied().reply())
+                        : Replies.details(done.applied()),
+                done,
+                either.newer());
+    }
+
+    /** Reads every queue that the caller may list. */
+    static List<QueueDetails> allQueues(Operations operations) {
+        List<QueueDetails> all = new ArrayList<>();
+        QueueDetails.Page page = null;
+        while (page == null || page.more()) {
+            var query =
+                    new Query.DescribeAll(new Query.ListQueues("*", page == null ? 0 : page.lastId(), Query.MAX_PAGE));
+            page = QueueOps.DESCRIBE_ALL.decodeReply(
+                    operations.readNow(query).applied().reply());
+            all.addAll(page.queues());
+        }
+        return all;
+    }
+}

@@ -1,0 +1,60 @@
+package org.ftqueue.shell.invocation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.util.List;
+import java.util.Optional;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Failures;
+import org.junit.jupiter.api.Test;
+
+class NeededLevelTest {
+    private static final QueueRef JOBS = QueueRef.of(1);
+    private static final QueueCommand UNIQUE =
+            new QueueCommand.Push(JOBS, List.of(Item.of("a")), PushOptions.NONE.uniqueBy(Label.of("key")));
+
+    private final NeededLevel atLevel4 = new NeededLevel(probe -> {});
+    private final NeededLevel below = new NeededLevel(probe -> {
+        throw malformed("opcode 79 is no queue query");
+    });
+
+    @Test
+    void anUnknownOperationNamesItsLevel() {
+        assertThat(refusal(below, new QueueCommand.Pause(JOBS), "opcode 22 is no queue command"))
+                .hasMessageContainingAll("level 3", "FTQueue 0.3.0", "ftq cluster upgrade");
+        assertThat(refusal(below, new QueueCommand.CloseBatch(Label.of("b")), "opcode 35 is no queue command"))
+                .hasMessageContainingAll("level 4", "FTQueue 0.4.0");
+    }
+
+    @Test
+    void anUnknownOptionNamesItsLevelOnlyIfTheClusterIsBelow() {
+        assertThat(refusal(below, UNIQUE, "unknown tag 8")).hasMessageContaining("level 4");
+        assertThat(refusal(atLevel4, UNIQUE, "unknown tag 8")).hasMessageContaining("unknown tag 8");
+        assertThat(refusal(below, new QueueCommand.Pause(JOBS), "too short")).hasMessageContaining("too short");
+    }
+
+    @Test
+    void aFeatureIsCheckedInAdvance() {
+        atLevel4.requireResults("--keep-output");
+        assertThat(catchThrowable(() -> below.requireResults("--keep-output")))
+                .hasMessageStartingWith("--keep-output needs a cluster at level 4");
+    }
+
+    private static Throwable refusal(NeededLevel level, QueueCommand command, String hint) {
+        return catchThrowable(() -> level.of(command, () -> {
+            throw malformed(hint);
+        }));
+    }
+
+    private static Failure malformed(String hint) {
+        return Failures.of(Optional.empty(), Outcome.rejected(Reason.MALFORMED, hint));
+    }
+}
