@@ -63,7 +63,9 @@ class SettingsTest(unittest.TestCase):
         file, text = self.home / "cluster.yaml", b"nodes: [{host: &h 127.0.0.2, binary: 7201}]"
         file.write_bytes(text)
         (self.state / "current").write_text(f"{self.home}\n")
-        (self.state / "resolved").write_text(f"file\t{file}\nsha256\t{hashlib.sha256(text).hexdigest()}\naddresses\t127.0.0.2:7201\n")
+        (self.state / "resolved").write_text(
+            f"file\t{file}\nsha256\t{hashlib.sha256(text).hexdigest()}\naddresses\t127.0.0.2:7201\n"
+        )
         self.assertEqual(resolve().addresses, ["127.0.0.2:7201"])
         file.write_bytes(text.replace(b"7201", b"7202"))
         self.assertRaisesRegex(ValueError, "has not resolved", resolve)
