@@ -168,7 +168,7 @@ class NoSilentFailureTest extends WorkerFixture {
     void aListenerDoesNotHideTheFailuresThatItIgnores() {
         push("a");
         new WorkLoop(
-                        client,
+                        new Requests(client.dispatcher()),
                         JOBS.withCount(1),
                         item -> {
                             throw new IllegalStateException();

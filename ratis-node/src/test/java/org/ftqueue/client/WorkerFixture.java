@@ -105,7 +105,7 @@ abstract class WorkerFixture {
 
     WorkLoop work(FtqClient worker, WorkOptions options, long handlerMillis, WorkHandler handler) {
         WorkLoop loop = new WorkLoop(
-                worker,
+                new Requests(worker.dispatcher()),
                 options,
                 handler,
                 new Heard(),

@@ -322,6 +322,12 @@ class ArchitectureTest {
     }
 
     @Test
+    void noCycleOfTheClientHasMoreThanTenClasses() {
+        assertThat(ClassCycles.largest(code, ROOT + "client")).hasSizeLessThanOrEqualTo(10);
+        assertThat(ClassCycles.largest(code, ROOT + "wire")).hasSizeLessThanOrEqualTo(10);
+    }
+
+    @Test
     void onlyTheRaftEngineKnowsRatis() {
         check(noClasses()
                 .that()

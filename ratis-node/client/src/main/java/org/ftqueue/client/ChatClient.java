@@ -49,7 +49,7 @@ public final class ChatClient implements AutoCloseable {
         CompletableFuture<Long> created = password.map(text -> hashed(text, () -> Optional.of(hashing.create(text))))
                 .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()))
                 .thenCompose(stored -> client.submit(new ChatCommand.CreateAccount(name, stored)))
-                .thenApply(FtqClient::applied)
+                .thenApply(Answers::applied)
                 .thenApply(Replies::number);
         return TypedCalls.watched(client, created);
     }
@@ -57,14 +57,14 @@ public final class ChatClient implements AutoCloseable {
     /** What anybody may know of an account; linearizable. */
     public CompletableFuture<AccountInfo> account(UserName name) {
         return client.read(new Query.Account(name.key()))
-                .thenApply(FtqClient::applied)
+                .thenApply(Answers::applied)
                 .thenApply(Replies::account);
     }
 
     /** Accounts whose names match, in order of their keys; see {@link Query.ListAccounts}. */
     public CompletableFuture<AccountPage> list(NamePattern pattern, Optional<UserKey> after, int rows) {
         return client.read(new Query.ListAccounts(pattern, after, rows))
-                .thenApply(FtqClient::applied)
+                .thenApply(Answers::applied)
                 .thenApply(Replies::accounts);
     }
 
@@ -86,7 +86,7 @@ public final class ChatClient implements AutoCloseable {
                 .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
         long secret = randomness.bits64();
         return hash.thenCompose(made -> client.submit(new ChatCommand.LogIn(account.id(), secret, made)))
-                .thenApply(FtqClient::applied)
+                .thenApply(Answers::applied)
                 .thenApply(applied -> loggedIn(new UserName(account.name(), key), account.id(), secret, applied));
     }
 

@@ -84,7 +84,7 @@ public final class ChatLogin {
         return TypedCalls.watched(
                 client,
                 submit(new ChatCommand.Send(id, recipient.key(), text))
-                        .thenApply(FtqClient::applied)
+                        .thenApply(Answers::applied)
                         .thenApply(Replies::sent));
     }
 
@@ -101,7 +101,7 @@ public final class ChatLogin {
      */
     public CompletableFuture<InboxPage> unread(long after, int rows) {
         return client.read(new Query.Inbox(id, after, rows))
-                .thenApply(FtqClient::applied)
+                .thenApply(Answers::applied)
                 .thenApply(Replies::inbox);
     }
 
@@ -149,7 +149,7 @@ public final class ChatLogin {
                         },
                         thread)
                 .thenCompose(answer -> answer)
-                .thenApply(FtqClient::applied)
+                .thenApply(Answers::applied)
                 .thenAcceptAsync(applied -> end(Reason.NOT_LOGGED_IN), thread);
     }
 
@@ -170,7 +170,7 @@ public final class ChatLogin {
     }
 
     private CompletableFuture<Long> number(ChatCommand command) {
-        return submit(command).thenApply(FtqClient::applied).thenApply(Replies::number);
+        return submit(command).thenApply(Answers::applied).thenApply(Replies::number);
     }
 
     private CompletableFuture<Answer> submit(ChatCommand command) {

@@ -8,16 +8,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Reports failures that no caller hears of. The logger is looked up late, since that starts the JDK's logging. Thread-safe. */
 final class ClientLog {
+    /** The logger of the client as a whole. */
+    static final String CLIENT = "org.ftqueue.client.FtqClient";
+
     private static final Thread NO_HOOK = new Thread(() -> {}, "ftq-never-started");
 
     private final String name;
 
     ClientLog(Class<?> source) {
-        this.name = source.getName();
+        this(source.getName());
+    }
+
+    private ClientLog(String name) {
+        this.name = name;
     }
 
     static void warn(String line) {
-        new ClientLog(FtqClient.class).log(Level.WARNING, line);
+        new ClientLog(CLIENT).log(Level.WARNING, line);
     }
 
     void log(Level level, String line) {

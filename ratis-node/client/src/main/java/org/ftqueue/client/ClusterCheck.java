@@ -60,7 +60,7 @@ final class ClusterCheck {
             } else if (!allFailed(known)) {
                 return mismatch;
             }
-            System.getLogger(FtqClient.class.getName())
+            System.getLogger(ClientLog.CLIENT)
                     .log(
                             System.Logger.Level.WARNING,
                             "cluster " + name + " at " + node + " has the id "

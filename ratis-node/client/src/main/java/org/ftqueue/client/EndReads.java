@@ -49,7 +49,7 @@ final class EndReads {
 
     /** Must be called when a read has ended. */
     void ended(Outcome outcome) {
-        progress += WorkRequests.isRefused(outcome, Reason.BUSY) ? 0 : 1;
+        progress += Answers.isRefused(outcome, Reason.BUSY) ? 0 : 1;
         inFlight--;
         startNext();
     }

@@ -94,8 +94,8 @@ final class EndWait {
 
     /** Returns the decoded reply of a wait, which ends if the caller cancels or completes that future. */
     static <R> CompletableFuture<R> decoded(CompletableFuture<Answer> wait, Op<?, R> op) {
-        CompletableFuture<R> value = wait.thenApply(
-                answer -> op.decodeReply(FtqClient.applied(answer).reply()));
+        CompletableFuture<R> value =
+                wait.thenApply(answer -> op.decodeReply(Answers.applied(answer).reply()));
         var unused = value.whenComplete((reply, failure) -> wait.cancel(false));
         return value;
     }
@@ -217,8 +217,7 @@ final class EndWait {
     /** A read that the leader keeps refusing ends as unknown if an attempt is in flight at its deadline. That is no outage. */
     private static Answer orBusy(Operation read, Answer answer) {
         return read.lastRefusal()
-                .filter(last ->
-                        answer.outcome() instanceof Outcome.Unknown && WorkRequests.isRefused(last, Reason.BUSY))
+                .filter(last -> answer.outcome() instanceof Outcome.Unknown && Answers.isRefused(last, Reason.BUSY))
                 .map(busy -> new Answer(Optional.empty(), busy))
                 .orElse(answer);
     }
@@ -247,7 +246,7 @@ final class EndWait {
         } else if (answer.outcome() instanceof Outcome.Rejected refusal
                 && !refusal.reason().passing()) {
             finish(answer);
-        } else if (WorkRequests.isRefused(answer.outcome(), Reason.BUSY)) {
+        } else if (Answers.isRefused(answer.outcome(), Reason.BUSY)) {
             reachedCluster = true;
             if (leftMillis() <= 0 && pending != null) {
                 finish(pending);

@@ -20,7 +20,6 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Machine;
-import org.ftqueue.api.Outcome;
 import org.ftqueue.api.OutcomeUnknownException;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.Pushed;
@@ -64,7 +63,7 @@ import org.ftqueue.wire.queue.QueueReplies;
  */
 public final class FtqClient implements AutoCloseable {
     private final Dispatcher dispatcher;
-
+    private final Requests requests;
     private final WorkLoop.Maker loops;
 
     FtqClient(Dispatcher dispatcher) {
@@ -73,6 +72,7 @@ public final class FtqClient implements AutoCloseable {
 
     FtqClient(Dispatcher dispatcher, WorkLoop.Maker loops) {
         this.dispatcher = dispatcher;
+        this.requests = new Requests(dispatcher);
         this.loops = loops;
     }
 
@@ -90,7 +90,7 @@ public final class FtqClient implements AutoCloseable {
 
     /** Executes a command as the next request of the session. */
     public CompletableFuture<Answer> submit(QueueCommand command) {
-        return dispatcher.submit(Machine.QUEUE, QueueOps.encode(command));
+        return requests.submit(command);
     }
 
     /** Executes a command of chat as the next request of the session; {@link ChatClient} makes them. */
@@ -105,36 +105,27 @@ public final class FtqClient implements AutoCloseable {
 
     /** A strict read: linearizable. */
     public CompletableFuture<Answer> read(QueueCommand.Query query) {
-        return read(Machine.QUEUE, QueueOps.encode(query));
+        return requests.read(query);
     }
 
     /** A strict read of chat. */
     public CompletableFuture<Answer> read(ChatCommand.Query query) {
-        return read(Machine.CHAT, ChatCodec.encode(query));
+        return requests.read(Machine.CHAT, ChatCodec.encode(query));
     }
 
     /** A strict read of who may do what. */
     public CompletableFuture<Answer> read(AccessCommand.Query query) {
-        return read(Machine.ACCESS, AccessCodec.encode(query));
-    }
-
-    private CompletableFuture<Answer> read(Machine machine, byte[] query) {
-        Envelope envelope = Envelope.read(machine, query);
-        return sendRead(correlation -> new ClientFrame.Submit(correlation, envelope));
+        return requests.read(Machine.ACCESS, AccessCodec.encode(query));
     }
 
     /** A read of what the connected node has applied; the outcome carries the position it stands at. */
     public CompletableFuture<Answer> staleRead(QueueCommand.Query query) {
-        return staleRead(Machine.QUEUE, QueueOps.encode(query));
+        return requests.staleRead(Machine.QUEUE, QueueOps.encode(query));
     }
 
     /** As {@link #staleRead(QueueCommand.Query)}, of chat. */
     public CompletableFuture<Answer> staleRead(ChatCommand.Query query) {
-        return staleRead(Machine.CHAT, ChatCodec.encode(query));
-    }
-
-    private CompletableFuture<Answer> staleRead(Machine machine, byte[] query) {
-        return sendRead(correlation -> new ClientFrame.StaleRead(correlation, machine, query));
+        return requests.staleRead(Machine.CHAT, ChatCodec.encode(query));
     }
 
     /**
@@ -143,25 +134,17 @@ public final class FtqClient implements AutoCloseable {
      * was executed before.
      */
     public CompletableFuture<Answer> ask(RequestId id, QueueCommand command) {
-        return ask(Envelope.command(Machine.QUEUE, id, 0, QueueOps.encode(command)), id);
+        return requests.ask(id, command);
     }
 
     /** As {@link #ask(RequestId, QueueCommand)}, of chat. */
     public CompletableFuture<Answer> ask(RequestId id, ChatCommand command) {
-        return ask(Envelope.command(Machine.CHAT, id, 0, ChatCodec.encode(command)), id);
+        return requests.ask(Machine.CHAT, id, ChatCodec.encode(command));
     }
 
     /** As {@link #ask(RequestId, QueueCommand)}, of access control. */
     public CompletableFuture<Answer> ask(RequestId id, AccessCommand command) {
-        return ask(Envelope.command(Machine.ACCESS, id, 0, AccessCodec.encode(command)), id);
-    }
-
-    private CompletableFuture<Answer> ask(Envelope envelope, RequestId id) {
-        Operation operation =
-                new Operation(correlation -> new ClientFrame.Submit(correlation, envelope), dispatcher.deadlineNanos());
-        operation.assignId(id);
-        dispatcher.unnumbered(operation);
-        return operation.future();
+        return requests.ask(Machine.ACCESS, id, AccessCodec.encode(command));
     }
 
     /** Makes every node compute its digests at the position of the answer; {@link NodeProbe#digest} fetches them. */
@@ -201,17 +184,11 @@ public final class FtqClient implements AutoCloseable {
             QueueCommand command, List<QueueRef> queues, Duration wait, CompletableFuture<?> cancelled) {
         CompletableFuture<Answer> result = new CompletableFuture<>();
         dispatcher.thread().execute(() -> {
-            ItemWait waiting = new ItemWait(this, dispatcher, command, queues, wait, dispatcher.nowNanos());
+            ItemWait waiting = new ItemWait(requests, command, queues, wait, dispatcher.nowNanos());
             waiting.start().thenAccept(result::complete);
             cancelled.thenRunAsync(waiting::cancel, dispatcher.thread());
         });
         return result;
-    }
-
-    private CompletableFuture<Answer> sendRead(LongFunction<ClientFrame> frame) {
-        Operation operation = Operation.read(frame, dispatcher.deadlineNanos());
-        dispatcher.unnumbered(operation);
-        return operation.future();
     }
 
     CompletableFuture<Answer> unnumbered(LongFunction<ClientFrame> frame) {
@@ -229,7 +206,7 @@ public final class FtqClient implements AutoCloseable {
                 .thread()
                 .execute(() -> dispatcher.openSession(answer -> {
                     try {
-                        result.complete(new SessionId(applied(answer).position()));
+                        result.complete(new SessionId(Answers.applied(answer).position()));
                     } catch (RuntimeException e) {
                         result.completeExceptionally(e);
                     }
@@ -301,7 +278,8 @@ public final class FtqClient implements AutoCloseable {
 
     /** Makes a strict read, and returns its reply as its row of {@link QueueOps} decodes it. */
     public <Q extends QueueCommand.Query, R> CompletableFuture<R> query(Op<Q, R> op, Q query) {
-        return read(query).thenApply(answer -> op.decodeReply(applied(answer).reply()));
+        return read(query)
+                .thenApply(answer -> op.decodeReply(Answers.applied(answer).reply()));
     }
 
     /** The id of the queue with this label, which now exists. */
@@ -377,7 +355,7 @@ public final class FtqClient implements AutoCloseable {
 
     /** Works at items as the options say, and tells what becomes of them. To be closed before this client. */
     public Worker work(WorkOptions options, WorkHandler handler, WorkListener listener) {
-        return new Worker(loops.make(this, options, handler, listener));
+        return new Worker(loops.make(requests, options, handler, listener));
     }
 
     /** Says when items of the queue are given up, and where they go. */
@@ -429,7 +407,7 @@ public final class FtqClient implements AutoCloseable {
     private <Q extends QueueCommand.Query, R> CompletableFuture<R> queryEither(
             Op<Q, R> newer, Op<?, R> older, Q query) {
         return Fallback.readAsync(query, this::read).thenApply(sent -> {
-            byte[] reply = applied(sent.result()).reply();
+            byte[] reply = Answers.applied(sent.result()).reply();
             return sent.newer() ? newer.decodeReply(reply) : older.decodeReply(reply);
         });
     }
@@ -561,23 +539,5 @@ public final class FtqClient implements AutoCloseable {
 
     Dispatcher dispatcher() {
         return dispatcher;
-    }
-
-    static Outcome.Applied applied(Answer answer) {
-        if (answer.outcome() instanceof Outcome.Applied applied) {
-            return applied;
-        }
-        throw failure(answer);
-    }
-
-    /** What an answer means that is not applied. */
-    static RuntimeException failure(Answer answer) {
-        if (answer.outcome() instanceof Outcome.Unknown unknown) {
-            return new OutcomeUnknownException(answer.request().orElse(null), unknown.cause());
-        }
-        Outcome.Rejected rejected = (Outcome.Rejected) answer.outcome();
-        return rejected.reason() == Reason.NO_LEADER
-                ? new UnavailableException(rejected.hint())
-                : new RejectedException(rejected.reason(), rejected.hint());
     }
 }

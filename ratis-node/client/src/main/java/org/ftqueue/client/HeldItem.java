@@ -1,6 +1,6 @@
 package org.ftqueue.client;
 
-import static org.ftqueue.client.WorkRequests.isRefused;
+import static org.ftqueue.client.Answers.isRefused;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -116,7 +116,7 @@ final class HeldItem {
             tell(listener -> listener.lost(item));
             call.interrupt();
         } else if (isRefused(answer.outcome(), Reason.ACCESS_DENIED) && denied.isEmpty()) {
-            denied = Optional.of(FtqClient.failure(answer));
+            denied = Optional.of(Answers.failure(answer));
             loop.fail(denied.get());
             hurry();
             thread.schedule(WorkLoop.GRACE_MILLIS, this::takeBack);
@@ -301,7 +301,7 @@ final class HeldItem {
             tell(listener -> listener.done(item));
             return;
         }
-        RuntimeException why = FailureText.withoutFrames(FtqClient.failure(new Answer(Optional.empty(), outcome)));
+        RuntimeException why = FailureText.withoutFrames(Answers.failure(new Answer(Optional.empty(), outcome)));
         if (!(outcome instanceof Outcome.Rejected refusal)) {
             returnUncounted(why);
             return;

@@ -32,7 +32,7 @@ final class ItemWait {
     private static final long FIRST_POLL_MILLIS = 5;
     private static final long LONGEST_POLL_MILLIS = 100;
 
-    private final FtqClient client;
+    private final Requests client;
     private final Dispatcher dispatcher;
     private final QueueCommand command;
     private final List<QueueRef> queues;
@@ -55,15 +55,9 @@ final class ItemWait {
      * @param command takes items, and is refused with {@link Reason#QUEUE_EMPTY} if there are none
      * @param queues  from which it takes them
      */
-    ItemWait(
-            FtqClient client,
-            Dispatcher dispatcher,
-            QueueCommand command,
-            List<QueueRef> queues,
-            Duration wait,
-            long nowNanos) {
+    ItemWait(Requests client, QueueCommand command, List<QueueRef> queues, Duration wait, long nowNanos) {
         this.client = client;
-        this.dispatcher = dispatcher;
+        this.dispatcher = client.dispatcher();
         this.command = command;
         this.queues = queues;
         this.untilNanos = nowNanos + wait.toNanos();

@@ -16,13 +16,13 @@ final class PersistentRequest {
     /** After an attempt that took the client's deadline, or that was refused at once. */
     static final long PAUSE_MILLIS = 200;
 
-    private final FtqClient client;
+    private final Requests client;
     private final QueueCommand command;
     private final Consumer<Optional<String>> trouble;
     private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
 
     /** @param trouble hears after each attempt why there is no outcome yet; empty if there is one */
-    PersistentRequest(FtqClient client, QueueCommand command, Consumer<Optional<String>> trouble) {
+    PersistentRequest(Requests client, QueueCommand command, Consumer<Optional<String>> trouble) {
         this.client = client;
         this.command = command;
         this.trouble = trouble;

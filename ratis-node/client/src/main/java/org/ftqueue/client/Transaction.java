@@ -106,7 +106,7 @@ public final class Transaction {
     /** Asks what became of it after an {@link OutcomeUnknownException}, and does it now if it never came. */
     public CompletableFuture<Void> ask(RequestId request) {
         return client.ask(request, command())
-                .thenAccept(answer -> applied(FtqClient.applied(answer).reply()));
+                .thenAccept(answer -> applied(Answers.applied(answer).reply()));
     }
 
     private QueueCommand command() {

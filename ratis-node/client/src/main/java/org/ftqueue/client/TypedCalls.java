@@ -56,12 +56,12 @@ final class TypedCalls {
             Function<byte[], R> decode,
             WatchedFuture<R> result) {
         try {
-            byte[] reply = FtqClient.applied(answer).reply();
+            byte[] reply = Answers.applied(answer).reply();
             if (!result.complete(decode.apply(reply))) {
                 arrivedLate(client, command, reply);
             }
         } catch (RuntimeException failure) {
-            if (!result.isDone() || !WorkRequests.isRefused(answer.outcome(), Reason.QUEUE_EMPTY)) {
+            if (!result.isDone() || !Answers.isRefused(answer.outcome(), Reason.QUEUE_EMPTY)) {
                 result.fail(failure);
             }
         }

@@ -1,6 +1,6 @@
 package org.ftqueue.client;
 
-import static org.ftqueue.client.WorkRequests.isRefused;
+import static org.ftqueue.client.Answers.isRefused;
 
 import java.time.Duration;
 import java.util.HashSet;
@@ -36,7 +36,7 @@ final class WorkLoop {
 
     private static final Duration ANY_TIME = Duration.ofDays(1);
 
-    private final FtqClient client;
+    private final Requests client;
     private final EventThread thread;
     private final WorkOptions options;
     private final WorkHandler handler;
@@ -88,7 +88,7 @@ final class WorkLoop {
      * @param events   runs the listener, one call after the other
      */
     WorkLoop(
-            FtqClient client,
+            Requests client,
             WorkOptions options,
             WorkHandler handler,
             WorkListener listener,
@@ -111,10 +111,10 @@ final class WorkLoop {
     /** Makes the loop of a worker; it is not started yet. Any thread. */
     @FunctionalInterface
     interface Maker {
-        WorkLoop make(FtqClient client, WorkOptions options, WorkHandler handler, WorkListener listener);
+        WorkLoop make(Requests client, WorkOptions options, WorkHandler handler, WorkListener listener);
     }
 
-    static WorkLoop onOwnThreads(FtqClient client, WorkOptions options, WorkHandler handler, WorkListener listener) {
+    static WorkLoop onOwnThreads(Requests client, WorkOptions options, WorkHandler handler, WorkListener listener) {
         return new WorkLoop(
                 client,
                 options,
@@ -216,12 +216,7 @@ final class WorkLoop {
         boolean last = mustNotWait();
         QueueCommand take = requests.take((int) Math.min(left - exchanging, free()));
         wait = new ItemWait(
-                client,
-                client.dispatcher(),
-                take,
-                options.queues(),
-                ANY_TIME,
-                client.dispatcher().nowNanos());
+                client, take, options.queues(), ANY_TIME, client.dispatcher().nowNanos());
         wait.whenStalled(this::stalled);
         (last ? wait.startWhileThrottled() : wait.start())
                 .thenCompose(answer -> new PersistentRequest(client, take, this::connection).goOn(answer))
@@ -255,12 +250,12 @@ final class WorkLoop {
         }
         if (isRefused(outcome, Reason.QUEUE_EMPTY)) {
             if (last && options.untilEmpty() && ItemWait.isStalled(outcome)) {
-                fail(FtqClient.failure(new Answer(Optional.empty(), outcome)));
+                fail(Answers.failure(new Answer(Optional.empty(), outcome)));
             } else if (last && !ItemWait.isThrottled(outcome)) {
                 foundNothing();
             }
         } else if (!requests.fallsBack(take, outcome)) {
-            fail(FtqClient.failure(new Answer(Optional.empty(), outcome)));
+            fail(Answers.failure(new Answer(Optional.empty(), outcome)));
         }
         takeAgain();
     }
@@ -308,7 +303,7 @@ final class WorkLoop {
 
     // ---- for the items
 
-    FtqClient client() {
+    Requests client() {
         return client;
     }
 

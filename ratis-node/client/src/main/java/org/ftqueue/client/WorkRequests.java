@@ -1,5 +1,7 @@
 package org.ftqueue.client;
 
+import static org.ftqueue.client.Answers.isRefused;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +32,7 @@ final class WorkRequests {
     /** Fits one datagram of a sequencer group. */
     private static final int SHORT_REASON_LENGTH = 120;
 
-    private final FtqClient client;
+    private final Requests client;
     private final WorkOptions options;
     private final Consumer<Optional<String>> trouble;
 
@@ -49,7 +51,7 @@ final class WorkRequests {
     record Returned(Optional<How> how, Optional<Label> deadLetters, Duration delay, boolean refused) {}
 
     /** @param trouble as for {@link PersistentRequest} */
-    WorkRequests(FtqClient client, WorkOptions options, Consumer<Optional<String>> trouble) {
+    WorkRequests(Requests client, WorkOptions options, Consumer<Optional<String>> trouble) {
         this.client = client;
         this.options = options;
         this.trouble = trouble;
@@ -220,10 +222,5 @@ final class WorkRequests {
                 Optional.empty(),
                 Duration.ofMillis(delayMillis),
                 !(outcome instanceof Outcome.Applied));
-    }
-
-    /** Returns whether the outcome is a refusal with this reason. */
-    static boolean isRefused(Outcome outcome, Reason reason) {
-        return outcome instanceof Outcome.Rejected refusal && refusal.reason() == reason;
     }
 }

@@ -37,7 +37,7 @@ public final class SteppedWorkers {
         return client;
     }
 
-    private WorkLoop newLoop(FtqClient owner, WorkOptions options, WorkHandler handler, WorkListener listener) {
+    private WorkLoop newLoop(Requests owner, WorkOptions options, WorkHandler handler, WorkListener listener) {
         if (options.untilEmpty()) {
             // Its caller waits for its end.
             return WorkLoop.onOwnThreads(owner, options, handler, listener);

@@ -1,0 +1,36 @@
+package org.ftqueue.client;
+
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.OutcomeUnknownException;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.UnavailableException;
+
+/** Turns answers into values and exceptions. Thread-safe. */
+final class Answers {
+    private Answers() {}
+
+    /** Returns the outcome of an applied operation, and throws the {@link #failure} of any other. */
+    static Outcome.Applied applied(Answer answer) {
+        if (answer.outcome() instanceof Outcome.Applied applied) {
+            return applied;
+        }
+        throw failure(answer);
+    }
+
+    /** Returns the exception for an answer that is not applied. */
+    static RuntimeException failure(Answer answer) {
+        if (answer.outcome() instanceof Outcome.Unknown unknown) {
+            return new OutcomeUnknownException(answer.request().orElse(null), unknown.cause());
+        }
+        Outcome.Rejected rejected = (Outcome.Rejected) answer.outcome();
+        return rejected.reason() == Reason.NO_LEADER
+                ? new UnavailableException(rejected.hint())
+                : new RejectedException(rejected.reason(), rejected.hint());
+    }
+
+    /** Returns whether the outcome is a refusal with this reason. */
+    static boolean isRefused(Outcome outcome, Reason reason) {
+        return outcome instanceof Outcome.Rejected refusal && refusal.reason() == reason;
+    }
+}

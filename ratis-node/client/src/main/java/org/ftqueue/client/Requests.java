@@ -1,0 +1,56 @@
+package org.ftqueue.client;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Machine;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.RequestId;
+import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.wire.queue.QueueOps;
+
+/**
+ * Sends single requests. Workers and waits use it in place of the client, which depends on them. Thread-safe; its futures complete on the
+ * client's thread, and never exceptionally.
+ */
+record Requests(Dispatcher dispatcher) {
+    /** Executes a command as the next request of the session. */
+    CompletableFuture<Answer> submit(QueueCommand command) {
+        return dispatcher.submit(Machine.QUEUE, QueueOps.encode(command));
+    }
+
+    /** Makes a strict read. */
+    CompletableFuture<Answer> read(QueueCommand.Query query) {
+        return read(Machine.QUEUE, QueueOps.encode(query));
+    }
+
+    CompletableFuture<Answer> read(Machine machine, byte[] query) {
+        Envelope envelope = Envelope.read(machine, query);
+        return sendRead(correlation -> new ClientFrame.Submit(correlation, envelope));
+    }
+
+    /** Reads what the connected node has applied. */
+    CompletableFuture<Answer> staleRead(Machine machine, byte[] query) {
+        return sendRead(correlation -> new ClientFrame.StaleRead(correlation, machine, query));
+    }
+
+    private CompletableFuture<Answer> sendRead(LongFunction<ClientFrame> frame) {
+        Operation operation = Operation.read(frame, dispatcher.deadlineNanos());
+        dispatcher.unnumbered(operation);
+        return operation.future();
+    }
+
+    /** Asks for the outcome of a request of any session, and executes it if it was not executed yet. */
+    CompletableFuture<Answer> ask(RequestId id, QueueCommand command) {
+        return ask(Machine.QUEUE, id, QueueOps.encode(command));
+    }
+
+    CompletableFuture<Answer> ask(Machine machine, RequestId id, byte[] command) {
+        Envelope envelope = Envelope.command(machine, id, 0, command);
+        Operation operation =
+                new Operation(correlation -> new ClientFrame.Submit(correlation, envelope), dispatcher.deadlineNanos());
+        operation.assignId(id);
+        dispatcher.unnumbered(operation);
+        return operation.future();
+    }
+}
