@@ -120,7 +120,7 @@ def _cluster_in(directory: Path, resolved: Path) -> tuple[str, dict[str, str], U
     if not values:
         remedy = f"run 'ftq use {shlex.quote(str(directory))}' with ftq 0.5.0 or later, or set FTQ_CONNECT"
         raise ValueError(f"ftq has not resolved the addresses in {file}; {remedy}")
-    credentials = {name: str(directory / values[name]) for name in ("certificate", "authority") if name in values}
+    credentials: dict[str, str] = {name: str(directory / values[name]) for name in ("certificate", "authority") if name in values}
     if "certificate" in credentials:
         credentials["certificate"] += "/admin.pem"
     # Another local cluster may use the same ports while this one is stopped.

@@ -25,7 +25,7 @@ import org.ftqueue.it.protocol.Json;
 record Transcript(List<Exchange> exchanges) {
     private static final String PROMPT = "ftq> ";
     private static final Pattern NEW_AFTER_RESTORE =
-            Pattern.compile(",\"ids\":\\[[^]]+]|,\"ReceiptHandle\":\"[^\"]*\"");
+            Pattern.compile(",\"ids\":\\[[^]]+]|,\"(ReceiptHandle|followUp)\":\"[^\"]*\"");
 
     /** From level 4 on, the new receipt handle of a message that was moved ends with its id. */
     private static final Pattern ID_IN_HANDLE = Pattern.compile("(\"ReceiptHandle\":\"[-0-9a-f]+)_[-0-9]+\"");
