@@ -78,15 +78,7 @@ final class ClusterOperator implements ClusterChanges {
     }
 
     private CompletableFuture<Outcome> changeGroup(ClusterChange.Members change) {
-        return group.stallRefusal(change, this::isStalled)
-                .thenCompose(why -> why.map(CompletableFuture::completedFuture)
-                        .orElseGet(() -> group.change(change, this::answers)));
-    }
-
-    private CompletableFuture<Boolean> isStalled(Member member) {
-        NodeAddress address = NodeAddress.parse(member.endpoints().binary()).as(sockets.tls());
-        return NodeProbe.status(sockets, address, ANSWER_TIME)
-                .handle((status, silent) -> silent == null && status.state().equals(NodeStatus.STALLED));
+        return group.change(change, this::answers);
     }
 
     private CompletableFuture<Boolean> answers(Member member) {

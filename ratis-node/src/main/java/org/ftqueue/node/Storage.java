@@ -13,6 +13,7 @@ import org.ftqueue.ordering.raft.StoppedLog;
 import org.ftqueue.ordering.raft.disk.CrashLeftover;
 import org.ftqueue.ordering.raft.disk.DamagedFileException;
 import org.ftqueue.ordering.raft.disk.DamagedTail;
+import org.ftqueue.ordering.raft.disk.ForgottenMark;
 import org.ftqueue.ordering.raft.disk.LogReader;
 import org.ftqueue.ordering.raft.disk.MetadataChecksumWriter;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
@@ -76,6 +77,10 @@ public final class Storage implements AutoCloseable {
      * versions let every user of the machine look into the directory; from now on none but its owner and group can.
      */
     void prepare(EventLog events) throws IOException {
+        if (ForgottenMark.isIn(directory)) {
+            throw new NodeStartException(
+                    "node " + identity.id() + " does not start: " + ForgottenMark.explanation(directory));
+        }
         FileAccess.closeToOthers(data);
         for (CrashLeftover leftover : examineOrRefuse().remains()) {
             leftover.clearing().run();

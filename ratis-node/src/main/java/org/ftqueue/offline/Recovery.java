@@ -27,6 +27,7 @@ import org.ftqueue.node.RecoveryLeftovers;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.ordering.raft.StoppedLog;
+import org.ftqueue.ordering.raft.disk.ForgottenMark;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.ordering.raft.disk.StorageVerifier;
 import org.ftqueue.statemachine.Replica;
@@ -56,7 +57,12 @@ public final class Recovery implements AutoCloseable {
             int incarnation,
             UUID clusterId,
             StoppedLog log,
-            Optional<String> damage) {}
+            Optional<String> damage) {
+        /** Returns whether its node has exited because the others had forgotten entries that it had applied. */
+        public boolean hasForgottenEntries() {
+            return ForgottenMark.isIn(log.directory());
+        }
+    }
 
     /**
      * A cluster that was made out of a survivor.
@@ -156,9 +162,15 @@ public final class Recovery implements AutoCloseable {
         return List.copyOf(survivors);
     }
 
-    /** The one to go on with. By Raft's rule no other one can have an acknowledged entry that this one lacks. */
+    /** Returns the survivors whose logs count: only those with entries that the others have forgotten, if there are any. */
+    private Stream<Survivor> trusted() {
+        boolean forked = survivors.stream().anyMatch(Survivor::hasForgottenEntries);
+        return survivors.stream().filter(survivor -> !forked || survivor.hasForgottenEntries());
+    }
+
+    /** The one to go on with. By Raft's rule no other trusted one can have an acknowledged entry that this one lacks. */
     public Survivor newest() {
-        return survivors.stream()
+        return trusted()
                 .max(Comparator.comparingLong(
                                 (Survivor survivor) -> survivor.log().term())
                         .thenComparingLong(survivor -> survivor.log().index())
@@ -200,7 +212,7 @@ public final class Recovery implements AutoCloseable {
 
     /** Whether the survivors can decide without those that are lost. Then they only have to be started. */
     public boolean majority() {
-        return survivors.stream().anyMatch(this::canBeElected);
+        return !newest().hasForgottenEntries() && survivors.stream().anyMatch(this::canBeElected);
     }
 
     private boolean canBeElected(Survivor candidate) {
@@ -230,7 +242,13 @@ public final class Recovery implements AutoCloseable {
     private Replica replay(Chunks chunks) throws IOException {
         Replica state = new Replica(task -> {}, () -> 0, chunks);
         try {
-            newest().log().replay(state, others().map(Survivor::log).toList());
+            newest().log()
+                    .replay(
+                            state,
+                            trusted()
+                                    .filter(other -> !other.equals(newest()))
+                                    .map(Survivor::log)
+                                    .toList());
         } catch (IOException e) {
             throw newest().damage().isPresent() ? unusable(newest().directory(), e) : e;
         }
@@ -248,7 +266,7 @@ public final class Recovery implements AutoCloseable {
 
     /** Up to here every entry was committed. What stands behind was perhaps acknowledged and perhaps not. */
     public long committedIndex() {
-        return survivors.stream()
+        return trusted()
                 .mapToLong(survivor -> survivor.log().committedIndex())
                 .max()
                 .orElseThrow();

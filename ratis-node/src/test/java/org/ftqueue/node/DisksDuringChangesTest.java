@@ -21,6 +21,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.offline.Recovery;
 import org.ftqueue.ordering.raft.HangingDisk;
+import org.ftqueue.ordering.raft.disk.ForgottenMark;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -123,6 +124,29 @@ class DisksDuringChangesTest {
 
         try (Recovery recovery = Recovery.of(List.of(directory(N1)))) {
             assertThat(recovery.apply(new UUID(1, 2)).lostChunks()).isEmpty();
+        }
+    }
+
+    @Test
+    void aNodeWithForgottenEntriesDoesNotStartAndIsRecoveredBeforeNewerLogs() throws Exception {
+        try (ChangingCluster cluster = new ChangingCluster(data, false)) {
+            Membership members = cluster.found(3);
+            cluster.stop(N3);
+            cluster.offerTo(N1);
+            cluster.running().forEach(cluster::stop);
+            ForgottenMark.write(RaftDirectory.of(directory(N3).resolve("raft"), members.group()));
+
+            assertThatThrownBy(() -> cluster.restart(N3))
+                    .isInstanceOf(NodeStartException.class)
+                    .hasMessageContaining("'ftq recover " + directory(N3) + " --apply'");
+            try (Recovery recovery = Recovery.of(List.of(directory(N1), directory(N2), directory(N3)))) {
+                assertThat(recovery.majority()).isFalse();
+                assertThat(recovery.newest().id()).isEqualTo(N3);
+                recovery.apply(new UUID(1, 2));
+            }
+
+            cluster.restart(N3);
+            await("the item", () -> cluster.status(N3).items() == 1);
         }
     }
 

@@ -80,6 +80,7 @@ class ArchitectureTest {
                             "config",
                             "env",
                             "observe",
+                            "text",
                             "tls")),
             Map.entry("ordering.sequencer", List.of("ordering", "api", "wire", "env", "observe")),
             Map.entry("schedule", List.of("api", "wire")),

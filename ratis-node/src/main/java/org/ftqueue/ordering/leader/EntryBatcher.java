@@ -174,7 +174,7 @@ public final class EntryBatcher {
     }
 
     /** Appends an entry without envelopes, however many are on the way; never on the caller's thread, since Ratis may block. */
-    void addEmpty() {
+    public void addEmpty() {
         if (sendRequests.compareAndSet(0, 1)) {
             submitter.execute(() -> {
                 builder.start(times.stampNanos(), times.dayMillis());

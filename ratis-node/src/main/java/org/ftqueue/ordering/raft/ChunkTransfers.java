@@ -22,6 +22,7 @@ import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.SearchResult;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
+import org.ftqueue.ordering.raft.rpc.ForkGuard;
 import org.ftqueue.ordering.raft.rpc.LogPins;
 import org.ftqueue.ordering.raft.rpc.PeerMessages;
 import org.ftqueue.ordering.raft.rpc.PeerServices;
@@ -55,6 +56,7 @@ final class ChunkTransfers implements AutoCloseable {
             Supplier<Optional<RaftServer.Division>> division,
             StorageMaintenance storage,
             ProgressWatch progress,
+            ForkGuard forks,
             LongSupplier appliedIndex,
             LongSupplier addedBytes,
             Clock clock,
@@ -77,7 +79,8 @@ final class ChunkTransfers implements AutoCloseable {
                 () -> Optional.ofNullable(storage.snapshots().latest()),
                 clock,
                 events);
-        new PeerServices(this::answer, exchange, pins, storage.followerSpace(), progress.gate()).addTo(parameters);
+        new PeerServices(this::answer, exchange, pins, storage.followerSpace(), progress.gate(), Optional.of(forks))
+                .addTo(parameters);
         store.repairFrom(exchange::repair);
     }
 

@@ -1,16 +1,15 @@
 package org.ftqueue.ordering.raft;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
 import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
@@ -37,11 +36,15 @@ public final class GroupChanges {
     private final RatisAdmin ratis;
     private final LeaderContext context;
     private final NewcomerCopy copy;
+    private final NewcomerPause pause;
+    private final RemainingQuorum quorum;
     private final ScheduledExecutorService timer;
     private final long patienceMillis;
     private final AtomicBoolean handingOver = new AtomicBoolean();
-    private final AtomicInteger changing = new AtomicInteger();
     private boolean lackedMajority;
+
+    /** The steps that Ratis was asked for and has not answered. It refuses all but the first at once. */
+    private final Queue<ClusterChange.Members> asked = new ConcurrentLinkedQueue<>();
 
     /** Asks a node whether it is there, and not only was a moment ago. */
     public interface Presence {
@@ -55,12 +58,16 @@ public final class GroupChanges {
             RatisAdmin ratis,
             LeaderContext context,
             NewcomerCopy copy,
+            NewcomerPause pause,
+            Supplier<StoredIndices> indices,
             ScheduledExecutorService timer,
             long patienceMillis) {
         this.self = self;
         this.ratis = ratis;
         this.context = context;
         this.copy = copy;
+        this.pause = pause;
+        this.quorum = new RemainingQuorum(context, indices, timer);
         this.timer = timer;
         this.patienceMillis = patienceMillis;
     }
@@ -70,32 +77,6 @@ public final class GroupChanges {
     /** Why the change is not tried; empty if nothing here speaks against it. */
     public Optional<Outcome> refusal(ClusterChange.Members change) {
         return refusal(change, context.membership(), context.status());
-    }
-
-    /**
-     * Completes with a refusal if the quorum after a removal would need a stalled member.
-     *
-     * @param isStalled asks a member; completes soon, and never exceptionally
-     */
-    public CompletableFuture<Optional<Outcome>> stallRefusal(
-            ClusterChange.Members change, Function<Member, CompletableFuture<Boolean>> isStalled) {
-        if (change.force() || new MemberSteps(change).leaving().isEmpty()) {
-            return CompletableFuture.completedFuture(Optional.empty());
-        }
-        RaftStatus raft = context.status();
-        Map<Member, CompletableFuture<Boolean>> answers = new LinkedHashMap<>();
-        List<Member> now = context.membership().members();
-        now.stream()
-                .filter(member -> change.after().contains(member) && raft.hears(member.id(), patienceMillis))
-                .forEach(member -> answers.put(member, isStalled.apply(member)));
-        return CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new))
-                .thenApply(all -> {
-                    answers.values().removeIf(answer -> !answer.join());
-                    List<Member> stalled = List.copyOf(answers.keySet());
-                    ClusterChange.Members step = new MemberSteps(change).next(now, raft.heard(patienceMillis));
-                    return MemberRules.needsStalled(change, stalled, raft, patienceMillis)
-                            .or(() -> MemberRules.needsStalled(step, stalled, raft, patienceMillis));
-                });
     }
 
     private Optional<Outcome> refusal(ClusterChange.Members change, Membership now, RaftStatus raft) {
@@ -118,11 +99,13 @@ public final class GroupChanges {
                 .map(Member::id)
                 .toList();
         if (!staying.isEmpty() && !staying.contains(self)) {
-            return handOver(new ClusterChange.HandOver(Optional.empty()), staying::contains, presence)
-                    .thenApply(outcome -> outcome instanceof Outcome.Applied ? notLeading() : outcome);
+            return ifQuorumRemains(
+                    step(steps, context.membership(), context.status()),
+                    () -> handOver(new ClusterChange.HandOver(Optional.empty()), staying::contains, presence)
+                            .thenApply(outcome -> outcome instanceof Outcome.Applied ? notLeading() : outcome));
         }
         // Ratis tells this change from the one that it is making.
-        if (changing.get() > 0 || newcomer(change).isEmpty()) {
+        if (!asked.isEmpty() || newcomer(change).isEmpty()) {
             return nextStep(steps, presence);
         }
         return copy.obstacle(change)
@@ -140,7 +123,6 @@ public final class GroupChanges {
                         .findFirst();
     }
 
-    /** The only caller of Ratis' change of members. Ratis refuses a step if the members are no longer those that it was made for. */
     private CompletableFuture<Outcome> nextStep(MemberSteps steps, Presence presence) {
         Membership now = context.membership();
         RaftStatus raft = context.status();
@@ -148,10 +130,35 @@ public final class GroupChanges {
         if (refusal.isPresent()) {
             return CompletableFuture.completedFuture(refusal.get());
         }
-        ClusterChange.Members step = steps.next(now.members(), raft.heard(patienceMillis));
-        changing.incrementAndGet();
+        ClusterChange.Members step = step(steps, now, raft);
+        return ifQuorumRemains(step, () -> take(step, steps, presence));
+    }
+
+    private ClusterChange.Members step(MemberSteps steps, Membership now, RaftStatus raft) {
+        return steps.next(now.members(), raft.heard(patienceMillis));
+    }
+
+    /**
+     * Goes on if a majority of the members after the step has stored the commit index. For an addition Ratis sees to that: it waits
+     * until the new node has, and that node and a majority of the present members are a majority.
+     */
+    private CompletableFuture<Outcome> ifQuorumRemains(
+            ClusterChange.Members step, Supplier<CompletableFuture<Outcome>> next) {
+        if (step.force() || new MemberSteps(step).leaving().isEmpty()) {
+            return next.get();
+        }
+        return quorum.lagging(step.after())
+                .thenCompose(lagging -> lagging.isEmpty()
+                        ? next.get()
+                        : CompletableFuture.completedFuture(
+                                context.accepting() ? MemberRules.needsLagging(step, lagging.get()) : notLeading()));
+    }
+
+    /** The only caller of Ratis' change of members. Ratis refuses a step if the members are no longer those that it was made for. */
+    private CompletableFuture<Outcome> take(ClusterChange.Members step, MemberSteps steps, Presence presence) {
+        asked.add(step);
         return ratis.members(step.before(), step.after())
-                .whenComplete((failure, never) -> changing.decrementAndGet())
+                .whenComplete((failure, never) -> asked.remove(step))
                 .thenCompose(failure -> failure.isEmpty() && steps.isHalfDone(step.after())
                         ? secondStep(steps, presence)
                         : CompletableFuture.completedFuture(
@@ -169,12 +176,24 @@ public final class GroupChanges {
                         : outcome);
     }
 
+    /** Lets a node that is being added reach the commit index. Timer's thread. */
+    void helpNewcomer() {
+        catchingUp()
+                .ifPresent(newcomer -> pause.look(newcomer, () -> catchingUp().isPresent()));
+    }
+
+    private Optional<Member> catchingUp() {
+        return Optional.ofNullable(asked.peek())
+                .filter(step -> !context.membership().changing())
+                .flatMap(this::newcomer);
+    }
+
     /**
      * Whether the log has to move on for the sake of a new node. If the answer to the last entry that it got was lost, only a
      * further one shows that it has everything.
      */
     boolean needEntries() {
-        return changing.get() > 0;
+        return !asked.isEmpty();
     }
 
     /**
@@ -188,7 +207,7 @@ public final class GroupChanges {
     }
 
     private boolean lacksMajority() {
-        if (changing.get() == 0) {
+        if (asked.isEmpty()) {
             return false;
         }
         Membership now = context.membership();

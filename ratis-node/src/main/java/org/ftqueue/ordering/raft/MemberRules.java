@@ -63,20 +63,13 @@ final class MemberRules {
                 .or(() -> quorumAtRisk(steps.next(now.members(), raft.heard(patienceMillis)), raft, patienceMillis));
     }
 
-    /** Returns why the change is not tried if these members have hanging disks. They answer heartbeats, but store no entry. */
-    static Optional<Outcome> needsStalled(
-            ClusterChange.Members change, List<Member> stalled, RaftStatus raft, long patienceMillis) {
-        int left = change.after().size();
-        long failed = change.after().stream()
-                .filter(member -> change.before().contains(member.name()))
-                .filter(member -> stalled.contains(member) || !raft.hears(member.id(), patienceMillis))
-                .count();
-        return stalled.isEmpty() || 2 * failed < left
-                ? Optional.empty()
-                : refused(
-                        Reason.QUORUM_AT_RISK,
-                        "of the " + left + " nodes that would be left, " + listed(stalled)
-                                + " cannot write to disk; the cluster would lose its quorum");
+    /** Returns the refusal of a removal after which these members, which do not store new entries, would be needed. */
+    static Outcome needsLagging(ClusterChange.Members step, List<Member> lagging) {
+        return Outcome.rejected(
+                Reason.QUORUM_AT_RISK,
+                "of the " + step.after().size() + " nodes that would be left, " + listed(lagging)
+                        + " did not store the newest entry (down, behind, or a full or hanging disk); the cluster would lose its"
+                        + " quorum; try again when 'ftq cluster members' shows no lag");
     }
 
     /** Whoever joins has answered a moment ago. */

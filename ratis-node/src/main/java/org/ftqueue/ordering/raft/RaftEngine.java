@@ -59,6 +59,8 @@ import org.ftqueue.ordering.leader.LeaderRuntime;
 import org.ftqueue.ordering.leader.LeaderServices;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.disk.PurgedSegments;
+import org.ftqueue.ordering.raft.rpc.AppliedTerms;
+import org.ftqueue.ordering.raft.rpc.ForkGuard;
 import org.ftqueue.ordering.raft.rpc.PeerSecurity;
 import org.ftqueue.ordering.raft.rpc.RecipientCheck;
 import org.ftqueue.ordering.raft.rpc.RoundTrips;
@@ -97,6 +99,9 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-timer"));
     private final ScheduledExecutorService repairing =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-files"));
+    private final ScheduledExecutorService termsWriter =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-terms"));
+    private final AppliedTerms terms = new AppliedTerms();
     private final ExecutorService submitter = Executors.newSingleThreadExecutor(DaemonThreads.named("raft-submit"));
     private final ExecutorService paging = Executors.newSingleThreadExecutor(DaemonThreads.named("pager"));
     private final AtomicBoolean closing = new AtomicBoolean();
@@ -209,11 +214,12 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 this::division,
                 disk,
                 progress,
+                new ForkGuard(terms, why -> halt(why, null), events),
                 stateMachine::deliveredIndex,
                 services::addedBytes,
                 clock,
                 events);
-        this.machine = new RatisStateMachine(ownClient, stateMachine, disk.snapshots(), batcher, new Events());
+        this.machine = new RatisStateMachine(ownClient, stateMachine, disk.snapshots(), terms, batcher, new Events());
         this.server = RaftServer.newBuilder()
                 .setServerId(ownId)
                 .setGroup(group)
@@ -224,12 +230,16 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 .build();
         this.admin = new RatisAdmin(server, group.getGroupId());
         this.stepDown = new LeaderStepDown(raftMember.node(), this::division, watch, admin, events);
+        Supplier<StoredIndices> indices =
+                () -> division().map(StoredIndices::of).orElse(StoredIndices.UNKNOWN);
         this.changes = new GroupChanges(
                 raftMember.node(),
                 admin,
                 new LeaderContext(
                         this::membership, this::status, watch, batcher, () -> timer.execute(this::lookAfterPause)),
                 new NewcomerCopy(transfers),
+                new NewcomerPause(indices, submitter, clock, config.electionTimeoutMaxMillis()),
+                indices,
                 timer,
                 HEARD_WITHIN_TIMEOUTS * config.electionTimeoutMaxMillis());
         watch.onChange(batcher::sendSoon);
@@ -262,6 +272,9 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     public void start() throws IOException {
         disk.open();
         server.start();
+        terms.open(server.getDivision(group.getGroupId()));
+        new PeriodicTask("store its terms", terms::store, events::warning)
+                .start(termsWriter, 0, ProgressWatch.LOOK_MILLIS);
         submission.open((RaftClientAsynchronousProtocol) server.getDivision(group.getGroupId()));
         disk.begin(machine, this::purgeLog, () -> timer.execute(this::lookAfterPause));
         timer.scheduleWithFixedDelay(this::lookOrHalt, 0, LeaderServices.LOG_LOOK_MILLIS, TimeUnit.MILLISECONDS);
@@ -373,6 +386,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         division().map(RaftServer.Division::getInfo).ifPresent(this::requireOpen);
         watch.refresh();
         stepDown.look();
+        changes.helpNewcomer();
         if (changes.lostMajority()) {
             stepDown.because("it hears no majority of the members");
         }
@@ -570,11 +584,13 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         timer.shutdownNow();
         paging.shutdownNow();
         repairing.shutdown();
+        termsWriter.shutdown();
         batcher.sendSoon();
         transfers.close();
 
         server.close();
         submitter.shutdown();
+        terms.close();
         disk.close();
     }
 }

@@ -86,6 +86,8 @@ final class RatisSettings {
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf("1MB"));
         // By default a new node may be silent for a second only, which is less than loading a big snapshot takes.
         RaftServerConfigKeys.setStagingTimeout(properties, TimeDuration.valueOf(30, TimeUnit.SECONDS));
+        // By default it becomes a member 1,000 entries before the commit index, for which its disk may have no space.
+        RaftServerConfigKeys.setStagingCatchupGap(properties, 1);
         // A paused node must come back, not close itself while its process lives on.
         properties.setTimeDuration(RaftServerConfigKeys.CLOSE_THRESHOLD_KEY, TimeDuration.valueOf(1, TimeUnit.DAYS));
         // Exactly-once is ours, each submission has an id of its own: the cache needs to outlive only a pending write.

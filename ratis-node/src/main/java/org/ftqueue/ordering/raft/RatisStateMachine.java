@@ -27,6 +27,8 @@ import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.leader.Batch;
 import org.ftqueue.ordering.leader.EntryBatcher;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
+import org.ftqueue.ordering.raft.disk.TermSpan;
+import org.ftqueue.ordering.raft.rpc.AppliedTerms;
 import org.ftqueue.ordering.raft.rpc.ElectionGuard;
 import org.ftqueue.ordering.space.SnapshotWriter;
 import org.ftqueue.wire.LogEntryCodec;
@@ -44,6 +46,7 @@ final class RatisStateMachine extends BaseStateMachine {
     private final ByteString ownClientBytes;
     private final ReplicatedStateMachine stateMachine;
     private final SnapshotStore snapshots;
+    private final AppliedTerms terms;
     private final EntryBatcher batcher;
     private final Listener listener;
 
@@ -74,12 +77,14 @@ final class RatisStateMachine extends BaseStateMachine {
             ClientId ownClient,
             ReplicatedStateMachine stateMachine,
             SnapshotStore snapshots,
+            AppliedTerms terms,
             EntryBatcher batcher,
             Listener listener) {
         this.ownClient = ownClient;
         this.ownClientBytes = ownClient.toByteString();
         this.stateMachine = stateMachine;
         this.snapshots = snapshots;
+        this.terms = terms;
         this.batcher = batcher;
         this.listener = listener;
     }
@@ -202,6 +207,7 @@ final class RatisStateMachine extends BaseStateMachine {
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         RaftProtos.LogEntryProto entry = transaction.getLogEntry();
+        terms.add(TermSpan.of(entry));
         try {
             apply(TermIndex.valueOf(entry), entry.getStateMachineLogEntry());
         } catch (RuntimeException | Error e) {
@@ -261,6 +267,13 @@ final class RatisStateMachine extends BaseStateMachine {
         listener.membersChanged(members.getPeersList().stream()
                 .map(member -> RaftPeerId.valueOf(member.getId()))
                 .toList());
+    }
+
+    /** Called for each committed entry without requests. */
+    @Override
+    public void notifyTermIndexUpdated(long term, long index) {
+        terms.add(TermSpan.of(TermIndex.valueOf(term, index)));
+        super.notifyTermIndexUpdated(term, index);
     }
 
     @Override

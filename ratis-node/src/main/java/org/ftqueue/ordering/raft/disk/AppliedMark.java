@@ -17,13 +17,13 @@ import java.util.zip.CRC32C;
  *
  * <p>The mark is a lower bound. An old mark stays true, also when a version that does not know the file has run since.
  */
-final class AppliedMark {
+public final class AppliedMark {
     private static final Pattern TEXT = Pattern.compile("(\\d{18}) [0-9a-f]{8}\n");
 
     private AppliedMark() {}
 
     /** Returns the index; -1 if the file is missing or invalid, as it can be after a power cut or on a full disk. */
-    static long read(RaftDirectory directory) throws IOException {
+    public static long read(RaftDirectory directory) throws IOException {
         if (!Files.exists(directory.applied())) {
             return -1;
         }

@@ -151,6 +151,16 @@ public record RaftDirectory(Path root) {
         return root.resolve("applied");
     }
 
+    /** The {@link TermsFile}. */
+    Path terms() {
+        return root.resolve("terms");
+    }
+
+    /** The {@link ForgottenMark}. */
+    Path forgotten() {
+        return root.resolve("forgotten");
+    }
+
     /** The files of the log in its order; none if there is no log. */
     public List<SegmentFile> segments() throws IOException {
         return SegmentFile.in(current());

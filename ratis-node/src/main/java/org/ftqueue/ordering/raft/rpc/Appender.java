@@ -48,6 +48,7 @@ final class Appender extends LogAppenderBase {
     private final FollowerHeartbeats heartbeats;
     private final CatchUp catchUp;
     private final IgnoredTerm ignoredTerm;
+    private final FollowerMemory memory;
     private final RoundTrips roundTrips;
     private final LinkTiming timing = new LinkTiming();
     private final AppendWindow window = new AppendWindow();
@@ -72,6 +73,7 @@ final class Appender extends LogAppenderBase {
         this.roundTrips = roundTrips;
         this.catchUp = new CatchUp(this, leader.getInfo().getCurrentTerm(), services, self.events());
         this.ignoredTerm = new IgnoredTerm(this, self.events());
+        this.memory = new FollowerMemory(follower, self.events());
         this.heartbeats = new FollowerHeartbeats(this, (TcpRaftRpc) getServerRpc());
         this.patienceMillis = RaftServerConfigKeys.Rpc.requestTimeout(
                         leader.getRaftServer().getProperties())
@@ -258,6 +260,7 @@ final class Appender extends LogAppenderBase {
             return false;
         }
         resetHeartbeatTrigger();
+        memory.sends(call.getServerRequest().getCallId());
         boolean heartbeat = call.getEntriesCount() == 0;
         Timestamp sent = Timestamp.currentTime();
         getFollower().updateLastRpcSendTime(heartbeat);
@@ -302,6 +305,7 @@ final class Appender extends LogAppenderBase {
                         reply.getNextIndex()));
             default -> throw new IOException("the follower answers " + reply.getResult());
         }
+        memory.replied(reply);
         getLeaderState().onAppendEntriesReply(this, reply);
         if (!heartbeat) {
             newsMillis = NEWS_MILLIS;

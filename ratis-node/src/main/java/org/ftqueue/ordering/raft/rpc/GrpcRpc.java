@@ -134,16 +134,17 @@ public final class GrpcRpc implements RpcType {
 
         @Override
         public LogAppender newLogAppender(RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
-            border.beforeAppender(leader);
+            border.beforeAppender(leader, follower);
             clients.add(follower.getPeer());
             redial.inUse(follower.getId());
-            return new SigningAppender(leader, state, follower);
+            return new SigningAppender(leader, state, follower, new FollowerMemory(follower, self.events()));
         }
 
         private final class SigningAppender extends GrpcLogAppender {
             private static final long POLL_MILLIS = 25;
 
             private final CatchUp catchUp;
+            private final FollowerMemory memory;
             private final IgnoredTerm ignoredTerm = new IgnoredTerm(this, self.events());
             private final AppendThrottle throttle = new AppendThrottle();
 
@@ -153,8 +154,10 @@ public final class GrpcRpc implements RpcType {
             /** What Ratis is sending; null if nothing. */
             private CatchUp.Ready ready;
 
-            SigningAppender(RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
-                super(leader, state, follower);
+            SigningAppender(
+                    RaftServer.Division leader, LeaderState state, FollowerInfo follower, FollowerMemory memory) {
+                super(leader, memory.watching(state), follower);
+                this.memory = memory;
                 catchUp = new CatchUp(this, leader.getInfo().getCurrentTerm(), added, self.events());
             }
 
@@ -206,11 +209,11 @@ public final class GrpcRpc implements RpcType {
                 if (request == null) {
                     return null;
                 }
-                border.beforeSending(request);
+                memory.sends(callId);
                 if (request.getEntriesCount() > 0) {
                     throttle.sent(request.getSerializedSize(), clock.monotonicNanos());
                 }
-                return self.signed(request);
+                return self.signed(border.beforeSending(request));
             }
 
             @Override

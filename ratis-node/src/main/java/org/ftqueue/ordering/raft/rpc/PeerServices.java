@@ -12,13 +12,20 @@ import org.apache.ratis.thirdparty.com.google.protobuf.BytesValue;
  * What a node adds to Raft's own requests, for both transports.
  *
  * @param messages answers what other nodes send with {@link PeerMessages}
+ * @param forks    empty if nobody notes what the server applies
  */
-public record PeerServices(Answering messages, SnapshotChunks chunks, LogPins pins, LogSpace space, StallGate gate) {
+public record PeerServices(
+        Answering messages,
+        SnapshotChunks chunks,
+        LogPins pins,
+        LogSpace space,
+        StallGate gate,
+        Optional<ForkGuard> forks) {
     private static final String KEY = "ftq.services";
 
     /** Of a server whose progress nobody watches. */
     public PeerServices(Answering messages, SnapshotChunks chunks, LogPins pins, LogSpace space) {
-        this(messages, chunks, pins, space, new StallGate());
+        this(messages, chunks, pins, space, new StallGate(), Optional.empty());
     }
 
     /** Answers the messages of other nodes. Called on a thread of the transport, several at once; may block. */

@@ -1,11 +1,13 @@
 package org.ftqueue.ordering.raft.rpc;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.server.RaftServer;
@@ -16,6 +18,7 @@ import org.ftqueue.ordering.raft.disk.TermAndVote;
 final class RatisGuard implements PeerCalls {
     private final RaftServer server;
     private final StallGate gate;
+    private final Optional<ForkGuard> forks;
     private final EntryReceiver entries;
     private final SnapshotReceiver snapshots;
 
@@ -23,6 +26,7 @@ final class RatisGuard implements PeerCalls {
         Handover handover = new Handover(server);
         this.server = server;
         this.gate = services.gate();
+        this.forks = services.forks();
         this.entries = new EntryReceiver(server, handover, services.space());
         this.snapshots = new SnapshotReceiver(server, handover, services.chunks(), services.space());
     }
@@ -34,6 +38,9 @@ final class RatisGuard implements PeerCalls {
 
     @Override
     public CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+        if (forks.isPresent()) {
+            forks.get().admit(PeerCalls.division(server, request.getServerRequest()), request);
+        }
         gate.noteLeader(request);
         gate.admit(server, request.getServerRequest());
         return entries.append(request);
@@ -41,8 +48,16 @@ final class RatisGuard implements PeerCalls {
 
     @Override
     public InstallSnapshotReplyProto install(InstallSnapshotRequestProto request) throws IOException {
+        if (forks.isPresent()) {
+            forks.get().admit(PeerCalls.division(server, request.getServerRequest()), request);
+        }
         gate.admit(server, request.getServerRequest());
-        return snapshots.install(request);
+        InstallSnapshotReplyProto reply = snapshots.install(request);
+        if (reply.getResult() == InstallSnapshotResult.SUCCESS
+                && request.getSnapshotChunk().getDone()) {
+            forks.ifPresent(guard -> guard.installed(request));
+        }
+        return reply;
     }
 
     @Override

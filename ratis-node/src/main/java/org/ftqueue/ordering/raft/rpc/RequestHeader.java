@@ -28,6 +28,9 @@ final class RequestHeader {
     /** A header with this field is a whole request: one of the {@link PeerMessages}. */
     private static final int MESSAGE = 1_002;
 
+    /** The terms that a leader has applied; see {@link ForkGuard}. */
+    private static final int TERMS = 1_010;
+
     /**
      * Every kind of request, by its own methods: a field that is found by its name needs the descriptions of all messages, and an
      * election would wait a tenth of a second until they are loaded.
@@ -110,6 +113,16 @@ final class RequestHeader {
 
     static RaftRpcRequestProto withMessage(RaftRpcRequestProto header, ByteString message) {
         return with(header, MESSAGE, message);
+    }
+
+    static RaftRpcRequestProto withTerms(RaftRpcRequestProto header, byte[] terms) {
+        return with(header, TERMS, ByteString.copyFrom(terms));
+    }
+
+    /** Returns what {@link #withTerms} added; no bytes if there is nothing. */
+    static byte[] terms(RaftRpcRequestProto header) {
+        List<ByteString> sent = header.getUnknownFields().getField(TERMS).getLengthDelimitedList();
+        return (sent.isEmpty() ? ByteString.EMPTY : sent.get(0)).toByteArray();
     }
 
     /** Returns what {@link #withMessage} added; no bytes if there is nothing. */

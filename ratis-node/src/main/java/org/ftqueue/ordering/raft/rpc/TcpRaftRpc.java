@@ -124,8 +124,7 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
     }
 
     private AppendEntriesRequestProto outgoing(AppendEntriesRequestProto call) {
-        border.beforeSending(call);
-        return self.signed(call);
+        return self.signed(border.beforeSending(call));
     }
 
     /** Long enough for a narrow link. A connection that a firewall has forgotten is not waited for much longer than that. */

@@ -69,7 +69,7 @@ public final class TcpRpcType implements RpcType, ServerFactory {
 
     @Override
     public LogAppender newLogAppender(RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
-        border.beforeAppender(leader);
+        border.beforeAppender(leader, follower);
         return new Appender(leader, state, follower, self, services, roundTrips);
     }
 }

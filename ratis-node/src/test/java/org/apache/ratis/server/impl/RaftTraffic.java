@@ -19,12 +19,13 @@ public final class RaftTraffic implements AutoCloseable {
     public record Members(List<String> current, List<String> previous) {}
 
     /** A request for a vote, or to append; {@code staging} while the recipient catches up to be added. */
-    public record Request(NodeId from, NodeId to, boolean vote, boolean staging, List<Members> configurations) {}
+    public record Request(
+            NodeId from, NodeId to, boolean vote, boolean staging, int entries, List<Members> configurations) {}
 
     public RaftTraffic() {
         CodeInjectionForTesting.put(
                 RaftServerImpl.REQUEST_VOTE,
-                (to, from, arguments) -> pass(new Request(node(from), node(to), true, false, List.of())));
+                (to, from, arguments) -> pass(new Request(node(from), node(to), true, false, 0, List.of())));
         CodeInjectionForTesting.put(RaftServerImpl.APPEND_ENTRIES, (to, from, arguments) -> {
             AppendEntriesRequestProto append = (AppendEntriesRequestProto) arguments[1];
             List<Members> configurations = append.getEntriesList().stream()
@@ -33,7 +34,13 @@ public final class RaftTraffic implements AutoCloseable {
                     .map(entry -> new Members(names(entry.getPeersList()), names(entry.getOldPeersList())))
                     .toList();
             if (!append.equals(PASSED.get())) {
-                pass(new Request(node(from), node(to), false, append.getInitializing(), configurations));
+                pass(new Request(
+                        node(from),
+                        node(to),
+                        false,
+                        append.getInitializing(),
+                        append.getEntriesCount(),
+                        configurations));
             }
             PASSED.set(append);
             return true;

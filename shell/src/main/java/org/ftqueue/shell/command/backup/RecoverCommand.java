@@ -174,9 +174,15 @@ public final class RecoverCommand extends ShellCommand {
         }
         Recovery.Survivor newest = recovery.newest();
         List<String> story = new ArrayList<>();
-        story.add(newest.id() + " has the newest log, up to entry "
-                + newest.log().index() + ", so the new cluster starts from it.");
-        if (!recovery.lost().isEmpty()) {
+        story.add(newest.id()
+                + (newest.hasForgottenEntries()
+                        ? " has committed entries that the other nodes have forgotten"
+                        : " has the newest log")
+                + ", up to entry " + newest.log().index() + ", so the new cluster starts from it.");
+        if (newest.hasForgottenEntries()) {
+            story.add("What is left out: all that the other nodes have accepted without " + newest.id()
+                    + ". To keep that too, take it from their queues or back it up before you stop them.");
+        } else if (!recovery.lost().isEmpty()) {
             story.add("What may be lost: operations that " + names(recovery.lost()) + " acknowledged and " + newest.id()
                     + " did not receive. That is everything after entry "
                     + newest.log().index()

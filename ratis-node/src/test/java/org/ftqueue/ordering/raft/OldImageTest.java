@@ -1,0 +1,217 @@
+package org.ftqueue.ordering.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.ordering.raft.ThreeEngines.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.apache.ratis.server.impl.RaftTraffic;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.ftqueue.Slow;
+import org.ftqueue.Tier;
+import org.ftqueue.api.NodeId;
+import org.ftqueue.config.RaftConfig;
+import org.ftqueue.env.FileTree;
+import org.ftqueue.ordering.raft.disk.ForgottenMark;
+import org.ftqueue.ordering.raft.disk.RaftDirectory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** One node comes back from an older copy of its directory, while another was down. Only the third has the newest entries. */
+@Timeout(120)
+@Slow
+class OldImageTest {
+    private static final int SNAPSHOT_ENTRIES = 100;
+
+    @TempDir
+    Path data;
+
+    private ThreeEngines cluster;
+    private NodeId keeper;
+    private NodeId restored;
+    private NodeId absent;
+    private long imageTerm;
+
+    @AfterEach
+    void stop() throws IOException {
+        cluster.close();
+    }
+
+    static Stream<Arguments> forks() {
+        List<Arguments> quick = List.of(Arguments.of(false, true, "purged"), Arguments.of(true, false, "short"));
+        List<Arguments> others = List.of(
+                Arguments.of(false, false, "short"),
+                Arguments.of(false, true, "short"),
+                Arguments.of(false, false, "longer"),
+                Arguments.of(false, false, "purged"),
+                Arguments.of(true, true, "purged"));
+        return Tier.sized(quick.stream(), Stream.concat(quick.stream(), others.stream()));
+    }
+
+    @ParameterizedTest(name = "through gRPC: {0}, own snapshot: {1}, log of the others: {2}")
+    @MethodSource("forks")
+    void theNodeWithTheOnlyCopyHaltsAndKeepsIt(boolean grpc, boolean ownSnapshot, String others) throws Exception {
+        takeImage(grpc);
+        cluster.stop(absent);
+        long fork = lastIndex(keeper);
+        while (lastIndex(keeper) < fork + 20
+                || (ownSnapshot && cluster.engine(keeper).status().snapshotIndex() <= fork)) {
+            cluster.awaitServing(cluster.all());
+        }
+        long last = lastIndex(keeper);
+        forgetWithoutKeeper();
+        while ((!others.equals("short") && lastIndex(restored) <= last + 5)
+                || (others.equals("purged") && !allHavePurged(last + 1))) {
+            cluster.awaitServing(cluster.all());
+        }
+
+        assertKeeperHalts();
+        assertKeeperHalts();
+        cluster.awaitServing(cluster.all());
+    }
+
+    /** The restored node has forgotten its vote, so the others use the keeper's last term again, unless their votes are split. */
+    @Test
+    void aTermWithTwoLeadersIsAFork() throws Exception {
+        takeImage(false);
+        cluster.stop(absent);
+        cluster.stop(keeper);
+        cluster.start(keeper);
+        for (int i = 0; i < 5; i++) {
+            cluster.awaitServing(cluster.all());
+        }
+        forgetWithoutKeeper();
+
+        assertKeeperHalts();
+    }
+
+    @ParameterizedTest(name = "through gRPC: {0}")
+    @MethodSource("org.ftqueue.Transports#throughGrpc")
+    void aLeaderThatCannotCommitWithoutTheKeeperDoesNotReplaceItsEntries(boolean grpc) throws Exception {
+        takeImage(grpc);
+        cluster.stop(absent);
+        cluster.awaitServing(cluster.all());
+        cluster.stop(keeper);
+        restore();
+        cluster.start(absent);
+        NodeId leader;
+        try (var traffic = new RaftTraffic()) {
+            traffic.drop(request -> request.entries() > 0);
+            leader = await().until(
+                            () -> cluster.all().stream()
+                                    .filter(id -> cluster.division(id).getInfo().isLeader())
+                                    .findAny(),
+                            Optional::isPresent)
+                    .orElseThrow();
+            await().until(() -> cluster.division(leader)
+                            .getRaftLog()
+                            .getLastEntryTermIndex()
+                            .getTerm()
+                    > imageTerm);
+            cluster.stop(cluster.others(leader).get(0));
+        }
+
+        assertKeeperHalts();
+    }
+
+    /** Nothing is forgotten if the leader has the entries: the node catches up, also while no new entry comes. */
+    @ParameterizedTest(name = "through gRPC: {0}")
+    @MethodSource("org.ftqueue.Transports#throughGrpc")
+    void aFollowerThatIsRestoredUnderItsLeaderCatchesUp(boolean grpc) throws Exception {
+        takeImage(grpc);
+        cluster.awaitServing(cluster.all());
+        long last = lastIndex(keeper);
+
+        restore();
+
+        cluster.awaitApplied(restored, last);
+        assertThat(cluster.halted).isEmpty();
+    }
+
+    private void takeImage(boolean grpc) throws Exception {
+        cluster = new ThreeEngines(data, 3, new RaftConfig(300, 600, 1, SNAPSHOT_ENTRIES, 64, 3_600, 64, grpc));
+        cluster.awaitServing(cluster.all());
+        restored = cluster.others(cluster.leader()).get(0);
+        cluster.stop(restored);
+        copy(data.resolve(restored.value()), data.resolve("image"));
+        cluster.start(restored);
+        cluster.awaitServing(cluster.all());
+        NodeId leader = cluster.leader();
+        keeper = leader.equals(restored) ? cluster.others(restored).get(0) : leader;
+        absent = cluster.others(keeper).stream()
+                .filter(id -> !id.equals(restored))
+                .findAny()
+                .orElseThrow();
+        imageTerm = cluster.division(leader).getInfo().getCurrentTerm();
+    }
+
+    private void restore() throws IOException {
+        cluster.stop(restored);
+        FileTree.delete(data.resolve(restored.value()));
+        copy(data.resolve("image"), data.resolve(restored.value()));
+        cluster.start(restored);
+    }
+
+    private void forgetWithoutKeeper() throws IOException {
+        cluster.stop(keeper);
+        restore();
+        cluster.start(absent);
+        cluster.awaitServing(List.of(restored, absent));
+    }
+
+    private void assertKeeperHalts() throws IOException {
+        RaftDirectory directory = cluster.directory(keeper);
+        TermIndex before = end(directory);
+        cluster.start(keeper);
+
+        await().until(() -> cluster.halted.containsKey(keeper));
+        cluster.stop(keeper);
+
+        assertThat(cluster.halted.remove(keeper))
+                .contains("the other nodes have forgotten committed entries")
+                .contains("'ftq recover " + data.resolve(keeper.value()) + " --apply'");
+        assertThat(cluster.halted).isEmpty();
+        assertThat(end(directory)).isEqualTo(before);
+        assertThat(ForgottenMark.isIn(directory)).isTrue();
+    }
+
+    private static TermIndex end(RaftDirectory directory) throws IOException {
+        StoppedLog log = StoppedLog.of(
+                directory.root().getParent(),
+                UUID.fromString(directory.root().getFileName().toString()));
+        return TermIndex.valueOf(log.term(), log.index());
+    }
+
+    private long lastIndex(NodeId id) {
+        return cluster.engine(id).lastLogIndex().orElseThrow();
+    }
+
+    /** Only a closed segment is purged, and a restart closes it. */
+    private boolean allHavePurged(long index) throws IOException {
+        NodeId leader = cluster.leader();
+        if (lastIndex(leader) % SNAPSHOT_ENTRIES == 0) {
+            cluster.stop(leader);
+            cluster.start(leader);
+        }
+        return cluster.all().stream()
+                .allMatch(id -> cluster.division(id).getRaftLog().getStartIndex() > index);
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file).toString()));
+            }
+        }
+    }
+}
