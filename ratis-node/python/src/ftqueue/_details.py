@@ -1,4 +1,4 @@
-"""Decodes the detail of a rejection. Nodes before 0.4.0 send none, so it is read from their hints, whose words are fixed."""
+"""Decodes a rejection. Nodes before 0.4.0 send no detail, so that is read from their hints, whose words are fixed."""
 
 import re
 
@@ -15,6 +15,10 @@ _HINT_ENDS = {
     Obstacle.STALLED: r"'ftq queue skip-lost' deletes them$",
 }
 _FULL_HINT = r"queue '(.*)' holds (\d+) (item|byte)s? of at most (\d+); (\d+) more do not fit$"
+
+
+def read_rejection(data: bytes) -> tuple[Reason, str]:
+    return Reason(Reader(data).number(2)), data[2:].decode()
 
 
 def decode(data: bytes) -> Detail:

@@ -189,6 +189,12 @@ class Dispatcher:
             line = "the client was closed before all commands were answered; not executed: %d, outcome unknown: %d"
             log.warning(line, len(dropped) - unknown, unknown)
 
+    def abort(self, why: str) -> None:
+        """Ends all requests now, since the loop no longer runs."""
+        self.closed, self._why_unsent = True, Refusal(Reason.NO_LEADER, why)
+        self._expire(math.inf)
+        self._route.close()
+
     async def _wait_until_idle(self, seconds: float) -> None:
         fewest, deadline = math.inf, math.inf
         while pending := self.pending():
@@ -349,7 +355,7 @@ class Dispatcher:
     def _refusal(self, status: int, position: bytes, reply: bytes) -> Refusal:
         reader = _wire.Reader(reply)
         detail = _details.decode(reader.sized(2)) if status == _wire.REJECTED_WITH_DETAIL else None
-        reason, hint = _wire.read_rejection(reply[reader.at :])
+        reason, hint = _details.read_rejection(reply[reader.at :])
         if self._route.newest_level < 4:
             detail = _details.of_hint(reason, hint)
         return Refusal(reason, hint, _wire.POSITION.unpack(position)[0], detail)

@@ -6,7 +6,7 @@ from functools import partial
 from typing import Generic, TypeVar
 
 from . import commands
-from ._engine import Engine, NodeWait
+from ._engine import Engine, NodeWait, Waiting
 from ._session import Callback
 from .commands import Command, Queue
 from .errors import Reason, RejectedError, UnavailableError
@@ -38,10 +38,10 @@ class EndWait(NodeWait, Generic[T]):
         super().__init__(engine)
         self._subject, self._deadline = subject, engine.loop.time() + seconds
 
-    def start(self, callback: Callback) -> Callable[[], None]:
+    def start(self, callback: Callback) -> Waiting:
         """Has the callback called with the last state, and returns how to end the wait early. Any thread."""
         self._engine.spawn(self._run, self.cancel, callback)
-        return partial(self._engine.post, self.cancel)
+        return Waiting(partial(self._engine.post, self.cancel), UnavailableError)
 
     async def _run(self) -> T:
         state: T | None = None

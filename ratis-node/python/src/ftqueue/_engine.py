@@ -4,28 +4,31 @@ import asyncio
 import atexit
 import logging
 import os
-import selectors
 import sys
 import threading
+import traceback
 from collections import deque
 from collections.abc import Awaitable, Callable, Coroutine
 from contextlib import suppress
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any, NamedTuple, TypeVar
 
-from . import _wire, commands
+from . import _green, _wire, commands
 from ._dispatcher import Dispatcher
 from ._end_reads import EndReads
+from ._failures import describe
 from ._link import ClientLoop
 from ._session import Callback, Request
 from ._settings import Settings
 from .commands import Command, Queue
-from .errors import FtqError, Obstacle, Reason, RejectedError, UnavailableError
+from .errors import FtqError, Obstacle, OutcomeUnknownError, Reason, RejectedError, UnavailableError
 from .items import Item
 
 T = TypeVar("T")
 Execute = Callable[[Command[Any]], Awaitable[Any]]
 Attempt = Callable[[Execute], Awaitable[list[Any]]]
+#: Gets why the engine cannot end a call, and returns the error of that call. Any thread may call it.
+GiveUp = Callable[[str], FtqError]
 
 _CLOSE_SECONDS = 5
 #: A node's READY can get lost with the node, so a wait is checked this often. That adds nothing to the log.
@@ -74,6 +77,12 @@ class Mailbox:
             self._actions.popleft()()
         self._afterwards()
 
+    def drain(self) -> None:
+        """Runs the remaining actions for a loop that has failed, whatever they raise."""
+        while self._actions:
+            with suppress(Exception):
+                self._actions.popleft()()
+
 
 def complete(future: "asyncio.Future[Any]", value: Any, error: BaseException | None) -> None:
     """With its future bound, this is a Callback."""
@@ -85,19 +94,35 @@ def complete(future: "asyncio.Future[Any]", value: Any, error: BaseException | N
         future.set_exception(error)
 
 
+class Waiting(NamedTuple):
+    """How any thread ends a wait early."""
+
+    cancel: Callable[[], None]
+    give_up: GiveUp
+
+
+class _Spawned(NamedTuple):
+    #: Makes the task end soon.
+    hurry: Callable[[], object]
+    give_up: GiveUp
+    callback: Callback
+
+
 class Engine:
     """Any thread may call `submit`, `spawn`, `wait_for_items`, `post` and the two closes. The rest is for its own thread."""
 
     def __init__(self, settings: Settings) -> None:
         self.pid, self.tls = os.getpid(), settings.tls
-        # Not epoll: a forked child would share its state with the parent.
-        self.loop = ClientLoop(selectors.PollSelector())
+        self._green_library = _green.library()
+        self.loop = ClientLoop(self._green_library)
+        self.loop.set_exception_handler(self._on_exception)
+        #: Why its thread has ended without a close, or nothing.
+        self._failure = ""
         self.dispatcher = Dispatcher(settings, self.loop)
         self.end_reads = EndReads()
         #: Whether the cluster is known to be at level 3.
         self.has_records = False
-        #: Each spawned task, and how to make it end soon.
-        self._tasks: dict[asyncio.Task[Any], Callable[[], object]] = {}
+        self._tasks: dict[asyncio.Task[Any], _Spawned] = {}
         self.mailbox = Mailbox(self.loop, self.dispatcher.flush)
         self.post = self.mailbox.post
         self._stalls: deque[str] = deque(maxlen=100)
@@ -110,41 +135,46 @@ class Engine:
         self._finalizer = multiprocessing.Finalize(None, self.close, exitpriority=0) if multiprocessing else None
         self.thread.start()
 
+    def is_usable(self) -> bool:
+        """Tells whether it has not failed, and no library has patched threads since its start."""
+        return not self._failure and self._green_library == _green.library()
+
     def submit(self, request: Request, sender: asyncio.AbstractEventLoop | None = None) -> None:
         """Has the request answered through its callback, or raises UnavailableError if the client is closed."""
         self._post_if_open(partial(self.dispatcher.add, request), sender)
 
     def spawn(self, start: Callable[[], Coroutine[Any, Any, Any]], hurry: Callable[[], object], callback: Callback) -> None:
         """Runs a coroutine on the engine's thread. `close` calls `hurry`, and waits for the coroutine."""
-        self._post_if_open(partial(self._begin, start, hurry, callback))
+        self._post_if_open(partial(self._begin, start, _Spawned(hurry, UnavailableError, callback)))
 
-    def wait_for_items(self, queues: list[Queue], attempt: Attempt, seconds: float, callback: Callback) -> Callable[[], None]:
-        """Pops or takes until it gets items or `seconds` pass. The first attempt has the place of this call among all requests.
-
-        Returns how to end the wait.
-        """
+    def wait_for_items(self, queues: list[Queue], attempt: Attempt, seconds: float, callback: Callback) -> Waiting:
+        """Pops or takes until it gets items or `seconds` pass. The first attempt has this call's place among all requests."""
         waiting = ItemWait(self, queues)
 
         async def retry(place: Request) -> list[Any]:
             try:
-                return await waiting.retry(partial(attempt, partial(self.execute, place=place)), seconds)
+                return await waiting.retry(partial(attempt, partial(waiting.execute, place)), seconds)
             finally:
                 self.dispatcher.vacate(place)
                 self.flush_soon()
 
-        self._post_if_open(lambda: self._begin(partial(retry, self.dispatcher.reserve()), waiting.cancel, callback))
-        return partial(self.post, waiting.cancel)
+        spawned = _Spawned(waiting.cancel, waiting.give_up, callback)
+        self._post_if_open(lambda: self._begin(partial(retry, self.dispatcher.reserve()), spawned))
+        return Waiting(partial(self.post, waiting.cancel), waiting.give_up)
 
-    def _begin(self, start: Callable[[], Coroutine[Any, Any, Any]], hurry: Callable[[], object], callback: Callback) -> None:
+    def _begin(self, start: Callable[[], Coroutine[Any, Any, Any]], spawned: _Spawned) -> None:
         async def run() -> None:
             try:
                 value, error = await start(), None
             except Exception as raised:
                 value, error = None, raised
-            callback(value, error)
+            spawned.callback(value, error)
 
+        if self._failure:
+            spawned.callback(None, UnavailableError(self._failure))
+            return
         task = self.loop.create_task(run())
-        self._tasks[task] = hurry
+        self._tasks[task] = spawned
         task.add_done_callback(self._tasks.pop)
 
     def begin_close(self) -> None:
@@ -183,20 +213,59 @@ class Engine:
     def _post_if_open(self, action: Callable[[], object], sender: asyncio.AbstractEventLoop | None = None) -> None:
         with self._lock:
             if self._closing:
-                raise UnavailableError("the client is closed")
+                raise UnavailableError(self._failure or "the client is closed")
             self.mailbox.post(action, sender)
 
     def _run(self) -> None:
-        self.loop.run_forever()
+        with self.loop.running():
+            try:
+                self.loop.run_forever()
+            except BaseException as error:
+                self._note_failure(error)
+            if self._failure:
+                self._fail_callers()
         self.loop.close()
         _running.discard(self)
         if self._finalizer:
             self._finalizer.cancel()
 
+    def _on_exception(self, loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
+        """Ends the engine if one of its own callbacks has raised, since that may have kept a deadline or an answer."""
+        error = context.get("exception")
+        frames = traceback.walk_tb(error.__traceback__) if error and "handle" in context else ()
+        if error and not self._failure and any(frame.f_globals.get("__package__") == __package__ for frame, _ in frames):
+            self._note_failure(error)
+            loop.stop()
+        else:
+            loop.default_exception_handler(context)
+
+    def _note_failure(self, error: BaseException) -> None:
+        with self._lock:
+            self._closing, self._failure = True, f"the client's thread has failed with {describe(error)}"
+        with suppress(Exception):
+            log.error("%s; its calls and workers end, and the next call starts a new one", self._failure, exc_info=error)
+
+    def _fail_callers(self) -> None:
+        """Any part may be broken, so each step goes on if the one before has raised."""
+        for spawned in [spawned for task, spawned in self._tasks.items() if not task.done()]:
+            with suppress(Exception):
+                spawned.hurry()
+            with suppress(Exception):
+                spawned.callback(None, spawned.give_up(self._failure))
+        self.mailbox.drain()
+        with suppress(Exception):
+            self.dispatcher.abort(self._failure)
+        # Lets the tasks end, and transports close their sockets.
+        with suppress(BaseException):
+            for task in asyncio.all_tasks(self.loop):
+                task.cancel()
+            self.loop.call_later(0.1, self.loop.stop)
+            self.loop.run_forever()
+
     async def _close(self) -> None:
         try:
-            for hurry in list(self._tasks.values()):
-                hurry()
+            for spawned in list(self._tasks.values()):
+                spawned.hurry()
             if self._tasks:
                 await asyncio.wait(self._tasks, timeout=2 * _CLOSE_SECONDS)
             await self.dispatcher.close(_CLOSE_SECONDS)
@@ -343,6 +412,22 @@ class ItemWait(NodeWait):
         self.throttled = False
         #: The last rejection, if it was that of a stalled queue.
         self.stall: RejectedError | None = None
+        #: The pop or take that may have got items.
+        self._attempted: Command[Any] | None = None
+        self._given_up = False
+
+    def execute(self, place: Request, command: Command[T]) -> "asyncio.Future[T]":
+        """Sends a request of an attempt. Raises UnavailableError after `give_up`."""
+        if not command.is_query:
+            self._attempted = command
+        if self._given_up:
+            raise UnavailableError("its caller has given up")
+        return self._engine.execute(command, place=place)
+
+    def give_up(self, cause: str) -> FtqError:
+        """A GiveUp. Its request id is one that no session has, so nobody can ask for the outcome."""
+        self._given_up, attempted = True, self._attempted
+        return OutcomeUnknownError(cause, "0-0.1", attempted, None) if attempted else UnavailableError(cause)
 
     async def retry(self, attempt: Callable[[], Awaitable[list[T]]], seconds: float) -> list[T]:
         """Returns the first items that an attempt gets; none if `seconds` pass or `cancel` is called before."""
@@ -354,6 +439,7 @@ class ItemWait(NodeWait):
             except RejectedError as error:
                 if error.reason is not Reason.QUEUE_EMPTY:
                     raise
+                self._attempted = None
                 empty_at, self.throttled = error.log_index, error.detail in _THROTTLING
                 self.stall = error if error.detail is Obstacle.STALLED else None
                 if self.stall:

@@ -8,10 +8,10 @@ import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import partial
-from queue import SimpleQueue
 from types import FrameType
 from typing import Any
 
+from . import _green
 from ._calls import await_handler, blame, call, require_no_interrupt
 from ._engine import Engine, Mailbox
 from .worker import Ended, WorkItem, WorkOptions
@@ -24,7 +24,8 @@ class HandlerThreads:
         if inspect.iscoroutinefunction(options.handler):
             raise TypeError("an async handler needs the client of connect_async")
         self._options, self._engine = options, engine
-        self._calls: SimpleQueue[tuple[WorkItem, Ended] | None] = SimpleQueue()
+        #: Each is an item and its Ended, or None for the end of a thread.
+        self._calls = _green.new_queue()
 
     def __enter__(self) -> "HandlerThreads":
         for number in range(self._options.parallel):
@@ -122,7 +123,7 @@ def stop_signals(listener: Callable[[], None], pass_on: bool = False) -> Iterato
 
     With `pass_on`, the program's own handlers get these signals when the last listener has left.
     """
-    if threading.current_thread() is not threading.main_thread():
+    if not _green.is_main_thread():
         yield
         return
     if not _listeners:

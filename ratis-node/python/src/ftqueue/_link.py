@@ -4,12 +4,16 @@ import asyncio
 import selectors
 import socket
 import ssl
+import threading
 from collections.abc import Callable
+from concurrent.futures import Future
+from contextlib import AbstractContextManager, nullcontext
 from functools import partial
 from typing import Any, cast
 
-from . import _wire
+from . import _details, _wire
 from ._forks import ForkGuard
+from ._green import GreenSelector
 from ._settings import Settings, split_address
 from .errors import Reason
 
@@ -116,20 +120,40 @@ class Link(asyncio.Protocol):
             if not self._greeting.done():
                 self._greeting.set_result(None)
         elif body[0] == _wire.GOODBYE:
-            reason, hint = _wire.read_rejection(body[1:])
+            reason, hint = _details.read_rejection(body[1:])
             denied = reason in (Reason.ACCESS_DENIED, Reason.UNSUPPORTED_VERSION)
             self.close(f"refuses this client: {hint}", Reason.ACCESS_DENIED if denied else None)
+
+
+def _run_for(future: "Future[Any]", function: Callable[[], object]) -> None:
+    if future.set_running_or_notify_cancel():
+        try:
+            future.set_result(function())
+        except Exception as error:
+            future.set_exception(error)
 
 
 class ClientLoop(asyncio.SelectorEventLoop):
     """An event loop that still resolves host names while the interpreter exits, when executors accept no more work."""
 
-    def __init__(self, selector: selectors.BaseSelector) -> None:
-        super().__init__(selector)
+    def __init__(self, green_library: str) -> None:
+        self._green = GreenSelector(green_library) if green_library else None
+        # Not epoll: a forked child would share its state with the parent. Eventlet removes poll even if it leaves threads alone.
+        super().__init__(self._green or getattr(selectors, "PollSelector", selectors.SelectSelector)())
         self.fork_guard = ForkGuard(self)
 
-    async def getaddrinfo(self, host: Any, port: Any, **options: Any) -> Any:
-        look_up = partial(socket.getaddrinfo, host, port, **options)
+    def running(self) -> AbstractContextManager[None]:
+        """Must surround each run of the loop."""
+        return self._green.running() if self._green else nullcontext()
+
+    async def getaddrinfo(self, host: Any, port: Any, *, family: int = 0, type: int = 0, proto: int = 0, flags: int = 0) -> Any:
+        # By position, since eventlet's function has other names for its parameters.
+        look_up = partial(socket.getaddrinfo, host, port, family, type, proto, flags)
+        if self._green:
+            # The queue of an executor can block all greenlets.
+            found: Future[Any] = Future()
+            threading.Thread(target=_run_for, args=(found, look_up), daemon=True).start()
+            return await asyncio.wrap_future(found)
         try:
             return await self.run_in_executor(None, self.fork_guard.call, look_up)
         except RuntimeError:

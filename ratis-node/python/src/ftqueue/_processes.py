@@ -22,6 +22,7 @@ from multiprocessing.connection import Connection, Pipe, wait
 from queue import SimpleQueue
 from typing import Any, NamedTuple
 
+from . import _green
 from ._calls import call
 from ._engine import Engine, close_all, own_engines
 from ._failures import DescribedError, describe, portable
@@ -218,6 +219,8 @@ class HandlerProcesses(HandlerThreads):
     def __init__(self, options: WorkOptions, engine: Engine) -> None:
         if inspect.iscoroutinefunction(options.handler):
             raise TypeError("a handler in a process must be a plain function; it may call asyncio.run")
+        if library := _green.library():
+            raise ValueError(f"handler processes would copy all greenlets of {library}; use parallel, or an unpatched program")
         super().__init__(options, engine)
         self._supervisors: list[_Child] = []
         self._idle: SimpleQueue[_Child] = SimpleQueue()

@@ -5,16 +5,13 @@ from __future__ import annotations
 import asyncio
 import logging
 import time
-from typing import TYPE_CHECKING
+from typing import Protocol
 
 from . import _wire
 from ._link import Link, LinkError
 from ._settings import Settings, split_address
 from ._standbys import Standbys
 from .errors import Reason
-
-if TYPE_CHECKING:
-    from ._dispatcher import Dispatcher
 
 _STAGGER_SECONDS = 0.05
 _GREETING_SECONDS = 2.0
@@ -24,6 +21,20 @@ _MEMBERS_CORRELATION = 0
 log = logging.getLogger("ftqueue")
 
 
+class RouteUser(Protocol):
+    """Sends its requests over a route, and hears what happens to it. Called on the loop's thread."""
+
+    def send_all(self) -> None: ...
+    def flush(self) -> None: ...
+    def is_quiet(self) -> bool: ...
+    def answered(self, correlation: int, status: int, position: bytes, reply: bytes) -> None: ...
+    def item_ready(self, correlation: int, ticket: int) -> None: ...
+    def link_lost(self) -> None: ...
+    def cluster_replaced(self) -> None: ...
+    def unreachable(self, why: str) -> None: ...
+    def denied(self, reason: Reason, why: str) -> None: ...
+
+
 class Route:
     """Tries all known addresses side by side, each a little later than the one before, and uses the first that answers.
 
@@ -31,7 +42,7 @@ class Route:
     leader is opened beside the current one, and replaces it when no request is in flight. Confined to the loop's thread.
     """
 
-    def __init__(self, settings: Settings, dispatcher: Dispatcher) -> None:
+    def __init__(self, settings: Settings, dispatcher: RouteUser) -> None:
         self._settings, self._dispatcher = settings, dispatcher
         #: The address that failed last is at the end.
         self._addresses = list(settings.addresses)

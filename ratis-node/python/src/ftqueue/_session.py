@@ -47,6 +47,8 @@ class Request:
     told_unknown = False
     #: Answers to it are ignored.
     abandoned = False
+    #: Its caller no longer waits, so it gets no new number.
+    given_up = False
     last_refusal: Refusal | None = None
     #: A read whose caller goes on meanwhile, so that later requests have to wait for its end.
     holds_back = False
@@ -96,12 +98,20 @@ class Request:
         self.abandoned = True
         self.end_unknown("it may have reached the former cluster")
 
+    def give_up(self, cause: str) -> FtqError:
+        """For the caller's thread, if the engine does not end it in time. Returns an error that stays true."""
+        self.given_up = True
+        return self._unknown(cause) if self.number else UnavailableError(cause)
+
     def end_unknown(self, cause: str) -> None:
+        self.finish(None, self._unknown(cause))
+
+    def _unknown(self, cause: str) -> OutcomeUnknownError:
         self.told_unknown = True
         refusal = self.last_refusal
         request_id = "{}-{}.{}".format(*_wire.POSITION.unpack(self.session), self.number)
         cause += f"; last answer: {refusal.reason.name}: {refusal.hint}" if refusal else ""
-        self.finish(None, OutcomeUnknownError(cause, request_id, self.command, refusal.reason if refusal else None))
+        return OutcomeUnknownError(cause, request_id, self.command, refusal.reason if refusal else None)
 
 
 class Session:
@@ -132,13 +142,16 @@ class Session:
 
     def next_to_send(self) -> Request | None:
         """Numbers and returns the next command; None if there is none or it has to wait."""
-        if not self.unsent or not self.id or self.leaving or self.withdrawing or len(self.outstanding) >= self.window.size:
-            return None
-        request = self.unsent.popleft()
-        self._behind &= bool(self.unsent)
-        self.outstanding.append(request)
-        request.session, request.number = self.id, self.acknowledged + len(self.outstanding)
-        return request
+        while self.unsent and self.id and not (self.leaving or self.withdrawing) and len(self.outstanding) < self.window.size:
+            request = self.unsent.popleft()
+            self._behind &= bool(self.unsent)
+            request.session, request.number = self.id, self.acknowledged + len(self.outstanding) + 1
+            # Checked after the number is set: `give_up` does both in the other order, so one of the two sees the other.
+            if not request.given_up:
+                self.outstanding.append(request)
+                return request
+            request.finish(None, UnavailableError("its caller has given up"))
+        return None
 
     def earliest_deadline(self) -> float:
         """Returns the deadline of the oldest command that has not ended, or infinity."""
@@ -164,6 +177,7 @@ class Session:
             outstanding.popleft()
             self.acknowledged += 1
             self.window.answered(not outstanding and not self.unsent)
+        self.leaving |= bool(outstanding) and outstanding[0].told_unknown
         if self.leaving:
             self._leave_when_all_have_ended()
 

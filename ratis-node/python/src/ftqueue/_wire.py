@@ -5,7 +5,6 @@ from typing import NamedTuple
 from uuid import UUID
 
 from ._crc32c import crc32c
-from .errors import Reason
 
 WELCOME, ANSWER, LEADER, READY, GOODBYE = range(0x81, 0x86)
 OPEN, CLOSE, COMMAND, READ, KEEP_ALIVE = range(1, 6)
@@ -162,10 +161,6 @@ def read_answer(body: bytes) -> tuple[int, int, bytes, bytes]:
 def read_ready(body: bytes) -> tuple[int, int]:
     """Returns correlation and ticket."""
     return struct.unpack(">xQQ", body)
-
-
-def read_rejection(data: bytes) -> tuple[Reason, str]:
-    return Reason(Reader(data).number(2)), data[2:].decode()
 
 
 def read_members(reply: bytes) -> list[str]:

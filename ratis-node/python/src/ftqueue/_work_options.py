@@ -9,6 +9,9 @@ from . import commands
 from ._work_item import WorkItem
 from .commands import Duration, Queues
 
+#: The module's own generator belongs to the program, which may have seeded it.
+_jitter = random.SystemRandom()
+
 
 class Flag(Protocol):
     """A threading.Event or an asyncio.Event."""
@@ -70,4 +73,4 @@ class WorkOptions:
     def delay_after(self, deliveries: int) -> float:
         """Returns the backoff in seconds. It doubles with each delivery, and has jitter also at its upper bound."""
         most = min(self.longest_delay, self.first_delay * 2.0 ** min(deliveries - 1, 60) * 1.5)
-        return random.uniform(max(self.first_delay, most / 1.5), most)
+        return _jitter.uniform(max(self.first_delay, most / 1.5), most)

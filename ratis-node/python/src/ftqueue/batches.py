@@ -3,24 +3,29 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable
-from typing import TYPE_CHECKING, TypeVar
+from typing import Protocol, TypeVar
 
 from . import _ends, _listings, commands
-from ._methods import _awaitable, _awaitable_list, _blocking, _blocking_list
+from ._methods import Awaiting, Blocking, _awaitable, _awaitable_list, _blocking, _blocking_list
 from ._work_item import check_close
 from .commands import Command, Duration
 from .records import BatchInfo
 
-if TYPE_CHECKING:
-    from .client import AsyncClient, Client
-
 T = TypeVar("T")
+
+
+class _Client(Blocking, Protocol):
+    def _read_at_end(self, subject: _ends.Subject[T], wait: Duration) -> T: ...
+
+
+class _AsyncClient(Awaiting, Protocol):
+    def _read_at_end(self, subject: _ends.Subject[T], wait: Duration) -> Awaitable[T]: ...
 
 
 class Batches:
     """Has the cluster push a follow-up when all members of a batch have ended. `push(..., batch=name)` adds members."""
 
-    def __init__(self, client: Client) -> None:
+    def __init__(self, client: _Client) -> None:
         self._client = client
 
     open = _blocking(commands.open_batch)
@@ -46,7 +51,7 @@ class Batches:
 class AsyncBatches:
     """The methods of `Batches` as coroutines."""
 
-    def __init__(self, client: AsyncClient) -> None:
+    def __init__(self, client: _AsyncClient) -> None:
         self._client = client
 
     open = _awaitable(commands.open_batch)

@@ -14,7 +14,8 @@ from functools import partial, wraps
 from typing import Any, Concatenate, Generic, ParamSpec, TypeVar
 
 from . import _ends, _listings, commands
-from ._engine import Engine, Mailbox, complete
+from ._deadlines import Deadline, LoopCalls
+from ._engine import Engine, Waiting
 from ._handlers import HandlerTasks, HandlerThreads, stop_signals
 from ._methods import (
     _async_iterator,
@@ -39,8 +40,8 @@ from .worker import Handlers, Worker, WorkOptions
 
 P = ParamSpec("P")
 T = TypeVar("T")
-#: Starts a wait whose callback gets a T, and returns how to cancel it.
-_Start = Callable[[Callable[[T, BaseException | None], None]], Callable[[], None]]
+#: Starts a wait whose callback gets a T, and returns how to end it early.
+_Start = Callable[[Callable[[T, BaseException | None], None]], Waiting]
 
 log = logging.getLogger("ftqueue")
 
@@ -54,10 +55,13 @@ class _BaseClient:
         self._closed = False
 
     def _engine(self) -> Engine:
-        if engine := self._engines.get(os.getpid()):
-            return engine
+        former = self._engines.get(os.getpid())
+        if former and former.is_usable():
+            return former
         if self._closed:
             raise UnavailableError("the client is closed")
+        if former and self._engines.get(former.pid) is former:
+            self._engines.pop(former.pid, former).begin_close()
         # No lock: another thread could hold it during a fork.
         new = Engine(self._settings)
         engine = self._engines.setdefault(new.pid, new)
@@ -73,13 +77,13 @@ class _BaseClient:
         if engine := self._engines.get(os.getpid()):
             engine.close()
 
-    def _start_pop(self, queue: Queue, count: int, wait: Duration, callback: Callback) -> Callable[[], None]:
+    def _start_pop(self, queue: Queue, count: int, wait: Duration, callback: Callback) -> Waiting:
         pop = commands.pop(queue, count)
         return self._engine().wait_for_items([queue], lambda execute: execute(pop), _seconds(wait), callback)
 
     def _start_take(
         self, queues: Queues, count: int, lease: Duration, name: str | None, wait: Duration, callback: Callback
-    ) -> Callable[[], None]:
+    ) -> Waiting:
         engine, named = self._engine(), commands._queue_list(queues)
         take = partial(commands.take, named, count, lease=lease, name=name)
         return engine.wait_for_items(named, partial(engine.take, take, named[0]), _seconds(wait), callback)
@@ -229,13 +233,13 @@ class Client(_BaseClient):
 
     def pop(self, queue: Queue, count: int = 1, *, wait: Duration = 0) -> list[bytes]:
         """Removes and returns up to `count` items; an empty list if none is ready within `wait`. This is at-most-once."""
-        return self._wait_for(partial(self._start_pop, queue, count, wait))
+        return self._wait_for(partial(self._start_pop, queue, count, wait), wait)
 
     def take(
         self, queues: Queues, count: int = 1, *, lease: Duration = 30, name: str | None = None, wait: Duration = 0
     ) -> list[Item]:
         """Leases up to `count` items of the first queue that has any; returns an empty list if none is ready within `wait`."""
-        return self._wait_for(partial(self._start_take, queues, count, lease, name, wait))
+        return self._wait_for(partial(self._start_take, queues, count, lease, name, wait), wait)
 
     def status(self, queue: Queue, id: str, *, wait: Duration = 0) -> QueuedItem:
         """Returns an item as soon as it is done or dead, or else after `wait`. Rejected like `commands.status`."""
@@ -252,7 +256,7 @@ class Client(_BaseClient):
 
     def submit(self, command: Command[T]) -> Future[T]:
         """Sends one of `ftqueue.commands` without waiting. Operations take effect in this order. Callbacks must not block."""
-        return self._send(self._engine(), command, holds_back=True)
+        return self._send(self._engine(), command, holds_back=True)[0]
 
     def ask(self, request_id: str, command: Command[T]) -> T:
         """Returns or raises the outcome of an earlier request of any client, and executes it now if it never arrived."""
@@ -284,31 +288,37 @@ class Client(_BaseClient):
 
     def _execute(self, command: Command[T], request_id: str | None = None) -> T:
         engine = self._engine_to_wait_for()
-        future = self._send(engine, command, request_id)
+        future: Future[T]
+        future, request = self._send(engine, command, request_id)
         try:
-            return future.result()
+            return Deadline(self._settings.timeout, request.give_up).result(future)
         except BaseException as error:
             if not _raised(future, error):
                 _abandon_when_done(engine, future, command)
             raise
 
-    def _send(self, engine: Engine, command: Command[T], request_id: str | None = None, holds_back: bool = False) -> Future[T]:
+    def _send(
+        self, engine: Engine, command: Command[T], request_id: str | None = None, holds_back: bool = False
+    ) -> tuple[Future[T], Request]:
         future: WatchedFuture[T] = WatchedFuture()
         future.set_running_or_notify_cancel()
-        engine.submit(Request.of(command, partial(_complete_watched, engine, future), request_id, holds_back))
-        return future
+        request = Request.of(command, partial(_complete_watched, engine, future), request_id, holds_back)
+        engine.submit(request)
+        return future, request
 
     def _read_at_end(self, subject: _ends.Subject[T], wait: Duration) -> T:
-        seconds = _seconds(wait)
-        return self._wait_for(_ends.EndWait(self._engine(), subject, seconds).start) if seconds else self._execute(subject.read)
+        if seconds := _seconds(wait):
+            start: _Start[T] = _ends.EndWait(self._engine(), subject, seconds).start
+            return self._wait_for(start, wait)
+        return self._execute(subject.read)
 
-    def _wait_for(self, start: _Start[T]) -> T:
+    def _wait_for(self, start: _Start[T], wait: Duration) -> T:
         engine = self._engine_to_wait_for()
         future: Future[T]
         future, callback = self._future()
-        cancel = start(callback)
+        cancel, give_up = start(callback)
         try:
-            return future.result()
+            return Deadline(_seconds(wait) + self._settings.timeout, give_up, engine).result(future)
         except BaseException as error:
             if not _raised(future, error):
                 cancel()
@@ -346,17 +356,17 @@ class AsyncClient(_BaseClient):
     items = _async_iterator(_listings.items)
     work = _awaitable_work(WorkOptions)
 
-    _last_mailbox: Mailbox | None = None
+    _last_mailbox: LoopCalls | None = None
 
     async def pop(self, queue: Queue, count: int = 1, *, wait: Duration = 0) -> list[bytes]:
         """See `Client.pop`."""
-        return await self._wait_for(partial(self._start_pop, queue, count, wait))
+        return await self._wait_for(partial(self._start_pop, queue, count, wait), wait)
 
     async def take(
         self, queues: Queues, count: int = 1, *, lease: Duration = 30, name: str | None = None, wait: Duration = 0
     ) -> list[Item]:
         """See `Client.take`."""
-        return await self._wait_for(partial(self._start_take, queues, count, lease, name, wait))
+        return await self._wait_for(partial(self._start_take, queues, count, lease, name, wait), wait)
 
     async def status(self, queue: Queue, id: str, *, wait: Duration = 0) -> QueuedItem:
         """See `Client.status`."""
@@ -389,42 +399,45 @@ class AsyncClient(_BaseClient):
     async def __aexit__(self, *error: object) -> None:
         await self.close()
 
-    def _mailbox(self) -> Mailbox:
+    def _mailbox(self) -> LoopCalls:
         loop, mailbox = asyncio.get_running_loop(), self._last_mailbox
         if not mailbox or mailbox.loop is not loop:
-            mailbox = self._last_mailbox = Mailbox(loop)
+            mailbox = self._last_mailbox = LoopCalls(loop)
         return mailbox
 
     def _future(self) -> tuple[asyncio.Future[Any], Callback]:
         mailbox = self._mailbox()
         future = mailbox.loop.create_future()
-        return future, lambda value, error: mailbox.post(partial(complete, future, value, error), asyncio.get_running_loop())
+        return future, lambda value, error: mailbox.post(
+            partial(mailbox.complete, future, value, error), asyncio._get_running_loop()
+        )
 
     def _execute(self, command: Command[T], request_id: str | None = None, holds_back: bool = False) -> asyncio.Future[T]:
         engine, mailbox = self._engine(), self._mailbox()
         future: asyncio.Future[T] = mailbox.loop.create_future()
 
         def deliver(value: Any, error: BaseException | None) -> None:
-            if future.cancelled():
+            if future.done():
                 _abandon(engine, command, value, error)
-            else:
-                complete(future, value, error)
+            mailbox.complete(future, value, error)
 
         def callback(value: Any, error: BaseException | None) -> None:
-            if future.cancelled() or mailbox.loop.is_closed():
+            if future.done() or mailbox.loop.is_closed():
                 _abandon(engine, command, value, error)
             else:
                 mailbox.post(partial(deliver, value, error), engine.loop)
 
-        engine.submit(Request.of(command, callback, request_id, holds_back), mailbox.loop)
+        request = Request.of(command, callback, request_id, holds_back)
+        engine.submit(request, mailbox.loop)
+        mailbox.watch(future, Deadline(self._settings.timeout, request.give_up))
         return future
 
     async def _read_at_end(self, subject: _ends.Subject[T], wait: Duration) -> T:
         if seconds := _seconds(wait):
-            return await self._wait_for(_ends.EndWait(self._engine(), subject, seconds).start)
+            return await self._wait_for(_ends.EndWait(self._engine(), subject, seconds).start, wait)
         return await self._execute(subject.read)
 
-    async def _wait_for(self, start: _Start[T]) -> T:
+    async def _wait_for(self, start: _Start[T], wait: Duration) -> T:
         future: asyncio.Future[T]
         future, callback = self._future()
         # A task can also be cancelled after its future has got the items, and its loop can end before they arrive.
@@ -434,12 +447,15 @@ class AsyncClient(_BaseClient):
             _complete_for_callbacks(kept, value, error)
             callback(value, error)
 
-        cancel = start(keep)
+        engine = self._engine()
+        cancel, give_up = start(keep)
+        self._mailbox().watch(future, Deadline(_seconds(wait) + self._settings.timeout, give_up, engine))
         try:
             return await future
-        except asyncio.CancelledError:
-            cancel()
-            _abandon_when_done(self._engine(), kept)
+        except BaseException as error:
+            if not _raised(kept, error):
+                cancel()
+                _abandon_when_done(engine, kept)
             raise
 
 

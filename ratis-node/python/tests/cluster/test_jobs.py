@@ -205,6 +205,19 @@ class BatchTest(WithJobs):
         self.client.create(self.reports)
         self.assertEqual(self.finished().state, "finished")
 
+    def test_a_handler_splits_its_job_into_a_child_batch(self):
+        jobs, pages, chapters = self.queue("one"), self.queue(), self.queue()
+
+        def split(item):
+            item.open_batch(jobs, chapters, item.body)
+            item.push(pages, "a", "b", batch=jobs)
+            item.close_batch(jobs)
+
+        self.client.work(jobs, split, processes=1, count=1)
+        self.assertEqual((self.client.batches.show(jobs).state, self.client.size(chapters)), ("closed", 0))
+        self.client.pop(pages, 2)
+        self.assertEqual(self.client.take(chapters, wait=LIMIT)[0].attributes["done"], "2")
+
     def test_a_rejected_member_is_a_counted_failure(self):
         (job,) = self.push("a")
         self.client.work(self.jobs, lambda item: item.push(self.jobs, "b", batch=self.name), count=1, backoff=(600, 600))

@@ -101,11 +101,11 @@ class GoldenTest(unittest.TestCase):
         self.assertEqual(_wire.read_leader(body("leader")), ("n1", "127.0.0.1:7201"))
         self.assertEqual(_wire.read_leader(body("leader-none")), ("", ""))
         self.assertEqual(_wire.read_ready(body("ready")), (8, 3))
-        self.assertEqual(_wire.read_rejection(body("goodbye")[1:]), (Reason.STOPPING, "node n1 is stopping"))
+        self.assertEqual(_details.read_rejection(body("goodbye")[1:]), (Reason.STOPPING, "node n1 is stopping"))
         self.assertEqual(_wire.read_answer(body("answer-opened")), (1, _wire.APPLIED, SESSION, b""))
         self.assertEqual(_wire.read_answer(body("answer-unknown")), (6, _wire.UNKNOWN, _wire.NO_POSITION, b"link broke"))
         rejection = _wire.read_answer(body("answer-rejected"))[3]
-        self.assertEqual(_wire.read_rejection(rejection), (Reason.QUEUE_EMPTY, "queue 'jobs' is empty"))
+        self.assertEqual(_details.read_rejection(rejection), (Reason.QUEUE_EMPTY, "queue 'jobs' is empty"))
         self.assertEqual(_wire.read_members(golden("reply-members")), ["h:7201", "h:7202", "h:7203"])
 
     def test_the_hint_of_a_released_node_gives_the_same_detail_as_the_bytes_of_a_new_one(self):

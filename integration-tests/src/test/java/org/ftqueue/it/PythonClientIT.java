@@ -41,6 +41,11 @@ class PythonClientIT {
     }
 
     @Test
+    void programsOfGeventEventletAndDjangoCanUseIt() throws Exception {
+        run(UserEnvironment.at(home), "tests.hosts.test_green");
+    }
+
+    @Test
     void operationsAndWorkersBehaveOnThreeNodesAlsoWhileOneIsPaused() throws Exception {
         SharedCluster.destroyQueues();
         run(
