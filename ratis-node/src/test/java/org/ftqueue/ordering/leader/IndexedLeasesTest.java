@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Outcome;
@@ -40,11 +42,16 @@ class IndexedLeasesTest extends HeapAdmissionRig {
 
     @Test
     void workersThatAcknowledgeGetAllItems() {
-        for (int done = 0; done < ITEMS; done += BATCH) {
+        Set<Long> acknowledged = new TreeSet<>();
+        for (int batch = 0; batch < ITEMS / BATCH; batch++) {
             for (LeasedItem item : QueueOps.TAKE.decodeReply(((Outcome.Applied) takeBatch()).reply())) {
-                client.send(new QueueCommand.Acknowledge(item.lease()));
+                assertThat(client.send(new QueueCommand.Acknowledge(item.lease())))
+                        .isInstanceOf(Outcome.Applied.class);
+                acknowledged.add(item.lease().item());
             }
         }
+
+        assertThat(acknowledged).hasSize(ITEMS);
     }
 
     @Test

@@ -213,9 +213,21 @@ class FrameRulesTest {
     @Test
     void rule1ClientsAreForgottenBetweenTwoNumbersOnly() {
         OneMember zero = OneMember.forgetful(2, 0, 2);
-        zero.client(data("a/1"));
-        zero.member(1, order(1, "a/1", "b/1"));
-        zero.member(1, order(3, "c/1", "d/1"));
+        for (String name : List.of("a/1", "b/1", "c/1", "d/1")) {
+            zero.client(data(name));
+        }
+        assertThat(zero.member(1, order(1, "a/1", "b/1"))).contains(new Action.Multicast(order(2, "c/1", "d/1")));
+        zero.client(data("e/1"));
+        zero.client(data("a/2"));
+
+        assertThat(zero.member(1, order(3, "e/1", "a/2")))
+                .as("e is the fifth client of four, but the eldest is kept until the number ends")
+                .contains(delivery(order(3, "e/1", "a/2"), false, "e/1", "a/2"));
+
+        assertThat(zero.client(data("b/2", 1, 0)))
+                .as("by then b is the eldest")
+                .containsExactly(refuse("b/2", 0, Refusal.UNKNOWN_CLIENT));
+        assertThat(zero.client(data("a/3", 2, 0))).contains(new Action.Multicast(order(4, "a/3")));
     }
 
     @Test
