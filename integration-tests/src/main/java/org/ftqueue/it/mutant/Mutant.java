@@ -209,9 +209,9 @@ public enum Mutant {
             "a paused queue still delivers when its first item was delayed or delivered before",
             List.of(FaultKind.KILL_FOLLOWER),
             new Patch(
-                    "statemachine/queue/state/QueueView.java",
-                    "return !settings().paused()",
-                    "return !(settings().paused() && firstIsFresh())")),
+                    "statemachine/queue/delivery/ReadyItems.java",
+                    "if (queue.settings().paused())",
+                    "if (queue.settings().paused() && firstIsFresh(queue))")),
 
     REPEATS_IDS(
             "the snapshot has only the low bits of the id of a dead letter, which then gets the id of an earlier item",

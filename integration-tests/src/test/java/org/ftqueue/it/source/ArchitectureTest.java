@@ -148,21 +148,15 @@ class ArchitectureTest {
                             "tls"))));
 
     /** The packages of the queue core, and which of the others each may use. The package above them may use all. */
-    private static final Map<String, List<String>> QUEUE_CORE = Map.of(
-            "store",
-            List.of(),
-            "items",
-            List.of("store"),
-            "state",
-            List.of("store", "items"),
-            "command",
-            List.of("store", "items", "state"),
-            "sqs",
-            List.of("store", "items", "state", "command"),
-            "view",
-            List.of("store", "items", "state", "command"),
-            "paging",
-            List.of("store", "items", "state"));
+    private static final Map<String, List<String>> QUEUE_CORE = Map.ofEntries(
+            Map.entry("store", List.of()),
+            Map.entry("items", List.of("store")),
+            Map.entry("state", List.of("store", "items")),
+            Map.entry("delivery", List.of("store", "items", "state")),
+            Map.entry("command", List.of("store", "items", "state", "delivery")),
+            Map.entry("sqs", List.of("store", "items", "state", "delivery", "command")),
+            Map.entry("view", List.of("store", "items", "state", "delivery", "command")),
+            Map.entry("paging", List.of("store", "items", "state", "delivery")));
 
     /** Libraries beside the JDK that a row may use. */
     private static final Map<String, List<String>> LIBRARIES = Map.ofEntries(
@@ -266,6 +260,33 @@ class ArchitectureTest {
 
     private static String[] inQueueCore(Collection<String> names) {
         return names.stream().map(name -> QUEUE + "." + name).toArray(String[]::new);
+    }
+
+    @Test
+    void noCycleOfTheQueueCoreHasMoreThanTenClasses() {
+        assertThat(ClassCycles.largest(code, QUEUE)).hasSizeLessThanOrEqualTo(10);
+    }
+
+    @Test
+    void noTakeOrPopNamesAStorageFormOrALoad() {
+        check(noClasses()
+                .that()
+                .haveNameMatching(QUEUE + "[.]\\w+[.](Takes|Pops|SqsReceives|SqsTasks)([$].*)?")
+                .should()
+                .accessTargetWhere(isNamed("(?i)" + QUEUE + "[^(]*(fresh|tracked|cold|disk|heap|chunk|load|want).*"))
+                .orShould()
+                .dependOnClassesThat()
+                .haveNameMatching(QUEUE + "[.](items[.](?!TimeOfDay|Deadline).*|store[.]ColdBody)"));
+    }
+
+    /** Otherwise a new order of delivery would wait for the disk at each item. */
+    @Test
+    void readAheadGetsTheOrderOfItemsFromTheCursor() {
+        check(noClasses()
+                .that()
+                .haveNameMatching(QUEUE + "[.]paging[.](BacklogView|Upcoming|GroupLoads)([$].*)?")
+                .should()
+                .accessTargetWhere(isNamed(".*[.](DELIVERABLE|(firstReady|firstParts|trackedAfter|cold)[(].*)")));
     }
 
     /** So changing a frozen queue does not compile. */

@@ -55,6 +55,8 @@ import org.ftqueue.statemachine.queue.command.Result;
 import org.ftqueue.statemachine.queue.command.ScheduledPushes;
 import org.ftqueue.statemachine.queue.command.Takes;
 import org.ftqueue.statemachine.queue.command.Transactions;
+import org.ftqueue.statemachine.queue.delivery.DeliveryCursor;
+import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.paging.QueueBacklog;
 import org.ftqueue.statemachine.queue.sqs.SqsDeletes;
 import org.ftqueue.statemachine.queue.sqs.SqsMemory;
@@ -66,7 +68,6 @@ import org.ftqueue.statemachine.queue.state.Batch;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.EndWatcher;
-import org.ftqueue.statemachine.queue.state.NextItem;
 import org.ftqueue.statemachine.queue.state.QueueChanges;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
@@ -138,7 +139,8 @@ public final class QueueStateMachine implements StateMachine {
         this.backlog = new QueueBacklog(queues, store, chunks, () -> nowNanos);
         this.staleTops = new StaleTops(store, chunks);
         this.traffic = traffic;
-        this.bookkeeping = new Bookkeeping(queues, changes);
+        DeliveryCursor cursor = new DeliveryCursor(queues);
+        this.bookkeeping = new Bookkeeping(queues, changes, cursor.search());
         this.handlers = new Handlers(queues, bookkeeping);
         DeadLetters deadLetters = new DeadLetters(queues);
         this.deliveries = new Deliveries(queues, bookkeeping, deadLetters);
@@ -147,11 +149,11 @@ public final class QueueStateMachine implements StateMachine {
         this.pushes = new Pushes(queues, store, bookkeeping, batches);
         this.followUps = new FollowUps(queues, bookkeeping, pushes);
         this.scheduled = new ScheduledPushes(queues, handlers);
-        this.tasks = new SqsTasks(queues, bookkeeping, pushes, sqs);
-        Takes takes = new Takes(queues, bookkeeping.heads());
+        this.tasks = new SqsTasks(queues, bookkeeping, cursor, pushes, sqs);
+        Takes takes = new Takes(queues, cursor);
         this.sends = new SqsSends(queues, pushes, sqs);
         SqsDeletes deletes = new SqsDeletes(queues, sqs);
-        this.receives = new SqsReceives(queues, handlers, takes, deliveries, deletes, sqs);
+        this.receives = new SqsReceives(queues, handlers, cursor, takes, deliveries, deletes, sqs);
         handlers.set(List.of(
                 pushes.handlers(),
                 scheduled.handlers(),
@@ -162,10 +164,10 @@ public final class QueueStateMachine implements StateMachine {
                 receives.handlers(),
                 deletes.handlers(),
                 deliveries.handlers(),
-                new Pops(queues, pushes, bookkeeping.heads()).handlers(),
+                new Pops(queues, pushes, cursor).handlers(),
                 new ItemCommands(queues, pushes).handlers(),
                 new LostChunks(queues).handlers(),
-                new Transactions(queues, handlers, batches).handlers(),
+                new Transactions(queues, cursor, handlers, batches).handlers(),
                 batches.handlers(),
                 new Management(queues).handlers(),
                 new Queries(queues, scheduled, store, chunks, traffic).handlers()));
@@ -435,7 +437,7 @@ public final class QueueStateMachine implements StateMachine {
         if (body == null) {
             return Backlog.NOT_LOADED;
         }
-        return outcome(at, top.intOnly() && !body.isInt() ? Pops.notAnInt(queue) : new Result.Items(List.of(body)));
+        return outcome(at, Pops.answer(top, queue, body));
     }
 
     /** Null if the caller may wait for items of the queue. */
@@ -461,7 +463,7 @@ public final class QueueStateMachine implements StateMachine {
     /** Returns whether only its pace or an unfinished search keeps a queue from delivering its ready items. */
     public boolean isThrottled(int queueId) {
         QueueView queue = queues.read(queueId);
-        return queue != null && NextItem.isThrottled(queue, nowNanos);
+        return queue != null && ReadyItems.throttle(queue, nowNanos) != null;
     }
 
     /** The id behind a reference, if there is such a queue. */
@@ -473,7 +475,7 @@ public final class QueueStateMachine implements StateMachine {
     /** How many items a queue can deliver now, if there is such a queue. */
     public OptionalLong sizeOf(int queueId) {
         QueueView queue = queues.read(queueId);
-        return queue == null ? OptionalLong.empty() : OptionalLong.of(NextItem.deliverable(queue, nowNanos));
+        return queue == null ? OptionalLong.empty() : OptionalLong.of(ReadyItems.deliverable(queue, nowNanos));
     }
 
     public int queueCount() {

@@ -8,11 +8,11 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.statemachine.machine.LevelRule;
+import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
-import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.ItemExtras;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
@@ -93,7 +93,7 @@ public final class DeadLetters {
         // A transaction that takes it there has it loaded here, so only this queue hears that its chunk is missing.
         if (item.body() instanceof ColdBody cold
                 && cold.chunk().equals(queue.missingChunk())
-                && !ReadyOnDisk.isMissing(dead)) {
+                && !ReadyItems.isMissing(dead)) {
             dead.setMissingChunk(cold.chunk());
         }
         return label;

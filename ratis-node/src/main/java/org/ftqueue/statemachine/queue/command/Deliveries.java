@@ -17,10 +17,10 @@ import org.ftqueue.api.QueuedItem.Holder;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.machine.LevelRule;
+import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.items.Due;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.DoneItems;
-import org.ftqueue.statemachine.queue.state.NextItem;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
@@ -219,7 +219,7 @@ public final class Deliveries {
             return lost(extend.lease());
         }
         Queue queue = queues.write(extend.lease().queueId());
-        if (NextItem.freeLeases(queue) == 0 && queue.tracked().stateOf(item) != ItemState.LEASED) {
+        if (ReadyItems.freeLeases(queue) == 0 && queue.tracked().stateOf(item) != ItemState.LEASED) {
             return new Result.Rejected(
                     Reason.LEASE_LOST,
                     "lease " + extend.lease() + " has expired, and queue '" + queue.label()

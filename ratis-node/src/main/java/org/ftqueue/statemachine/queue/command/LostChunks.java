@@ -7,13 +7,13 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Right;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.ItemIndex;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
-import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +47,7 @@ public final class LostChunks {
         QueueView queue = queues.read(ref);
         ChunkName own = queue == null ? null : queue.missingChunk();
         if (queue != null && own != null && needs(queue, own)) {
-            return Optional.of(new Backlog.Skip(own, ReadyOnDisk.isMissing(queue)));
+            return Optional.of(new Backlog.Skip(own, ReadyItems.isMissing(queue)));
         }
         Optional<QueueRef> byLabel = Optional.of(queue == null ? ref : QueueRef.of(queue.label()));
         for (QueueView source : queues.freeze().values()) {
@@ -68,7 +68,7 @@ public final class LostChunks {
     /** Returns the chunk at which the queue is stalled; null if it is not, or does not exist. */
     private @Nullable ChunkName lostChunk(QueueRef ref) {
         QueueView queue = queues.read(ref);
-        return queue != null && ReadyOnDisk.isMissing(queue) ? queue.missingChunk() : null;
+        return queue != null && ReadyItems.isMissing(queue) ? queue.missingChunk() : null;
     }
 
     /** An item keeps its body on disk when it moves to another queue, so there may be several. */

@@ -9,25 +9,25 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.machine.LevelRule;
+import org.ftqueue.statemachine.queue.delivery.DeliveryCursor;
+import org.ftqueue.statemachine.queue.delivery.Next;
+import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.state.Departure;
-import org.ftqueue.statemachine.queue.state.Heads;
-import org.ftqueue.statemachine.queue.state.NextItem;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.queue.QueueOps;
-import org.jspecify.annotations.Nullable;
 
 /** Handles the operations on the first ready items of a queue that leave no lease: pop, move and top. */
 public final class Pops {
     private final QueueTable queues;
     private final Pushes pushes;
-    private final Heads heads;
+    private final DeliveryCursor cursor;
 
-    public Pops(QueueTable queues, Pushes pushes, Heads heads) {
-        this.heads = heads;
+    public Pops(QueueTable queues, Pushes pushes, DeliveryCursor cursor) {
+        this.cursor = cursor;
         this.queues = queues;
         this.pushes = pushes;
     }
@@ -52,17 +52,19 @@ public final class Pops {
         if (queue == null) {
             return Result.noSuchQueue(pop.queue());
         }
-        if (!queue.delivers(stampNanos)) {
-            return Result.nothingDelivered(queue, stampNanos, empty(queue));
+        Next next = ReadyItems.next(queue, stampNanos);
+        if (!next.delivers()) {
+            return Result.noItem(next, queue);
         }
-        int count = (int)
-                Math.min(pop.count(), queue.pace().allowed(queue.settings().rate(), stampNanos));
-        Result refusal = refusal(queue, count, pop.intOnly());
-        if (refusal != null) {
-            return refusal;
+        int count = (int) Math.min(pop.count(), ReadyItems.allowedByRate(queue, stampNanos));
+        next = cursor.open(queue, count);
+        if (next != Next.ITEM) {
+            return Result.noItem(next, queue);
+        } else if (pop.intOnly() && !cursor.nextAreInts(queue, Math.min(count, queue.readyCount()))) {
+            return notAnInt(queue);
         }
         return new Result.Items(
-                pop.count() == 1 ? List.of(queue.pop(stampNanos)) : removeFirst(queue, stampNanos, pop, count));
+                pop.count() == 1 ? List.of(cursor.pop(queue, stampNanos)) : removeFirst(queue, stampNanos, pop, count));
     }
 
     private Result top(Query.Top top) {
@@ -70,48 +72,34 @@ public final class Pops {
         if (queue == null) {
             return Result.noSuchQueue(top.queue());
         }
-        Result refusal = refusal(queue, 1, top.intOnly());
-        return refusal == null ? new Result.Items(List.of(queue.top())) : refusal;
+        Next next = cursor.open(queue, 1);
+        return next == Next.ITEM ? answer(top, queue, ReadyItems.firstContent(queue)) : Result.noItem(next, queue);
     }
 
-    /** Returns null if the queue has a ready item, and its first {@code count} are in the heap and of the kind that was asked for. */
-    private @Nullable Result refusal(QueueView queue, int count, boolean intOnly) {
-        if (!NextItem.exists(queue)) {
-            return Result.emptyBecause(NextItem.groupObstacle(queue), empty(queue));
-        }
-        Result onDisk = Result.unlessInHeap(queues.wants(), queue, count);
-        if (onDisk != null) {
-            return onDisk;
-        }
-        return intOnly && !queue.firstAreInts(Math.min(count, queue.readyCount()), Heads.MOST_STEPS)
-                ? notAnInt(queue)
-                : null;
+    /** Returns the result of a top that has found this body. */
+    public static Result answer(Query.Top top, QueueView queue, Body body) {
+        return top.intOnly() && !body.isInt() ? notAnInt(queue) : new Result.Items(List.of(body));
     }
 
-    public static Result notAnInt(QueueView queue) {
+    private static Result notAnInt(QueueView queue) {
         return new Result.Rejected(
                 Reason.NOT_AN_INT, "an item of queue '" + queue.label() + "' is not an int; it stays in the queue");
-    }
-
-    private static Result empty(QueueView queue) {
-        return new Result.Rejected(Reason.QUEUE_EMPTY, "queue '" + queue.label() + "' is empty");
     }
 
     /** Removes ready items up to the count of the pop, as many as one reply carries: at least one if there is one. */
     private List<Body> removeFirst(Queue queue, long stampNanos, Pop pop, int count) {
         List<Body> items = new ArrayList<>(Math.min(pop.count(), 16));
         long bytes = 0;
-        while (items.size() < pop.count() && queue.delivers(stampNanos) && queue.firstIsInHeap()) {
-            bytes += queue.top().length();
-            if (!items.isEmpty()
-                    && (bytes > QueueCommand.MAX_BATCH_BYTES
-                            || (pop.intOnly() && !queue.top().isInt()))) {
+        while (items.size() < pop.count() && ReadyItems.next(queue, stampNanos) == Next.ITEM) {
+            Body body = ReadyItems.firstContent(queue);
+            bytes += body.length();
+            if (!items.isEmpty() && (bytes > QueueCommand.MAX_BATCH_BYTES || (pop.intOnly() && !body.isInt()))) {
                 break;
             }
-            items.add(queue.pop(stampNanos));
-            heads.advance(queue);
+            items.add(cursor.pop(queue, stampNanos));
+            cursor.advance(queue);
         }
-        queues.wants().served(queue, count, items.size());
+        cursor.close(queue, count, items.size());
         return items;
     }
 
@@ -124,13 +112,10 @@ public final class Pops {
         if (from.id() == to.id()) {
             return new Result.Rejected(Reason.MALFORMED, "queue '" + from.label() + "' cannot be moved to its own end");
         }
-        if (NextItem.isSearched(from)) {
+        Next next = cursor.open(from, move.count());
+        if (next != Next.ITEM && next != Next.EMPTY && next != Next.HELD_BACK) {
             // An answer of 0 would say that all was moved.
-            return Result.emptyBecause(NextItem.groupObstacle(from), empty(from));
-        }
-        Result onDisk = NextItem.exists(from) ? Result.unlessInHeap(queues.wants(), from, move.count()) : null;
-        if (onDisk != null) {
-            return onDisk;
+            return Result.noItem(next, from);
         }
         return queues.allOrNothing(Result::isRejected, () -> {
             List<StoredItem> items = moveOut(queues.write(from), move.count());
@@ -143,8 +128,8 @@ public final class Pops {
     private List<StoredItem> moveOut(Queue queue, int wanted) {
         List<StoredItem> items = new ArrayList<>(Math.min(wanted, 16));
         long bytes = 0;
-        while (items.size() < wanted && NextItem.exists(queue) && queue.firstIsInHeap()) {
-            StoredItem item = queue.firstReady();
+        while (items.size() < wanted && ReadyItems.peek(queue) == Next.ITEM) {
+            StoredItem item = ReadyItems.first(queue);
             bytes += item.body().length();
             if (!items.isEmpty() && bytes > QueueCommand.MAX_BATCH_BYTES) {
                 break;
@@ -154,9 +139,9 @@ public final class Pops {
                             ? item.with(item.extras().moved(queue.idOf(item), false))
                             : item);
             queue.remove(item, Departure.MOVED);
-            heads.advance(queue);
+            cursor.advance(queue);
         }
-        queues.wants().served(queue, wanted, items.size());
+        cursor.close(queue, wanted, items.size());
         return items;
     }
 }

@@ -6,17 +6,12 @@ import java.util.function.Supplier;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
-import org.ftqueue.api.RejectionDetail.Obstacle;
-import org.ftqueue.api.RejectionHints;
-import org.ftqueue.statemachine.queue.state.NextItem;
+import org.ftqueue.statemachine.queue.delivery.Next;
 import org.ftqueue.statemachine.queue.state.QueueView;
-import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
-import org.ftqueue.statemachine.queue.state.Wants;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueReplies;
-import org.jspecify.annotations.Nullable;
 
 /** The outcome of an operation, before it has a position and before the bodies of its items are read. */
 public sealed interface Result {
@@ -40,30 +35,9 @@ public sealed interface Result {
         return new Rejected(Reason.NO_SUCH_QUEUE, "there is no queue with " + name);
     }
 
-    /** Says why a queue delivers nothing. Clients of every version wait or go on to other queues when they hear that one is empty. */
-    static Result nothingDelivered(QueueView queue, long stampNanos, Result ifEmpty) {
-        if (!queue.settings().paused()) {
-            return queue.isStalled() ? stalled(queue) : emptyBecause(NextItem.obstacle(queue, stampNanos), ifEmpty);
-        }
-        return new Rejected(Reason.QUEUE_EMPTY, RejectionHints.of(Obstacle.PAUSED, queue.label(), ""));
-    }
-
-    /** Returns "empty" with this hint, or the other result if there is no hint. */
-    static Result emptyBecause(@Nullable String hint, Result otherwise) {
-        return hint == null ? otherwise : new Rejected(Reason.QUEUE_EMPTY, hint);
-    }
-
-    /** Returns null if an operation on so many of the first ready items can go ahead; see {@link Wants#needFirst}. */
-    static @Nullable Result unlessInHeap(Wants wants, QueueView queue, int count) {
-        if (wants.needFirst(queue, count)) {
-            return NOT_LOADED;
-        }
-        return queue.firstIsInHeap() ? null : stalled(queue);
-    }
-
-    /** Returns the result of an operation whose first item is in a missing chunk. */
-    private static Rejected stalled(QueueView queue) {
-        return new Rejected(Reason.QUEUE_EMPTY, ReadyOnDisk.describeMissing(queue));
+    /** Says why a queue delivers nothing now. Clients of every version wait or go on to other queues when they hear that one is empty. */
+    static Rejected noItem(Next next, QueueView queue) {
+        return next == Next.NEEDS_LOAD ? NOT_LOADED : new Rejected(Reason.QUEUE_EMPTY, next.hint(queue));
     }
 
     /** The operation changed nothing. Replicas compare the hint, so a changed wording needs a new level. */

@@ -13,13 +13,13 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.machine.LevelRule;
+import org.ftqueue.statemachine.queue.delivery.DeliveryCursor;
+import org.ftqueue.statemachine.queue.delivery.Next;
+import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.state.Departure;
-import org.ftqueue.statemachine.queue.state.Heads;
-import org.ftqueue.statemachine.queue.state.NextItem;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
-import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.QueueFields;
@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
 /** Delivers items under a lease. {@link Deliveries} handles what becomes of them. */
 public final class Takes {
     private final QueueTable queues;
-    private final Heads heads;
+    private final DeliveryCursor cursor;
 
-    public Takes(QueueTable queues, Heads heads) {
-        this.heads = heads;
+    public Takes(QueueTable queues, DeliveryCursor cursor) {
+        this.cursor = cursor;
         this.queues = queues;
     }
 
@@ -60,19 +60,19 @@ public final class Takes {
             if (queue == null) {
                 return Result.noSuchQueue(ref);
             }
-            first = first == null && queue.delivers(call.stampNanos()) ? queue : first;
+            first = first == null && ReadyItems.next(queue, call.stampNanos()).delivers() ? queue : first;
         }
         if (first == null) {
             return nothingReady(take.queues(), call.stampNanos());
         }
-        int room = QueueCommand.MAX_UNREADY - first.tracked().leasedCount();
+        int room = QueueCommand.MAX_UNREADY - first.leasedCount();
         if (take.leaseMillis() > 0 && room <= 0) {
-            return tooMany(first, first.tracked().leasedCount() + " leased");
+            return tooMany(first, first.leasedCount() + " leased");
         }
         int count = take.leaseMillis() > 0 ? Math.min(take.count(), room) : take.count();
-        Result onDisk = Result.unlessInHeap(queues.wants(), first, count);
-        if (onDisk != null) {
-            return onDisk;
+        Next next = cursor.open(first, count);
+        if (next != Next.ITEM) {
+            return Result.noItem(next, first);
         }
         byte[] holder = queues.follows(LevelRule.ITEM_RECORDS)
                 ? ItemCodec.holder(queues.timeOfDay().millis(), call.caller().name(), worker)
@@ -82,32 +82,27 @@ public final class Takes {
     }
 
     private Result nothingReady(List<QueueRef> refs, long stampNanos) {
-        if (refs.size() > 1) {
-            String throttled = refs.stream()
-                    .map(queues::existing)
-                    .filter(queue -> NextItem.isThrottled(queue, stampNanos))
-                    .findFirst()
-                    .map(queue -> NextItem.obstacle(queue, stampNanos))
-                    .orElse(null);
-            return Result.emptyBecause(
-                    throttled == null && queues.follows(LevelRule.TAKE_REPORTS_STALL) ? firstStall(refs) : throttled,
-                    new Result.Rejected(
-                            Reason.QUEUE_EMPTY, "none of the " + refs.size() + " queues has an item that is ready"));
+        if (refs.size() == 1) {
+            QueueView queue = queues.existing(refs.get(0));
+            Next next = ReadyItems.next(queue, stampNanos);
+            return next == Next.EMPTY
+                    ? new Result.Rejected(Reason.QUEUE_EMPTY, "queue '" + queue.label() + "' has no item that is ready")
+                    : Result.noItem(next, queue);
         }
-        QueueView queue = queues.existing(refs.get(0));
-        return Result.nothingDelivered(
-                queue,
-                stampNanos,
-                new Result.Rejected(Reason.QUEUE_EMPTY, "queue '" + queue.label() + "' has no item that is ready"));
-    }
-
-    private @Nullable String firstStall(List<QueueRef> refs) {
-        return refs.stream()
-                .map(queues::read)
-                .filter(queue -> queue.isStalled() && !queue.settings().paused())
-                .findFirst()
-                .map(ReadyOnDisk::describeMissing)
-                .orElse(null);
+        List<QueueView> all = refs.stream().map(queues::existing).toList();
+        for (QueueView queue : all) {
+            Next throttle = ReadyItems.throttle(queue, stampNanos);
+            if (throttle != null) {
+                return Result.noItem(throttle, queue);
+            }
+        }
+        for (QueueView queue : all) {
+            if (queues.follows(LevelRule.TAKE_REPORTS_STALL) && ReadyItems.next(queue, stampNanos) == Next.STALLED) {
+                return Result.noItem(Next.STALLED, queue);
+            }
+        }
+        return new Result.Rejected(
+                Reason.QUEUE_EMPTY, "none of the " + refs.size() + " queues has an item that is ready");
     }
 
     static Result tooMany(QueueView queue, String what) {
@@ -120,15 +115,10 @@ public final class Takes {
         long untilNanos = stampNanos + TimeUnit.MILLISECONDS.toNanos(leaseMillis);
         long storedMillis = queues.follows(LevelRule.ITEM_RECORDS) ? leaseMillis : 0;
         for (int taken = 0; taken < count; taken++) {
-            StoredItem first = answer.successor(queue);
+            StoredItem successor = answer.successor(queue);
+            StoredItem first = successor == null ? cursor.nextToLease(queue, stampNanos, count, taken) : successor;
             if (first == null) {
-                if (!queue.delivers(stampNanos)) {
-                    break;
-                } else if (!queue.firstIsInHeap()) {
-                    queues.wants().served(queue, count, taken);
-                    break;
-                }
-                first = queue.firstReady();
+                break;
             }
             // Each item is counted with a holder of its own, as it has after a snapshot.
             StoredItem leased = answer.marked(first.leasedUntil(
@@ -143,9 +133,9 @@ public final class Takes {
             if (leaseMillis == 0) {
                 queue.remove(leased, Departure.POPPED);
             } else {
-                queues.wants().leased(queue, leased);
+                cursor.leased(queue, leased);
             }
-            heads.advance(queue);
+            cursor.advance(queue);
         }
     }
 

@@ -6,6 +6,8 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.Reason;
+import org.ftqueue.statemachine.queue.delivery.DeliveryCursor;
+import org.ftqueue.statemachine.queue.delivery.TransactionWants;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.wire.queue.QueueOps;
 
@@ -18,12 +20,14 @@ public final class Transactions {
     private static final int MOST_UNSENT_BYTES = 4 << 20;
 
     private final QueueTable queues;
+    private final DeliveryCursor cursor;
     private final Handlers handlers;
     private final Batches batches;
 
-    public Transactions(QueueTable queues, Handlers handlers, Batches batches) {
+    public Transactions(QueueTable queues, DeliveryCursor cursor, Handlers handlers, Batches batches) {
         this.batches = batches;
         this.queues = queues;
+        this.cursor = cursor;
         this.handlers = handlers;
     }
 
@@ -37,7 +41,7 @@ public final class Transactions {
     }
 
     private Result allOrNothing(Handler.Call call, List<QueueCommand> steps) {
-        TransactionWants wants = new TransactionWants(queues, call.stampNanos(), steps);
+        TransactionWants wants = new TransactionWants(queues, cursor, call.stampNanos(), steps);
         batches.beginTransaction(steps);
         Result result = queues.allOrNothing(Result::isRejected, () -> apply(call, steps, wants));
         batches.endTransaction();

@@ -1,8 +1,6 @@
 package org.ftqueue.statemachine.queue.paging;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
@@ -12,16 +10,15 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.Chunks;
+import org.ftqueue.statemachine.queue.delivery.ItemsAhead;
+import org.ftqueue.statemachine.queue.delivery.Next;
+import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.ItemPack;
-import org.ftqueue.statemachine.queue.items.Lookahead;
-import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.state.ColdIds;
-import org.ftqueue.statemachine.queue.state.NextItem;
 import org.ftqueue.statemachine.queue.state.QueueView;
-import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
@@ -52,11 +49,11 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
         if (queue != null && want.count() > 0 && !want.ids().isEmpty()) {
             return bodies(queue, want.ids());
         } else if (queue != null && want.count() == Backlog.Want.OF_TASK) {
-            return load(new Backlog.Want(queue.id(), 1, List.of(), ReadyOnDisk.firstNumber(queue)), aheadBytes);
+            return load(new Backlog.Want(queue.id(), 1, List.of(), ReadyItems.firstOnDisk(queue)), aheadBytes);
         }
         if (queue == null) {
             return List.of();
-        } else if (!want.isUrgent() && ReadyOnDisk.isMissing(queue)) {
+        } else if (!want.isUrgent() && ReadyItems.isMissing(queue)) {
             // A queue knows one missing chunk, and a later one must not take its place.
             return first(queue);
         }
@@ -69,7 +66,7 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
             return loads.finish(false);
         }
         // A transaction can need more than fills one reply, since each of its steps has that limit.
-        long lacking = ReadyOnDisk.lacking(queue, want.count());
+        long lacking = ItemsAhead.lacking(queue, want.count());
         Upcoming.ofGroups(queue, want.place(), 1).forEach(loads::addBody);
         GroupLoads ofGroups = new GroupLoads(queue, loads, aheadBytes);
         if (!ofGroups.addNeeded(want.place(), want.count())) {
@@ -124,7 +121,7 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
     /** Returns a load of the first ready item that is on disk. */
     private List<Backlog.Load> first(QueueView queue) {
         Loads loads = new Loads(queue, store, chunks);
-        if (!new GroupLoads(queue, loads, 0).addNeeded(ReadyOnDisk.firstNumber(queue), 1)) {
+        if (!new GroupLoads(queue, loads, 0).addNeeded(ReadyItems.firstOnDisk(queue), 1)) {
             addFirst(loads, queue, 0, 0, 1);
         }
         return loads.finish(true);
@@ -134,64 +131,42 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
      * Adds the ready items on disk from a number on, apart from groups' parts: so many, or a reply's fill; of the list, so many bytes.
      */
     private static void addFirst(Loads loads, QueueView queue, long from, long bytes, long count) {
-        Iterator<ColdPart> parts =
-                queue.fresh().cold().tailMap(from, true).values().iterator();
-        Iterator<StoredItem> items = queue.tracked().onDisk().from(Standing.DELIVERABLE, from);
-        ColdPart part = parts.hasNext() ? parts.next() : null;
-        StoredItem item = items.hasNext() ? items.next() : null;
-        // Retries that become due push loaded items back. If those did not count, a waiting take would load a further
-        // batch each time.
-        Lookahead<StoredItem> loaded = Lookahead.of(
-                item == null || !queue.groups().isEmpty()
-                        ? Collections.<StoredItem>emptyIterator()
-                        : queue.tracked().inHeap().from(Standing.DELIVERABLE, item.number()));
+        ItemsAhead.OnDisk ahead = new ItemsAhead.OnDisk(queue, from);
         long leftItems = count;
         for (int reads = 0; reads < MOST_READS; ) {
             if (loads.bytes() >= bytes && (leftItems <= 0 || loads.bytes() >= QueueCommand.MAX_BATCH_BYTES)) {
                 break;
             }
-            if (item != null && leftItems > 0 && (part == null || item.number() < part.first())) {
+            StoredItem item = leftItems > 0 ? ahead.pollItem() : null;
+            if (item != null) {
                 loads.addBody(item);
-                item = items.hasNext() ? items.next() : null;
-                long next = Math.min(
-                        item == null ? StoredItem.NO_NUMBER : item.number(),
-                        part == null ? StoredItem.NO_NUMBER : part.first());
-                leftItems -= 1 + passBefore(loaded, next, leftItems - 1);
-            } else if (part != null) {
-                long left = Math.max(
-                        (bytes - loads.bytes()) * part.packedBytes() / part.loadedBytes(),
-                        leftItems * (part.packedBytes() / part.size() + 1));
-                // A rest costs another read of the whole chunk.
-                boolean whole = 2 * left >= part.packedBytes();
-                if (!whole && leftItems <= 0 && 2 * loads.bytes() >= bytes) {
-                    break;
-                }
-                leftItems -= part.size();
-                reads++;
-                loads.addFront(part, whole ? part.packedBytes() : left);
-                part = parts.hasNext() ? parts.next() : null;
-            } else {
+                // Retries that become due push loaded items back. If those did not count, a waiting take would load
+                // a further batch each time.
+                leftItems -= 1 + ahead.passLoaded(leftItems - 1);
+                continue;
+            }
+            ColdPart part = ahead.pollPart();
+            if (part == null) {
                 break;
             }
+            long left = Math.max(
+                    (bytes - loads.bytes()) * part.packedBytes() / part.loadedBytes(),
+                    leftItems * (part.packedBytes() / part.size() + 1));
+            // A rest costs another read of the whole chunk.
+            boolean whole = 2 * left >= part.packedBytes();
+            if (!whole && leftItems <= 0 && 2 * loads.bytes() >= bytes) {
+                break;
+            }
+            leftItems -= part.size();
+            reads++;
+            loads.addFront(part, whole ? part.packedBytes() : left);
         }
-    }
-
-    /** Passes at most so many items below a number, and returns how many. */
-    private static long passBefore(Lookahead<StoredItem> items, long end, long most) {
-        long passed = 0;
-        for (StoredItem item = items.peek();
-                item != null && item.number() < end && passed < most;
-                item = items.peek()) {
-            items.next();
-            passed++;
-        }
-        return passed;
     }
 
     @Override
     public List<Backlog.Load> tidy(long mostBytes, int chunkBytes, long mostParts, IntPredicate busy, boolean mayGrow) {
         List<Backlog.Load> loads = new ArrayList<>();
-        queues.values().stream().filter(ReadyOnDisk::isMissing).forEach(queue -> loads.addAll(first(queue)));
+        queues.values().stream().filter(ReadyItems::isMissing).forEach(queue -> loads.addAll(first(queue)));
         loads.addAll(new TidyPlan(store, chunks, mostBytes, busy, mayGrow)
                 .loads(queues.values(), chunkBytes, mostParts, mostReferenceBytes));
         return loads;
@@ -235,11 +210,11 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
             bytes += queue.fresh().coldBytes()
                     + queue.groups().partBytes()
                     + queue.tracked().onDisk().bytes();
-            if (ReadyOnDisk.isMissing(queue) && stalledQueues++ < MOST_STALLED_LINES) {
-                stalled.add(ReadyOnDisk.describeMissing(queue));
+            if (ReadyItems.isMissing(queue) && stalledQueues++ < MOST_STALLED_LINES) {
+                stalled.add(Next.STALLED.hint(queue));
             }
         }
         return new Backlog.Figures(items, bytes, stalled, stalledQueues, (int)
-                queues.values().stream().filter(NextItem::isStopped).count());
+                queues.values().stream().filter(ReadyItems::isStopped).count());
     }
 }

@@ -4,9 +4,10 @@ import java.util.Iterator;
 import java.util.Set;
 import java.util.TreeSet;
 import org.ftqueue.api.Label;
+import org.ftqueue.statemachine.queue.delivery.GroupSearch;
+import org.ftqueue.statemachine.queue.delivery.ItemsAhead;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.Standing;
-import org.ftqueue.statemachine.queue.state.Heads;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
@@ -16,7 +17,7 @@ final class GroupLoads {
     private static final int MOST_EXAMINED = 2_048;
 
     // All groups of a queue share these, so that what is loaded need not go to disk again.
-    private static final int SHARED_ITEMS = Heads.MANY_WAITING / 5;
+    private static final int SHARED_ITEMS = GroupSearch.MANY_WAITING / 5;
     private static final long SHARED_BYTES = 2 << 20;
 
     private final QueueView queue;
@@ -42,7 +43,7 @@ final class GroupLoads {
             return;
         }
         long endBytes = loads.bytes() + aheadBytes;
-        for (Iterator<Long> free = queue.groups().firstParts().iterator(); free.hasNext() && hasSpace(endBytes); ) {
+        for (Iterator<Long> free = ItemsAhead.partsOfGroups(queue); free.hasNext() && hasSpace(endBytes); ) {
             add(free.next(), 1);
         }
         Iterator<StoredItem> unready = queue.tracked().inHeap().from(Standing.UNREADY, 0);

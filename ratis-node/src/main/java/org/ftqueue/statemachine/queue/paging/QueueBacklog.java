@@ -5,8 +5,8 @@ import java.util.function.LongSupplier;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.machine.LevelRule;
+import org.ftqueue.statemachine.queue.delivery.GroupSearch;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
-import org.ftqueue.statemachine.queue.state.Heads;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 
@@ -20,7 +20,7 @@ public record QueueBacklog(QueueTable queues, ItemStore store, Chunks chunks, Lo
                 queues.movableBytes(),
                 queues.lastChunkNumber() > 0,
                 !queues.wants().isEmpty(),
-                queues.totals().waitingItems() > Heads.MANY_WAITING);
+                queues.totals().waitingItems() > GroupSearch.MANY_WAITING);
     }
 
     @Override

@@ -9,12 +9,12 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.statemachine.queue.delivery.GroupSearch;
+import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.FreshList;
 import org.ftqueue.statemachine.queue.items.FreshListView;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
-import org.ftqueue.statemachine.queue.state.Heads;
-import org.ftqueue.statemachine.queue.state.NextItem;
 import org.ftqueue.statemachine.queue.state.QueueView;
 
 /** Chooses which items of frozen queues go to disk next; see {@link Backlog.View#spills}. Used once. */
@@ -29,7 +29,7 @@ final class SpillPlan {
     private static final long MOST_ITEMS = 1 << 18;
 
     /** Of all queues that are being read, so many waiting items may stay in the heap. */
-    private static final int KEPT_WAITING = Heads.MANY_WAITING * 3 / 4;
+    private static final int KEPT_WAITING = GroupSearch.MANY_WAITING * 3 / 4;
 
     /** Something that can be spilled, and the heap that this may free. */
     private record Candidate(long bytes, Runnable add) {}
@@ -82,7 +82,7 @@ final class SpillPlan {
             }
         }
         queuesWithWaiting = waiting.size();
-        addLargest(waiting, waitingItems > Heads.MANY_WAITING ? mostBytes : 0);
+        addLargest(waiting, waitingItems > GroupSearch.MANY_WAITING ? mostBytes : 0);
         addLargest(unleased, freedBytes);
         // Most leases end soon, and one that fails on disk must be written again with its failure.
         addLargest(leased, freedBytes);
@@ -91,9 +91,9 @@ final class SpillPlan {
 
     /** A search passes a chunk of one group in one step, and items in the heap one by one. */
     private static boolean isLongBlockedRun(QueueView queue) {
-        return NextItem.isSearched(queue)
+        return ReadyItems.isSearched(queue)
                 && queue.fresh().loaded().isEmpty()
-                && queue.fresh().tail().firstRunItems() > Heads.MOST_STEPS;
+                && queue.fresh().tail().firstRunItems() > GroupSearch.MOST_STEPS;
     }
 
     private void addLargest(List<Candidate> candidates, long enoughBytes) {

@@ -6,12 +6,10 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
-import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.statemachine.queue.delivery.ItemsAhead;
 import org.ftqueue.statemachine.queue.items.Due;
-import org.ftqueue.statemachine.queue.items.Group;
 import org.ftqueue.statemachine.queue.items.Lookahead;
 import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.items.TrackedItems;
@@ -19,7 +17,6 @@ import org.ftqueue.statemachine.queue.items.TrackedItemsView;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The tracked items of a frozen queue that consumers will get next, in the heap or on disk: the first deliverable ones, the delayed
@@ -51,6 +48,7 @@ final class Upcoming {
     /** {@link Reach#NEAR} is asked for after each delivery, so it looks behind so many leases only. */
     private static final int SAMPLED_LEASES = 16;
 
+    private final QueueView queue;
     private final TrackedItemsView tracked;
     private final Map<Long, StoredItem> found = new LinkedHashMap<>();
 
@@ -59,6 +57,7 @@ final class Upcoming {
 
     private Upcoming(QueueView queue, long longestBytes) {
         this.longestBytes = longestBytes;
+        this.queue = queue;
         this.tracked = queue.tracked();
     }
 
@@ -79,17 +78,18 @@ final class Upcoming {
         StoredItem item = queue.tracked().get(first);
         if (item != null && item.extras().group() != null) {
             Iterator<StoredItem> firsts = Lookahead.merge(
-                    StoredItem.BY_NUMBER,
-                    List.of(item).iterator(),
-                    queue.tracked().from(Standing.DELIVERABLE, first + 1));
-            upcoming.add(upcoming.withFollowers(firsts), QueueCommand.MAX_BATCH_BYTES, Math.min(count, MOST_HELD_BACK));
+                    StoredItem.BY_NUMBER, List.of(item).iterator(), ItemsAhead.tracked(queue, first + 1));
+            upcoming.add(
+                    ItemsAhead.withFollowers(queue, firsts),
+                    QueueCommand.MAX_BATCH_BYTES,
+                    Math.min(count, MOST_HELD_BACK));
         }
         return upcoming.found.values();
     }
 
     private void collect(Moment now, long bytes, Reach reach) {
         int items = MOST_ITEMS / 4 * reach.quarters;
-        Iterator<StoredItem> deliverable = tracked.from(Standing.DELIVERABLE, 0);
+        Iterator<StoredItem> deliverable = ItemsAhead.tracked(queue, 0);
         add(deliverable, bytes, items);
         long end = deliverable.hasNext() ? deliverable.next().number() : StoredItem.NO_NUMBER;
         long soonNanos = SOON_NANOS / 4 * reach.quarters;
@@ -98,7 +98,7 @@ final class Upcoming {
         if ((reach == Reach.KEPT ? tracked.inHeap() : tracked.onDisk()).count(Standing.HELD_BACK) > 0) {
             int heldBack = MOST_HELD_BACK / 4 * reach.quarters;
             addBehindLeases(bytes, heldBack, reach == Reach.NEAR ? SAMPLED_LEASES : MOST_LEASES, end);
-            add(withFollowers(tracked.from(Standing.DELIVERABLE, 0)), bytes, heldBack);
+            add(ItemsAhead.withFollowers(queue, ItemsAhead.tracked(queue, 0)), bytes, heldBack);
         }
     }
 
@@ -145,7 +145,7 @@ final class Upcoming {
                 seen < MOST_LEASES && seconds.size() < mostGroups && sum < bytes && unready.hasNext();
                 seen++) {
             StoredItem item = unready.next();
-            StoredItem second = item.leaseHolds() ? follower(item) : null;
+            StoredItem second = item.leaseHolds() ? ItemsAhead.follower(queue, item) : null;
             if (second != null) {
                 seconds.add(second);
                 sum += second.body().length();
@@ -154,42 +154,12 @@ final class Upcoming {
         int groups = seconds.size() < mostGroups ? seconds.size() : tracked.leasedCount();
         for (StoredItem second : seconds) {
             Lookahead<StoredItem> group =
-                    Lookahead.of(withFollowers(List.of(second).iterator()));
+                    Lookahead.of(ItemsAhead.withFollowers(queue, List.of(second).iterator()));
             Iterator<StoredItem> near = new Lookahead<>(() -> {
                 StoredItem item = group.poll();
                 return item != null && item.number() < below ? item : null;
             });
             add(near, bytes / groups + 1, count / groups + 1);
         }
-    }
-
-    /** Returns these items and those that they hold back, by their numbers. */
-    private Iterator<StoredItem> withFollowers(Iterator<StoredItem> items) {
-        Lookahead<StoredItem> firsts = Lookahead.of(items);
-        PriorityQueue<StoredItem> followers = new PriorityQueue<>(StoredItem.BY_NUMBER);
-        return new Lookahead<>(() -> {
-            StoredItem first = firsts.peek();
-            StoredItem item = first != null
-                            && (followers.isEmpty()
-                                    || first.number() < followers.element().number())
-                    ? firsts.poll()
-                    : followers.poll();
-            StoredItem follower = item == null ? null : follower(item);
-            if (follower != null) {
-                followers.add(follower);
-            }
-            return item;
-        });
-    }
-
-    /** Returns the next item of its group if that is tracked and ready. */
-    private @Nullable StoredItem follower(StoredItem item) {
-        Label name = item.extras().group();
-        if (name == null) {
-            return null;
-        }
-        Group group = tracked.groups().get(name);
-        long next = group.trackedAfter(item.number());
-        return next < group.firstOnDisk() && tracked.standingOf(next) == Standing.HELD_BACK ? tracked.get(next) : null;
     }
 }

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Item;
-import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
@@ -25,10 +24,11 @@ import org.ftqueue.statemachine.queue.command.ItemReply;
 import org.ftqueue.statemachine.queue.command.QueueAccess;
 import org.ftqueue.statemachine.queue.command.Result;
 import org.ftqueue.statemachine.queue.command.Takes;
-import org.ftqueue.statemachine.queue.state.NextItem;
+import org.ftqueue.statemachine.queue.delivery.DeliveryCursor;
+import org.ftqueue.statemachine.queue.delivery.ItemsAhead;
+import org.ftqueue.statemachine.queue.delivery.Next;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
-import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.ItemExtras;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.WireWriter;
@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class SqsReceives {
     private final QueueTable queues;
     private final Handlers handlers;
+    private final DeliveryCursor cursor;
     private final Takes takes;
     private final Deliveries deliveries;
     private final SqsDeletes deletes;
@@ -48,12 +49,14 @@ public final class SqsReceives {
     public SqsReceives(
             QueueTable queues,
             Handlers handlers,
+            DeliveryCursor cursor,
             Takes takes,
             Deliveries deliveries,
             SqsDeletes deletes,
             SqsMemory memory) {
         this.queues = queues;
         this.handlers = handlers;
+        this.cursor = cursor;
         this.takes = takes;
         this.deliveries = deliveries;
         this.deletes = deletes;
@@ -146,14 +149,8 @@ public final class SqsReceives {
         List<StoredItem> items = new ArrayList<>();
         while (items.size() < receive.count()) {
             Noted noted = noted(queue, key, items.size());
-            StoredItem item =
-                    noted == null ? null : queue.tracked().get(noted.lease().item());
-            if (noted == null
-                    || item == null
-                    || item.deliveries() != noted.lease().delivery()
-                    || item.leaseMillis() != leaseMillis(queue, receive)
-                    || queue.tracked().stateOf(item) != ItemState.LEASED
-                    || (item.body() instanceof ColdBody cold && cold.chunk().equals(queue.missingChunk()))) {
+            StoredItem item = noted == null ? null : cursor.stillLeased(queue, noted.lease());
+            if (noted == null || item == null || item.leaseMillis() != leaseMillis(queue, receive)) {
                 break;
             }
             items.add(item);
@@ -166,8 +163,9 @@ public final class SqsReceives {
 
     /** Answers with the same leases, whose time begins again. */
     private Result repeat(Handler.Call call, QueueView queue, List<StoredItem> items, Batch batch) {
-        if (queues.wants().needBodies(queue, items)) {
-            return Result.NOT_LOADED;
+        Next next = cursor.reopen(queue, items);
+        if (next != Next.ITEM) {
+            return Result.noItem(next, queue);
         }
         for (StoredItem item : items) {
             Lease lease = new Lease(queue.id(), item.number(), item.deliveries());
@@ -245,7 +243,7 @@ public final class SqsReceives {
         @Override
         public @Nullable StoredItem successor(QueueView queue) {
             for (Map.Entry<Label, Long> last : groups.entrySet()) {
-                StoredItem next = NextItem.after(queue, last.getKey(), last.getValue(), stampNanos);
+                StoredItem next = ItemsAhead.successor(queue, last.getKey(), last.getValue(), stampNanos);
                 if (next != null) {
                     return next;
                 }

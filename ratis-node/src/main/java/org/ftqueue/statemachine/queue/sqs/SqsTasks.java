@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine.queue.sqs;
 
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -17,22 +16,18 @@ import org.ftqueue.api.SqsCommands.SqsStartMove;
 import org.ftqueue.api.SqsReplies.MoveState;
 import org.ftqueue.api.SqsReplies.MoveTask;
 import org.ftqueue.statemachine.access.Permissions;
-import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.command.Handler;
 import org.ftqueue.statemachine.queue.command.Pushes;
 import org.ftqueue.statemachine.queue.command.QueueAccess;
 import org.ftqueue.statemachine.queue.command.Result;
-import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.delivery.DeliveryCursor;
+import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.items.Deadline;
-import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.MoveTasks;
-import org.ftqueue.statemachine.queue.state.NextItem;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
-import org.ftqueue.statemachine.queue.state.QueueView;
-import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.statemachine.queue.state.Retention;
 import org.ftqueue.statemachine.queue.state.Timer;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
@@ -51,15 +46,18 @@ public final class SqsTasks {
 
     private final QueueTable queues;
     private final Bookkeeping bookkeeping;
+    private final DeliveryCursor cursor;
     private final Pushes pushes;
     private final SqsMemory memory;
 
     private int itemsLeft;
     private long bytesLeft;
 
-    public SqsTasks(QueueTable queues, Bookkeeping bookkeeping, Pushes pushes, SqsMemory memory) {
+    public SqsTasks(
+            QueueTable queues, Bookkeeping bookkeeping, DeliveryCursor cursor, Pushes pushes, SqsMemory memory) {
         this.queues = queues;
         this.bookkeeping = bookkeeping;
+        this.cursor = cursor;
         this.pushes = pushes;
         this.memory = memory;
     }
@@ -178,20 +176,22 @@ public final class SqsTasks {
         // A step can come late, and makes up for a short delay.
         long nextNanos = Math.max(moves.dueNanos(), stampNanos - 2 * PAUSE_NANOS);
         int moved = 0;
-        while (nextNanos <= stampNanos && bytesLeft > 0 && canRemoveFirst(queue, moves.endNumber())) {
-            if (moveFirst(queue, task, access, stampNanos) instanceof Result.Rejected refusal) {
+        while (nextNanos <= stampNanos && bytesLeft > 0 && itemsLeft > 0) {
+            StoredItem item = cursor.nextBelow(queue, moves.endNumber());
+            if (item == null) {
+                break;
+            } else if (moveItem(queue, item, task, access, stampNanos) instanceof Result.Rejected refusal) {
                 return moves.with(task.after(moved, MoveState.FAILED, refusal.hint()), Deadline.NEVER);
             }
             moved++;
             nextNanos += nanosEach;
         }
-        MoveState state = hasReadyBelow(queue, moves.endNumber()) ? MoveState.RUNNING : MoveState.COMPLETED;
+        MoveState state = ReadyItems.anyBelow(queue, moves.endNumber()) ? MoveState.RUNNING : MoveState.COMPLETED;
         return moves.with(task.after(moved, state, ""), nextNanos > stampNanos ? nextNanos : stampNanos + PAUSE_NANOS);
     }
 
     /** Returns null if the item was moved; otherwise it stays. */
-    private @Nullable Result moveFirst(Queue from, MoveTask task, QueueAccess access, long stampNanos) {
-        StoredItem item = from.firstReady();
+    private @Nullable Result moveItem(Queue from, StoredItem item, MoveTask task, QueueAccess access, long stampNanos) {
         Optional<Label> target = task.destination()
                 .or(() -> Optional.ofNullable(item.extras().failure())
                         .filter(StoredFailure::dead)
@@ -211,7 +211,7 @@ public final class SqsTasks {
             bytesLeft -= item.body().length();
             itemsLeft--;
             from.remove(item, Departure.MOVED);
-            bookkeeping.heads().advance(from);
+            cursor.advance(from);
         }
         return refusal;
     }
@@ -219,54 +219,9 @@ public final class SqsTasks {
     private Retention expire(Queue queue, long stampNanos) {
         long periodNanos = TimeUnit.SECONDS.toNanos(queue.sqs().number(SqsAttribute.RETENTION_PERIOD));
         Retention retention = queue.sqs().retention().at(stampNanos, periodNanos, queue.pushed());
-        expireTracked(queue, Standing.UNREADY, retention);
-        if (queue.follows(LevelRule.SQS_RETENTION_WITHOUT_LOADS)) {
-            // Without loading them, which a full heap or disk may not allow.
-            expireTracked(queue, Standing.HELD_BACK, retention);
-            expireTracked(queue, Standing.DELIVERABLE, retention);
-        }
-        // Whole parts on disk are deleted unread.
-        for (ColdPart part = ReadyOnDisk.firstPart(queue);
-                part != null && part.last() < retention.expiredBelow() && itemsLeft > 0;
-                part = ReadyOnDisk.firstPart(queue)) {
-            queue.remove(part, Departure.EXPIRED);
-            itemsLeft--;
-        }
-        for (; canRemoveFirst(queue, retention.expiredBelow()); itemsLeft--) {
-            queue.remove(queue.firstReady(), Departure.EXPIRED);
-            bookkeeping.heads().advance(queue);
-        }
-        return itemsLeft == 0 || hasReadyBelow(queue, retention.expiredBelow())
+        itemsLeft = cursor.expireBelow(queue, retention.expiredBelow(), itemsLeft);
+        return itemsLeft == 0 || ReadyItems.anyBelow(queue, retention.expiredBelow())
                 ? retention.dueAt(stampNanos + PAUSE_NANOS)
                 : retention;
-    }
-
-    private void expireTracked(Queue queue, Standing standing, Retention retention) {
-        for (Iterator<StoredItem> items = queue.tracked().from(standing, 0);
-                items.hasNext() && itemsLeft > 0;
-                itemsLeft--) {
-            StoredItem item = items.next();
-            if (item.number() >= retention.expiredBelow()) {
-                break;
-            }
-            queue.remove(item, Departure.EXPIRED);
-        }
-    }
-
-    /** Returns whether a ready item has a lower number, also one that is on disk or that its group holds back. */
-    private static boolean hasReadyBelow(QueueView queue, long number) {
-        return (queue.fresh().size() > 0 && queue.fresh().first() < number)
-                || queue.tracked().lowestReadyNumber() < number;
-    }
-
-    /** Returns whether the next item is below this number and in the heap. If it is on disk, asks the leader to load it. */
-    private boolean canRemoveFirst(QueueView queue, long below) {
-        if (itemsLeft == 0 || !hasReadyBelow(queue, below) || !NextItem.exists(queue) || queue.isStalled()) {
-            return false;
-        } else if (!queue.firstIsInHeap()) {
-            queues.wants().needForTask(queue);
-            return false;
-        }
-        return queue.firstReady().number() < below;
     }
 }

@@ -13,23 +13,19 @@ public final class Bookkeeping {
     private final WrittenQueues written;
     private final QueueChanges changes;
     private final Timers timers;
-    private final Heads heads;
+    private final NextItemSearch search;
 
-    public Bookkeeping(QueueTable queues, QueueChanges changes) {
+    public Bookkeeping(QueueTable queues, QueueChanges changes, NextItemSearch search) {
         this.queues = queues;
         this.written = queues.written();
         this.changes = changes;
         this.timers = new Timers(queues);
-        this.heads = new Heads(queues);
+        this.search = search;
     }
 
-    public Heads heads() {
-        return heads;
-    }
-
-    /** Begins a command, whose operations share {@link Heads#MOST_STEPS}. */
+    /** Begins a command, whose operations share the steps of the search. */
     public void beginCommand() {
-        heads.renewSteps();
+        search.renewSteps();
     }
 
     /** Ends an operation that was applied, also one within a transaction. */
@@ -55,7 +51,7 @@ public final class Bookkeeping {
             return;
         }
         queue.countGroups();
-        heads.update(queue);
+        search.update(queue);
         timers.note(id, queue);
         if (queue.readyCount() > 0) {
             changes.itemsArrived(id);
@@ -91,13 +87,13 @@ public final class Bookkeeping {
         runDue(Timer.DONE, stampNanos, DoneItems::removeOldest);
         runDue(Timer.PACE, stampNanos, queue -> queue.setPace(queue.pace().woken()));
         beginCommand();
-        heads.resumeSearches();
+        search.resumeSearches();
         afterChange();
     }
 
     /** Returns the replicated time at which an entry would change an item or carry a search on, or {@link Deadline#NEVER}. */
     public long nextDueNanos(long nowNanos) {
-        return heads.needEntry() ? nowNanos : timers.nextNanos(nowNanos);
+        return search.needsEntry() ? nowNanos : timers.nextNanos(nowNanos);
     }
 
     /** Returns whether an item or a key waits for replicated time to pass. */
@@ -116,13 +112,13 @@ public final class Bookkeeping {
     public void clear() {
         queues.clear();
         timers.clear();
-        heads.clear();
+        search.clear();
     }
 
     /** Adds a queue from a snapshot. Its head stays where it was, as on the replicas that did not restart. */
     public void restore(Queue queue) {
         queues.restore(queue);
         timers.note(queue.id(), queue);
-        heads.note(queue);
+        search.note(queue);
     }
 }

@@ -105,9 +105,10 @@ public record DoneItems(QueueTable queues) {
 
     /** Removes the oldest item, or the part on disk that begins with it. */
     static void removeOldest(Queue done) {
-        ColdPart part = done.firstIsFresh() ? done.fresh().coldHead() : null;
+        StoredItem tracked = oldestIfTracked(done);
+        ColdPart part = tracked == null ? done.fresh().coldHead() : null;
         if (part == null) {
-            done.remove(done.firstReady(), Departure.DELETED);
+            done.remove(tracked == null ? done.fresh().firstInHeap().firstItem() : tracked, Departure.DELETED);
         } else {
             done.remove(part, Departure.DELETED);
         }
@@ -118,11 +119,16 @@ public record DoneItems(QueueTable queues) {
         if (!done.holdsDone() || done.itemCount() == 0) {
             return Deadline.NEVER;
         }
-        long sinceNanos =
-                done.firstIsFresh() ? newestOfHead(done) : done.firstReady().readyAtNanos();
+        StoredItem tracked = oldestIfTracked(done);
+        long sinceNanos = tracked == null ? newestOfHead(done) : tracked.readyAtNanos();
         return sinceNanos
                 + RESOLUTION_NANOS
                 + TimeUnit.MILLISECONDS.toNanos(done.settings().keepDoneMillis());
+    }
+
+    private static @Nullable StoredItem oldestIfTracked(QueueView done) {
+        StoredItem item = done.tracked().firstReady();
+        return item == null || (done.fresh().size() > 0 && done.fresh().first() < item.number()) ? null : item;
     }
 
     /** A part knows the time of its first item only, so the next item stands in for its last. */

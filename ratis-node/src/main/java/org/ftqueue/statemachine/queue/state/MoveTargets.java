@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The queues that hold items of other queues, so that a search for a moved item need not pass over all queues. No part of the state: it
@@ -35,10 +37,10 @@ final class MoveTargets {
     }
 
     /** Returns them in the order of their ids, and forgets those without moved items. Must not be called in a transaction. */
-    List<QueueView> in(QueueTable queues) {
+    List<QueueView> in(IntFunction<@Nullable QueueView> queues) {
         List<QueueView> targets = new ArrayList<>();
         for (Iterator<Integer> each = ids.iterator(); each.hasNext(); ) {
-            QueueView queue = queues.read(each.next());
+            QueueView queue = queues.apply(each.next());
             if (queue != null && holdsMoved(queue)) {
                 targets.add(queue);
             } else {

@@ -3,7 +3,6 @@ package org.ftqueue.statemachine.queue.state;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueSettings;
@@ -33,8 +32,8 @@ import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One queue: items that were never given out, and those that were or that are delayed. Ready items come in the order of their
- * numbers, which is that of the pushes, unless their groups hold them back: see {@link NextItem}.
+ * One queue: items that were never given out, and those that were or that are delayed. The package
+ * {@code delivery} decides which of the ready ones comes next.
  *
  * <p>Only {@code QueueTable.write} returns this type, and the result must not be kept beyond the operation. No change needs a further
  * call: {@code Bookkeeping} follows.
@@ -44,7 +43,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     private static final long EMPTY_BYTES = 1_000 + MoveTargets.BYTES_OF_A_QUEUE;
 
     /** Is added to {@link #setAsideBytes} for each item, so that a search through short items counts as long too. */
-    private static final int SET_ASIDE_RECORD_BYTES = 200;
+    public static final int SET_ASIDE_RECORD_BYTES = 200;
 
     private final int id;
     private final Label label;
@@ -121,6 +120,11 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     @Override
     protected Queue copy() {
         return copyIn(context);
+    }
+
+    /** Returns a copy whose changes affect neither this queue nor the totals. */
+    public Queue scratchCopy() {
+        return copyIn(new QueueContext(context.store));
     }
 
     private Queue copyIn(QueueContext other) {
@@ -249,41 +253,6 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         missingChunk = chunk;
     }
 
-    private StoredItem firstTracked() {
-        return Objects.requireNonNull(tracked.firstReady());
-    }
-
-    @Override
-    public StoredItem firstReady() {
-        return firstIsFresh() ? fresh.firstInHeap().firstItem() : firstTracked();
-    }
-
-    @Override
-    public Body top() {
-        return firstIsFresh()
-                ? fresh.firstInHeap().firstContent()
-                : firstTracked().content();
-    }
-
-    @Override
-    public boolean firstAreInts(long count, int mostSteps) {
-        if (count == 1) {
-            return top().isInt();
-        }
-        Queue look = copyIn(new QueueContext(context.store));
-        look.endSearch();
-        int steps = 0;
-        for (long i = 0; i < count && NextItem.exists(look) && look.firstIsInHeap(); i++) {
-            if (!look.pop(0).isInt()) {
-                return false;
-            }
-            while (steps++ < mostSteps && NextItem.isBehindHead(look)) {
-                look.setHeadAside();
-            }
-        }
-        return true;
-    }
-
     /** The items that are here have an age from now on, if they had none. */
     void noteAge(long stampNanos) {
         if (fresh.size() > 0) {
@@ -294,7 +263,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     // ---- groups and pace
 
     /** Moves the head of the list to its group: one item, or a part on disk without reading it. */
-    void setHeadAside() {
+    public void setHeadAside() {
         ColdPart part = fresh.coldHead();
         if (part != null) {
             fresh.removeCold(part);
@@ -316,11 +285,6 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     }
 
     @Override
-    public int mostSetAside() {
-        return (int) (Math.min(setAsideBytes, NextItem.LONG_SEARCH_BYTES) / SET_ASIDE_RECORD_BYTES);
-    }
-
-    @Override
     public long mostHeldBack() {
         return mostHeldBack;
     }
@@ -334,7 +298,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         tracked.add(item, standing);
     }
 
-    void endSearch() {
+    public void endSearch() {
         setAsideBytes = 0;
     }
 
@@ -395,25 +359,27 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     // ---- departures
 
-    /** Delivers the first ready item, which must be in the heap, without a lease. Returns its body, and makes no record. */
-    public Body pop(long stampNanos) {
+    /** Delivers the first fresh item, which must be in the heap, without a lease. Returns its body, and makes no record. */
+    public Body popFresh(long stampNanos) {
         pace = pace.delivered(settings.rate(), stampNanos);
-        if (firstIsFresh()) {
-            if (ledger.hasTies() || context.watcher.watchesItems()) {
-                depart(firstReady(), Departure.POPPED);
-            } else {
-                ledger.depart(Departure.POPPED, 1);
-            }
-            long before = fresh.bytes();
-            Body content = fresh.removeFirst();
-            context.totals.countUnsent(before - fresh.bytes() - content.length());
-            return content;
+        if (ledger.hasTies() || context.watcher.watchesItems()) {
+            depart(fresh.firstInHeap().firstItem(), Departure.POPPED);
+        } else {
+            ledger.depart(Departure.POPPED, 1);
         }
-        StoredItem first = firstReady();
-        remove(first, Departure.POPPED);
-        GroupLeases.endAfter(this, first, context.level);
-        context.totals.countUnsent(first.extras().attributeBytes());
-        return first.content();
+        long before = fresh.bytes();
+        Body content = fresh.removeFirst();
+        context.totals.countUnsent(before - fresh.bytes() - content.length());
+        return content;
+    }
+
+    /** Delivers a ready tracked item without a lease, and returns its body. */
+    public Body pop(StoredItem item, long stampNanos) {
+        pace = pace.delivered(settings.rate(), stampNanos);
+        remove(item, Departure.POPPED);
+        GroupLeases.endAfter(this, item, context.level);
+        context.totals.countUnsent(item.extras().attributeBytes());
+        return item.content();
     }
 
     /** Removes an item whose record is in the heap. */

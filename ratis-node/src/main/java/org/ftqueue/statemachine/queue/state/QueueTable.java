@@ -186,7 +186,7 @@ public final class QueueTable {
 
     /** Returns at least the queues that hold an item which was moved there. Must not be called in a transaction. */
     public List<QueueView> moveTargets() {
-        return context.moveTargets.in(this);
+        return context.moveTargets.in(queues::read);
     }
 
     public int size() {

@@ -1,6 +1,6 @@
 package org.ftqueue.statemachine.queue.state;
 
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ftqueue.api.ItemId;
@@ -10,14 +10,12 @@ import org.ftqueue.api.QueueSettings;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.ColdPart;
-import org.ftqueue.statemachine.queue.items.Due;
 import org.ftqueue.statemachine.queue.items.FreshListView;
 import org.ftqueue.statemachine.queue.items.Groups;
 import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.PushKeysView;
 import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.items.TrackedItemsView;
-import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
@@ -31,21 +29,8 @@ public interface QueueView {
         return fresh().size() + tracked().readyCount() + groups().partItems();
     }
 
-    /**
-     * Returns whether a take or a pop gets an item now. */
-    default boolean delivers(long stampNanos) {
-        return !settings().paused()
-                && NextItem.exists(this)
-                && NextItem.allowed(this, stampNanos) > 0
-                && !firstIsOverdue(stampNanos)
-                && !isStalled();
-    }
-
-    /** Returns whether the first ready item has expired, because more did at once than one entry removes. */
-    default boolean firstIsOverdue(long stampNanos) {
-        return tracked().nextNanos(Due.EXPIRY) <= stampNanos
-                && !firstIsFresh()
-                && firstReady().expiresAtNanos() <= stampNanos;
+    default int leasedCount() {
+        return tracked().leasedCount();
     }
 
     /** Returns whether the rule applies at the level that the cluster has by now. */
@@ -63,46 +48,9 @@ public interface QueueView {
                 || !groups().firstParts().isEmpty();
     }
 
-    /** Returns whether the first ready item, which must exist, is in the heap. Only then may it be looked at or removed. */
-    default boolean firstIsInHeap() {
-        return !hasReadyOnDisk() || firstNumber() < ReadyOnDisk.firstNumber(this);
-    }
-
-    private long firstNumber() {
-        if (firstIsFresh()) {
-            return fresh().size() == 0 ? StoredItem.NO_NUMBER : fresh().first();
-        }
-        return Objects.requireNonNull(tracked().firstReady()).number();
-    }
-
-    /** Returns whether no deliverable tracked item precedes the first fresh one. */
-    default boolean firstIsFresh() {
-        StoredItem first = tracked().firstReady();
-        return first == null || (fresh().size() > 0 && fresh().first() < first.number());
-    }
-
-    /** Returns whether the first ready item is in a chunk that is missing. */
-    default boolean isStalled() {
-        return ReadyOnDisk.isMissing(this) && !firstIsInHeap();
-    }
-
     /** Returns the chunk that no node gave the leader when it was needed for the first ready items; otherwise null. */
     @Nullable
     ChunkName missingChunk();
-
-    /** Returns whether the first so many ready items, or all if there are fewer, have records of their own. */
-    default boolean firstAreTracked(int count) {
-        return fresh().size() == 0 || tracked().hasDeliverableBelow(fresh().first(), count);
-    }
-
-    /** The first ready item with its record, left where it is. */
-    StoredItem firstReady();
-
-    /** The body of the first ready item, left where it is. */
-    Body top();
-
-    /** Returns whether so many pops in a row would get only ints, as far as the heap and so many steps of a search can tell. */
-    boolean firstAreInts(long count, int mostSteps);
 
     /** Returns since when the oldest ready item has been ready; the largest number if there is none, or nobody knows. */
     default long readySinceNanos() {
@@ -115,9 +63,6 @@ public interface QueueView {
 
     /** Returns how many bytes were set aside, item by item, in the search that is going on. */
     long setAsideBytes();
-
-    /** Returns a bound on how many items the search that is going on has set aside one by one. */
-    int mostSetAside();
 
     /** Returns how many items wait with their groups. */
     default long heldBackCount() {
@@ -164,6 +109,14 @@ public interface QueueView {
     /** Returns the parts on disk of its list and of its groups. */
     default Stream<ColdPart> parts() {
         return Stream.concat(fresh().cold().values().stream(), groups().parts().values().stream());
+    }
+
+    /** Returns the one of {@link #parts} that begins with this number, or null. */
+    default @Nullable ColdPart partAt(long first) {
+        Map.Entry<Long, ColdPart> ofList = fresh().cold().ceilingEntry(first);
+        return ofList != null && ofList.getValue().first() == first
+                ? ofList.getValue()
+                : groups().parts().get(first);
     }
 
     /** Items ever pushed. */

@@ -187,7 +187,7 @@ public final class Spills {
 
     private void load(Queue queue, BacklogCommand.Load load) throws IOException {
         FreshList list = queue.freshToPage();
-        ColdPart part = ReadyOnDisk.partAt(queue, load.first());
+        ColdPart part = queue.partAt(load.first());
         if (part == null || !part.chunk().equals(load.chunk()) || part.last() != load.last()) {
             return;
         }

@@ -10,6 +10,9 @@ import org.ftqueue.statemachine.queue.items.TrackedItemsView;
 
 /** What all queues hold together, kept while they change. */
 public final class Totals {
+    /** Each queue may have so many waiting items beyond the limit for all queues together. */
+    public static final int OWN_WAITING = 64;
+
     private long items;
 
     /** No item is longer. No part of the state: it falls only when all queues are empty. */
@@ -35,12 +38,12 @@ public final class Totals {
     /** Notes that one queue has another number of waiting items, and so many more bytes of references. */
     void addOfGroups(int waitingBefore, int waiting, long bytes) {
         waitingItems += (long) waiting - waitingBefore;
-        ownWaitingItems += (long) Math.min(waiting, Heads.OWN_WAITING) - Math.min(waitingBefore, Heads.OWN_WAITING);
+        ownWaitingItems += (long) Math.min(waiting, OWN_WAITING) - Math.min(waitingBefore, OWN_WAITING);
         referenceBytes += bytes;
     }
 
-    /** As {@link #waitingItems}, but no queue counts with more than {@link Heads#OWN_WAITING}. */
-    long ownWaitingItems() {
+    /** As {@link #waitingItems}, but no queue counts with more than {@link #OWN_WAITING}. */
+    public long ownWaitingItems() {
         return ownWaitingItems;
     }
 
@@ -50,7 +53,7 @@ public final class Totals {
     }
 
     /** Returns the sum of {@link Groups#referenceBytes}. */
-    long referenceBytes() {
+    public long referenceBytes() {
         return referenceBytes;
     }
 

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.ftqueue.api.ItemId;
-import org.ftqueue.api.Label;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -23,57 +22,17 @@ public final class Wants {
 
     private final List<Backlog.Want> named = new ArrayList<>();
 
-    /** Returns whether an operation on so many of the first ready items must wait; it ends at the first one that is on disk. */
-    public boolean needFirst(QueueView queue, int count) {
-        if (!queue.hasReadyOnDisk()) {
-            if (queue.tracked().onDisk().size() > 0) {
-                note(queue, 0);
-            }
-            return false;
-        }
-        // Among groups, nobody can tell how far the disk must be read for a number of items.
-        boolean lacks = queue.groups().isEmpty() ? ReadyOnDisk.lacking(queue, count) > 0 : !queue.firstIsInHeap();
-        boolean waits = lacks && !ReadyOnDisk.isMissing(queue);
-        note(queue, waits ? count : 0);
-        if (waits && (!queue.groups().isEmpty() || queue.missingChunk() != null) && heads.containsKey(queue.id())) {
-            places.put(queue.id(), ReadyOnDisk.firstNumber(queue));
-        }
-        return waits;
-    }
-
-    /**
-     * Must be called when an operation has got its items. Among groups it ends at the first one on disk, and does not wait. A whole
-     * batch is loaded then, or a consumer that asks for more than is loaded ahead would get only that each time. The list is left
-     * out: it is loaded by chunks, and all its items may be held back.
-     */
-    public void served(QueueView queue, int count, int got) {
-        if (got < count
-                && !queue.groups().isEmpty()
-                && NextItem.exists(queue)
-                && !queue.firstIsFresh()
-                && !queue.firstIsInHeap()) {
-            needFirst(queue, count);
-        }
-    }
-
-    /** Asks for the first ready item, which is on disk, for a move task or for retention. */
-    public void needForTask(QueueView queue) {
-        note(queue, Backlog.Want.OF_TASK);
-    }
-
-    /** Must be called for each item that is leased, so that the next one of its group is loaded meanwhile. */
-    public void leased(QueueView queue, StoredItem item) {
-        Label group = item.extras().group();
-        if (group != null
-                && queue.groups().groupsWithParts() > 0
-                && queue.groups().get(group).continuesOnDisk()) {
-            note(queue, 0);
-        }
-    }
-
-    private void note(QueueView queue, int count) {
+    /** Asks for so many of the first ready items, or for {@link Backlog.Want#OF_TASK}; 0 only says that the queue is in use. */
+    public void noteFirst(QueueView queue, int count) {
         if (heads.size() < MOST_QUEUES) {
             heads.merge(queue.id(), count, Math::max);
+        }
+    }
+
+    /** Adds the number of the awaited item to {@link #noteFirst}. */
+    public void notePlace(QueueView queue, long number) {
+        if (heads.containsKey(queue.id())) {
+            places.put(queue.id(), number);
         }
     }
 

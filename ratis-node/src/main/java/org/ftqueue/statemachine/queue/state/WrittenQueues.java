@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * The ids of the queues that were written since the last bookkeeping, and after them the ids of those that were created. An id can
- * occur several times. Replicas depend on this order, because the queues share the limits of {@code Heads}.
+ * occur several times. Replicas depend on this order, because the queues share the limits of {@link NextItemSearch}.
  */
 final class WrittenQueues {
     private Integer[] ids = new Integer[8];

@@ -16,6 +16,8 @@ import org.ftqueue.ordering.Claim.Purpose;
 import org.ftqueue.schedule.Step;
 import org.ftqueue.statemachine.queue.command.DeadLetters;
 import org.ftqueue.statemachine.queue.command.ScheduledPushes;
+import org.ftqueue.statemachine.queue.delivery.ItemsAhead;
+import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -152,12 +154,12 @@ public final class Claims {
     private void claimLeases(Growth growth) {
         boolean alone = changes == 1;
         for (QueueView queue : existing(growth)) {
-            boolean delivers = queue.delivers(nowNanos);
+            boolean delivers = ReadyItems.next(queue, nowNanos).delivers();
             // An acknowledgement can unblock a queue.
             if (delivers || operations.size() > 1) {
                 int items = (int) Math.min(growth.answerItems(), queue.itemCount());
                 charge(
-                        alone && queue.firstAreTracked(growth.answerItems())
+                        alone && ItemsAhead.areTracked(queue, growth.answerItems())
                                 ? furtherLeasesOf(queue)
                                 : Purpose.FIRST_LEASES,
                         queue,

@@ -7,9 +7,9 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.ftqueue.ordering.Chunks;
+import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.state.QueueView;
-import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.FailureNote;
@@ -38,7 +38,7 @@ public final class StaleTops {
 
     /** Returns the body of the first ready item, which is on disk, without its attributes; null if it has not been read yet. */
     public @Nullable Body of(QueueView queue) {
-        Place place = new Place(queue.id(), ReadyOnDisk.firstNumber(queue));
+        Place place = new Place(queue.id(), ReadyItems.firstOnDisk(queue));
         CompletableFuture<Body> read = reads.computeIfAbsent(place, absent -> read(queue, place.number()));
         if (read.isDone()) {
             reads.remove(place);
@@ -57,7 +57,7 @@ public final class StaleTops {
             return chunks.read(cold.chunk(), cold.offset(), cold.storedBytes(), cold.crc())
                     .thenApply(body -> FailureNote.loaded(tracked, body, store).content());
         }
-        ColdPart part = Objects.requireNonNull(ReadyOnDisk.firstPart(queue));
+        ColdPart part = Objects.requireNonNull(queue.partAt(number));
         return chunks.read(part.chunk()).thenApply(pack -> {
             try {
                 return part.itemsIn(pack, store).get(0).item().content().retained();

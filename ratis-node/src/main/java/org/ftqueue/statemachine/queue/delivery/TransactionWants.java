@@ -1,4 +1,4 @@
-package org.ftqueue.statemachine.queue.command;
+package org.ftqueue.statemachine.queue.delivery;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -13,9 +13,9 @@ import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.statemachine.queue.items.Standing;
+import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
-import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.statemachine.queue.state.Wants;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * Pushes add only items that are in the heap. Used once; changes no state.
  */
-final class TransactionWants {
+public final class TransactionWants {
 
     /** The first ready items of a queue, which a step takes or pops. */
     private record Demand(QueueView queue, int count) {}
@@ -46,27 +46,31 @@ final class TransactionWants {
     private record GivenBack(QueueView queue, StoredItem item) {}
 
     private final QueueTable queues;
+    private final DeliveryCursor cursor;
     private final long stampNanos;
     private final List<QueueCommand> steps;
 
     /** The bodies that the stopped step would deliver, in their order; empty if it waits for a part. A moved item keeps its body. */
     private final List<ColdBody> awaited = new ArrayList<>();
 
-    TransactionWants(QueueTable queues, long stampNanos, List<QueueCommand> steps) {
+    public TransactionWants(QueueTable queues, DeliveryCursor cursor, long stampNanos, List<QueueCommand> steps) {
         this.queues = queues;
+        this.cursor = cursor;
         this.stampNanos = stampNanos;
         this.steps = steps;
     }
 
     /** Must be called for the step that waits for a load, before the earlier ones are undone. */
-    void stoppedAt(QueueCommand step) {
+    public void stoppedAt(QueueCommand step) {
         Demand demand = demandOf(step);
         if (demand == null) {
             return;
         }
         QueueView queue = demand.queue();
-        if (queue.tracked().firstColdReadyNumber() != ReadyOnDisk.firstNumber(queue)) {
-            queues.wants().needFirst(queue, demand.count() + 2 * queue.mostSetAside());
+        if (queue.tracked().firstColdReadyNumber() != ReadyItems.firstOnDisk(queue)) {
+            long setAside =
+                    Math.min(queue.setAsideBytes(), ReadyItems.LONG_SEARCH_BYTES) / Queue.SET_ASIDE_RECORD_BYTES;
+            cursor.mustWait(queue, demand.count() + 2 * (int) setAside);
             return;
         }
         Iterator<StoredItem> items = queue.tracked().onDisk().from(Standing.DELIVERABLE, 0);
@@ -79,7 +83,7 @@ final class TransactionWants {
     }
 
     /** Asks for the items of all steps at once: loaded for one step after the other, they would be taken or spilled meanwhile. */
-    void undone() {
+    public void undone() {
         wantGivenBack();
         TreeMap<Integer, Integer> counts = new TreeMap<>();
         for (QueueCommand step : steps) {
@@ -88,7 +92,7 @@ final class TransactionWants {
                 counts.merge(demand.queue().id(), demand.count(), Integer::sum);
             }
         }
-        counts.forEach((queueId, count) -> queues.wants().needFirst(queues.existing(QueueRef.of(queueId)), count));
+        counts.forEach((queueId, count) -> cursor.mustWait(queues.existing(QueueRef.of(queueId)), count));
     }
 
     /** Asks for the awaited bodies, and for as many of the others as fill a reply, since later steps may deliver them. */
@@ -147,7 +151,8 @@ final class TransactionWants {
     private @Nullable Demand demandOf(List<QueueRef> refs, int count) {
         return refs.stream()
                 .map(queues::read)
-                .filter(queue -> queue != null && queue.delivers(stampNanos))
+                .filter(queue ->
+                        queue != null && ReadyItems.next(queue, stampNanos).delivers())
                 .findFirst()
                 .map(queue -> new Demand(queue, count))
                 .orElse(null);

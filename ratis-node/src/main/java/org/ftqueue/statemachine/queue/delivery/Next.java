@@ -1,0 +1,63 @@
+package org.ftqueue.statemachine.queue.delivery;
+
+import org.ftqueue.api.Label;
+import org.ftqueue.api.RejectionDetail.Obstacle;
+import org.ftqueue.api.RejectionHints;
+import org.ftqueue.statemachine.queue.state.QueueView;
+
+/** What a consumer finds at the front of a queue: an item, or the reason why it gets none. */
+public enum Next {
+    /** The next item is in the heap. Only then may it be read or removed. */
+    ITEM,
+    /** The request must wait until the leader has loaded its items. */
+    NEEDS_LOAD,
+    /** The next item is in a chunk of which the leader has found no good copy. */
+    STALLED,
+    PAUSED,
+    MAX_LEASED,
+    RATE,
+    /** The next item has expired, because more items expired at once than one log entry removes. */
+    EXPIRING,
+    /** The {@link GroupSearch} has not found the next item yet. */
+    SEARCHING,
+    /** The search has reached the limit that a leader has set for lack of heap or disk space. */
+    SEARCH_STOPPED,
+    /** Each ready item waits for an earlier item of its group. */
+    HELD_BACK,
+    EMPTY;
+
+    /** Returns whether a consumer gets an item, at once or after a load. */
+    public boolean delivers() {
+        return this == ITEM || this == NEEDS_LOAD;
+    }
+
+    /** Returns whether it is known which item comes next, in the heap or on disk. */
+    boolean isKnown() {
+        return delivers() || this == STALLED;
+    }
+
+    /** Returns one line on why the queue delivers nothing. Replicas compare it, so a changed wording needs a new level. */
+    public String hint(QueueView queue) {
+        Label label = queue.label();
+        return switch (this) {
+            case ITEM, NEEDS_LOAD -> throw new IllegalStateException("queue '" + label + "' delivers an item");
+            case STALLED -> RejectionHints.of(Obstacle.STALLED, label, String.valueOf(queue.missingChunk()));
+            case PAUSED -> RejectionHints.of(Obstacle.PAUSED, label, "");
+            case MAX_LEASED ->
+                RejectionHints.of(
+                        Obstacle.MAX_LEASED,
+                        label,
+                        String.valueOf(queue.settings().maxLeased()));
+            case RATE ->
+                RejectionHints.of(
+                        Obstacle.RATE, label, String.valueOf(queue.settings().rate()));
+            case EXPIRING -> "expired items are being removed; " + SEARCHING.hint(queue);
+            case SEARCHING -> RejectionHints.of(Obstacle.SEARCHING, label, "");
+            case SEARCH_STOPPED ->
+                "the heap or the disk has no space for more than " + queue.mostHeldBack()
+                        + " items behind blocked groups; until these go on, " + SEARCHING.hint(queue);
+            case HELD_BACK -> RejectionHints.of(Obstacle.GROUPS, label, "");
+            case EMPTY -> "queue '" + label + "' is empty";
+        };
+    }
+}

@@ -1,0 +1,220 @@
+package org.ftqueue.statemachine.queue.delivery;
+
+import java.util.Objects;
+import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.statemachine.machine.LevelRule;
+import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.Due;
+import org.ftqueue.statemachine.queue.items.Standing;
+import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.store.Body;
+import org.ftqueue.statemachine.queue.store.ColdBody;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides the next item of a queue. It is the one with the lowest number of three: the first deliverable tracked item, the first item of
+ * a group that begins on disk, and the head of the list of fresh items. The position follows from the queue alone, so nothing here
+ * changes state, and any thread may ask about a frozen queue. {@link DeliveryCursor} moves the position, and {@link ItemsAhead} looks
+ * beyond it.
+ */
+public final class ReadyItems {
+    /** After so much was set aside in a row, consumers no longer wait for the disk: the search may take minutes. */
+    static final long LONG_SEARCH_BYTES = 4 << 20;
+
+    private ReadyItems() {}
+
+    /** Returns what a take or a pop finds at this replicated time. */
+    public static Next next(QueueView queue, long stampNanos) {
+        if (queue.settings().paused()) {
+            return Next.PAUSED;
+        }
+        return isStalled(queue) ? Next.STALLED : withinLimits(queue, stampNanos);
+    }
+
+    private static Next withinLimits(QueueView queue, long stampNanos) {
+        Next next = peek(queue);
+        if (next == Next.EMPTY) {
+            return next;
+        } else if (freeLeases(queue) == 0) {
+            return Next.MAX_LEASED;
+        } else if (allowedByRate(queue, stampNanos) == 0) {
+            return Next.RATE;
+        } else if (!firstHasExpired(queue, stampNanos)) {
+            return next;
+        } else if (queue.follows(LevelRule.EXPIRY_THROTTLES_TAKE)) {
+            return Next.EXPIRING;
+        }
+        return next.isKnown() ? Next.EMPTY : next;
+    }
+
+    /** As {@link #next}, for a top or a move: these ignore a pause, the limits on leases and rate, and expiry. */
+    public static Next peek(QueueView queue) {
+        if (queue.readyCount() == 0) {
+            return Next.EMPTY;
+        } else if (isSearched(queue)) {
+            return isStopped(queue) ? Next.SEARCH_STOPPED : Next.SEARCHING;
+        } else if (!queue.groups().isEmpty()
+                && queue.fresh().size() == 0
+                && firstOutsideList(queue) == StoredItem.NO_NUMBER) {
+            return Next.HELD_BACK;
+        } else if (firstIsInHeap(queue)) {
+            return Next.ITEM;
+        }
+        return isMissing(queue) ? Next.STALLED : Next.NEEDS_LOAD;
+    }
+
+    /** Returns the obstacle of a queue that is not paused, if it is a limit on its pace or unfinished work; otherwise null. */
+    public static @Nullable Next throttle(QueueView queue, long stampNanos) {
+        Next next = queue.settings().paused() ? Next.PAUSED : withinLimits(queue, stampNanos);
+        return switch (next) {
+            case MAX_LEASED, RATE, EXPIRING, SEARCHING, SEARCH_STOPPED -> next;
+            case ITEM, NEEDS_LOAD, STALLED, PAUSED, HELD_BACK, EMPTY -> null;
+        };
+    }
+
+    /** Returns the next item with its record, after {@link Next#ITEM}. */
+    public static StoredItem first(QueueView queue) {
+        return firstIsFresh(queue) ? queue.fresh().firstInHeap().firstItem() : firstTracked(queue);
+    }
+
+    /** Returns the body of the next item without its attributes, after {@link Next#ITEM}. Makes no record. */
+    public static Body firstContent(QueueView queue) {
+        return firstIsFresh(queue)
+                ? queue.fresh().firstInHeap().firstContent()
+                : firstTracked(queue).content();
+    }
+
+    /** Returns whether no deliverable tracked item precedes the first fresh one. */
+    static boolean firstIsFresh(QueueView queue) {
+        StoredItem tracked = queue.tracked().firstReady();
+        return tracked == null || listBeginsBelow(queue, tracked.number());
+    }
+
+    private static StoredItem firstTracked(QueueView queue) {
+        return Objects.requireNonNull(queue.tracked().firstReady());
+    }
+
+    static boolean listBeginsBelow(QueueView queue, long number) {
+        return queue.fresh().size() > 0 && queue.fresh().first() < number;
+    }
+
+    private static boolean firstHasExpired(QueueView queue, long stampNanos) {
+        return queue.tracked().nextNanos(Due.EXPIRY) <= stampNanos
+                && !firstIsFresh(queue)
+                && firstTracked(queue).expiresAtNanos() <= stampNanos;
+    }
+
+    /** Returns whether a ready item has a lower number, also one that its group holds back. */
+    public static boolean anyBelow(QueueView queue, long number) {
+        return listBeginsBelow(queue, number) || queue.tracked().lowestReadyNumber() < number;
+    }
+
+    // ---- limits
+
+    /** Returns how many more items may be leased. */
+    public static long freeLeases(QueueView queue) {
+        int most = queue.settings().maxLeased();
+        return most == 0 ? Long.MAX_VALUE : Math.max(0, most - queue.leasedCount());
+    }
+
+    /** Returns how many deliveries the queue's rate allows at this replicated time. */
+    public static long allowedByRate(QueueView queue, long stampNanos) {
+        return queue.pace().allowed(queue.settings().rate(), stampNanos);
+    }
+
+    static long allowed(QueueView queue, long stampNanos) {
+        return Math.min(freeLeases(queue), allowedByRate(queue, stampNanos));
+    }
+
+    /** Returns how many consumers can get an item now, at least 1 if any can. More may follow when these have taken theirs. */
+    public static long deliverable(QueueView queue, long stampNanos) {
+        if (!next(queue, stampNanos).delivers()) {
+            return 0;
+        }
+        long known = queue.groups().isEmpty()
+                ? queue.readyCount()
+                : queue.tracked().count(Standing.DELIVERABLE)
+                        + queue.groups().firstParts().size()
+                        + Math.min(1, queue.fresh().size());
+        return Math.min(known, allowed(queue, stampNanos));
+    }
+
+    // ---- groups
+
+    private static long firstOutsideList(QueueView queue) {
+        StoredItem tracked = queue.tracked().firstReady();
+        return Math.min(
+                tracked == null ? StoredItem.NO_NUMBER : tracked.number(),
+                queue.groups().firstOnDisk());
+    }
+
+    private static boolean searchIsAtList(QueueView queue) {
+        return !queue.groups().isEmpty() && listBeginsBelow(queue, firstOutsideList(queue));
+    }
+
+    /** Returns whether the head of the list must be set aside before the next item is known. */
+    static boolean isBehindHead(QueueView queue) {
+        return searchIsAtList(queue)
+                && queue.groups()
+                        .holdBack(queue.fresh().firstGroup(), queue.fresh().first());
+    }
+
+    /** Returns whether a long search for the next item goes on with the head of the list, which is on disk. */
+    static boolean searchesOnDisk(QueueView queue) {
+        return queue.setAsideBytes() >= LONG_SEARCH_BYTES
+                && searchIsAtList(queue)
+                && queue.fresh().coldHead() != null;
+    }
+
+    /** Returns whether the search for the next item is not finished. */
+    public static boolean isSearched(QueueView queue) {
+        return isBehindHead(queue) || searchesOnDisk(queue);
+    }
+
+    /** Returns whether the search is at {@link Next#SEARCH_STOPPED}. */
+    public static boolean isStopped(QueueView queue) {
+        return queue.mostHeldBack() > 0 && queue.heldBackCount() >= queue.mostHeldBack() && isSearched(queue);
+    }
+
+    // ---- items on disk
+
+    static boolean firstIsInHeap(QueueView queue) {
+        if (!queue.hasReadyOnDisk()) {
+            return true;
+        }
+        long onDisk = firstOnDisk(queue);
+        return firstIsFresh(queue)
+                ? listBeginsBelow(queue, onDisk)
+                : firstTracked(queue).number() < onDisk;
+    }
+
+    /** Returns the number of the first deliverable item whose body is on disk, or {@link StoredItem#NO_NUMBER}. */
+    public static long firstOnDisk(QueueView queue) {
+        ColdPart part = queue.fresh().firstCold();
+        return Math.min(
+                Math.min(
+                        part == null ? StoredItem.NO_NUMBER : part.first(),
+                        queue.groups().firstOnDisk()),
+                queue.tracked().firstColdReadyNumber());
+    }
+
+    /** Returns whether the leader has found no good copy of the chunk with {@link #firstOnDisk}. Items before it are still delivered. */
+    public static boolean isMissing(QueueView queue) {
+        ChunkName missing = queue.missingChunk();
+        if (missing == null) {
+            return false;
+        }
+        long number = firstOnDisk(queue);
+        StoredItem tracked = queue.tracked().get(number);
+        if (tracked != null) {
+            return missing.equals(((ColdBody) tracked.body()).chunk());
+        }
+        ColdPart part = queue.partAt(number);
+        return part != null && missing.equals(part.chunk());
+    }
+
+    static boolean isStalled(QueueView queue) {
+        return isMissing(queue) && !firstIsInHeap(queue);
+    }
+}
