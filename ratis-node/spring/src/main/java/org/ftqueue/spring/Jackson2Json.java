@@ -16,7 +16,7 @@ import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
-/** A copy of the application's Jackson 2 mapper that takes no class name from a body, and keeps offsets and zones. */
+/** A copy of the application's Jackson 2 mapper that takes no class name from a body, and keeps offsets. */
 final class Jackson2Json implements FtqJson {
     private final ObjectMapper mapper;
 
@@ -29,8 +29,7 @@ final class Jackson2Json implements FtqJson {
                 .setPolymorphicTypeValidator(new NoClassNames())
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
-                .disable(SerializationFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE)
-                .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID);
+                .disable(SerializationFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE);
     }
 
     @Override

@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.PolymorphicTypeValidator;
 import tools.jackson.databind.module.SimpleModule;
 
-/** A copy of the application's Jackson 3 mapper that takes no class name from a body, and keeps offsets and zones. */
+/** A copy of the application's Jackson 3 mapper that takes no class name from a body, and keeps offsets. */
 final class Jackson3Json implements FtqJson {
     private final JsonMapper mapper;
 
@@ -31,7 +31,6 @@ final class Jackson3Json implements FtqJson {
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
                 .disable(DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE)
-                .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
                 .build();
     }
 

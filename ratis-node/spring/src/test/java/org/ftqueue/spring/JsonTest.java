@@ -84,12 +84,16 @@ class JsonTest {
 
     @ParameterizedTest
     @MethodSource("mappersWithDates")
-    void offsetsAndZonesArrive(Object mapper) {
+    void offsetsArriveInTextThatOtherLanguagesRead(Object mapper) {
         Bodies bodies = bodiesOf(mapper);
         Times sent = new Times(
                 OffsetDateTime.parse("2027-03-28T00:30+02:00"),
                 ZonedDateTime.parse("2027-03-28T00:30+01:00[Europe/Berlin]"));
-        assertThat(bodies.read(bodies.write(sent), Times.class)).isEqualTo(sent);
+        byte[] body = bodies.write(sent);
+        assertThat(body).asString().contains("\"2027-03-28T00:30:00+01:00\"");
+        assertThat(bodies.read(body, Times.class))
+                .isEqualTo(new Times(
+                        OffsetDateTime.parse("2027-03-28T00:30+02:00"), ZonedDateTime.parse("2027-03-28T00:30+01:00")));
     }
 
     @Test
