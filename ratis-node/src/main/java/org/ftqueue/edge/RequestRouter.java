@@ -18,6 +18,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.EventThread;
+import org.ftqueue.env.SmallHeap;
 import org.ftqueue.observe.AccessLog;
 import org.ftqueue.observe.RequestMetrics;
 import org.ftqueue.ordering.OrderingEngine;
@@ -36,7 +37,7 @@ public final class RequestRouter {
     private static final long UNATTENDED_NANOS = Duration.ofMillis(250).toNanos();
 
     private static final int MAX_PARKED = 10_000;
-    private static final long MAX_PARKED_BYTES = 64L << 20;
+    private static final long MAX_PARKED_BYTES = SmallHeap.bound(64L << 20);
 
     private final OrderingEngine engine;
     private final NodeId self;

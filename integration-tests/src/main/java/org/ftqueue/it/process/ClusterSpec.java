@@ -38,11 +38,16 @@ public record ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebi
         CERTIFICATE,
         /** With a certificate: it is of an intermediate CA, the only trusted one, and in the files of cert-manager. */
         INTERMEDIATE_CA,
+        /** The JVM of a container with one core and {@link #CONTAINER_MEBIBYTES}, started by {@code bin/ftq}. Nothing enforces the limit. */
+        CONTAINER,
         /** A JDWP port on loopback, for {@link Debugger}. */
         DEBUG_PORT,
         /** A port for the SQS protocol. Releases before 0.3.0 refuse its configuration key. */
         SQS_PORT
     }
+
+    /** The memory of {@link Own#CONTAINER}. */
+    public static final int CONTAINER_MEBIBYTES = 512;
 
     private static final String LOOPBACK = "127.0.0.1";
 
@@ -148,6 +153,22 @@ public record ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebi
         }
         if (heapMebibytes > 0) {
             options.add("-Xmx" + heapMebibytes + "m");
+        }
+        if (has(Own.CONTAINER)) {
+            options.addAll(List.of("-XX:MaxRAM=" + CONTAINER_MEBIBYTES + "m", "-XX:ActiveProcessorCount=1"));
+            String ftq = program.home().resolve("bin/ftq").toString();
+            String variable = "FTQ_NODE_OPTS=" + String.join(" ", options);
+            return List.of(
+                    "env",
+                    variable,
+                    "FTQ_CDS=use",
+                    ftq,
+                    "node",
+                    "start",
+                    "--config",
+                    file.toString(),
+                    "--id",
+                    id.value());
         }
         List<String> command = new ArrayList<>(has(Own.HOST) ? Hosts.at(id) : List.of());
         command.addAll(program.nodeCommand(options, "--config", file.toString(), "--id", id.value()));

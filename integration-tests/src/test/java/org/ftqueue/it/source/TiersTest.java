@@ -22,7 +22,11 @@ class TiersTest {
 
     /** {@code ImageBuildTest}, {@code BacklogIT}, {@code TwoClustersIT} and {@code RollingUpgradeIT} cover their features in the other tiers. */
     private static final List<String> THIRD_TIER = List.of(
-            "/ImageIT.java", "/LargestItemsIT.java", "/TwoClustersThroughGrpcIT.java", "/FullDiskUpgradeIT.java");
+            "/ImageIT.java",
+            "/LargestItemsIT.java",
+            "/SmallContainerIT.java",
+            "/TwoClustersThroughGrpcIT.java",
+            "/FullDiskUpgradeIT.java");
 
     @Test
     void everyTestClassBelongsToATier() throws IOException {

@@ -8,6 +8,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.env.Clock;
+import org.ftqueue.env.SmallHeap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoadShedder {
     static final int MAX_WAITING = 1 << 16;
-    static final long MAX_WAITING_BYTES = 64L << 20;
+    static final long MAX_WAITING_BYTES = SmallHeap.bound(64L << 20);
 
     /** Half of the time after which a client takes a node for silent. */
     static final long LONGEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -24,7 +25,7 @@ final class LoadShedder {
     /** Fewer requests, with fewer than {@link #MANY_BYTES}, leave with the next entries. Their wait is a pause, and no overload. */
     static final int MANY = 4_096;
 
-    private static final long MANY_BYTES = 16L << 20;
+    private static final long MANY_BYTES = SmallHeap.bound(16L << 20);
 
     /** With so much work waiting, the log is busy until a refused client has sent again. */
     static final long ENOUGH_WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
