@@ -276,6 +276,19 @@ public enum FaultKind {
             return new Fault.CrowdPorts(cluster, "30 deaf clients", new IdleConnections(30, 100_000));
         }
     },
+    CHANGE_BESIDE_FAILURE("a member is to be removed while another is full, lags, or has just died", 0, 0) {
+        @Override
+        public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
+            return new SecondCluster(cluster, new ChangeBesideFailure());
+        }
+    },
+    OLD_IMAGE(
+            "a node returns from an older copy of its disk, and elects a leader that lacks acknowledged items", 0, 0) {
+        @Override
+        public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
+            return new SecondCluster(cluster, new OldImage(random.nextInt(1, 300), random.nextInt(300)));
+        }
+    },
     QUIET_CLUSTER("a lease, a delay and a push key expire in a cluster without sessions; then its leader dies", 0, 0) {
         @Override
         public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
@@ -321,6 +334,7 @@ public enum FaultKind {
         return this == CUT_POWER
                 || this == TORN_WRITE
                 || this == WORKER_OUTAGE
+                || this == CHANGE_BESIDE_FAILURE
                 || this == FAIL_DISK
                 || this == HANG_DISK
                 || this == FULL_DISK
@@ -341,7 +355,11 @@ public enum FaultKind {
 
     /** Returns whether it starts a cluster of its own and leaves the cluster of the run alone. */
     public boolean usesSecondCluster() {
-        return this == QUIET_CLUSTER || this == SMALL_HEAPS || this == WORKER_OUTAGE;
+        return this == QUIET_CLUSTER
+                || this == SMALL_HEAPS
+                || this == WORKER_OUTAGE
+                || this == CHANGE_BESIDE_FAILURE
+                || this == OLD_IMAGE;
     }
 
     /** Whether no node runs while it is there. */

@@ -289,6 +289,16 @@ public enum Mutant {
                     "steps.next(now.members(), raft.heard(patienceMillis));",
                     "steps.change();")),
 
+    TRUSTS_HEARTBEATS(
+            "a member is removed if the others answer, whether or not they store entries",
+            List.of(FaultKind.CHANGE_BESIDE_FAILURE),
+            new Patch("ordering/raft/GroupChanges.java", "if (step.force() || ", "if (true || ")),
+
+    DROPS_APPLIED_ENTRIES(
+            "a node lets a leader replace entries that it has applied",
+            List.of(FaultKind.OLD_IMAGE),
+            new Patch("ordering/raft/ChunkTransfers.java", "Optional.of(forks)", "Optional.empty()")),
+
     LEADS_ON_HUNG_DISK(
             "a leader whose disk hangs does not hand over",
             List.of(FaultKind.HANG_DISK),

@@ -109,6 +109,12 @@ public final class Operator {
         return repaired;
     }
 
+    /** Makes a node that is down the only member of a new cluster, with {@code ftq recover}. */
+    public void recover(NodeId id) {
+        String ftq = cluster.distribution().home().resolve("bin/ftq").toString();
+        Program.run(ftq, "recover", cluster.dataOf(id).toString(), "--apply", "--yes");
+    }
+
     /** Returns when the node serves nobody. */
     public void drain(NodeId id) throws InterruptedException {
         ClusterAdmin admin = admin();
