@@ -55,6 +55,19 @@ tests:
       - {eval_time: 20m, alertname: FtqueueDiskHangs, exp_alerts: []}
   - interval: 1m
     input_series:
+      - {series: 'ftqueue_disk_fsync_seconds{job="ftqueue", instance="n1:7301"}', values: '0.002x4 0.5x9 0.002x20'}
+    alert_rule_test:
+      - {eval_time: 7m, alertname: FtqueueDiskSlow, exp_alerts: []}
+      - eval_time: 12m
+        alertname: FtqueueDiskSlow
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', instance: 'n1:7301', severity: 'warning'}
+            exp_annotations:
+              summary: 'The disk of node n1:7301 is slow'
+              description: 'Requests and elections wait for its fsyncs. Check the disk''s load and its limits, such as burst credits.'
+      - {eval_time: 20m, alertname: FtqueueDiskSlow, exp_alerts: []}
+  - interval: 1m
+    input_series:
       - {series: 'ftqueue_raft_role{job="ftqueue", instance="n1:7301", role="leader"}', values: '1x40'}
       - {series: 'ftqueue_raft_last_heard_seconds{job="ftqueue", instance="n1:7301", peer="n3"}', values: '0x4 30+60x6 0x20'}
       - {series: 'ftqueue_raft_role{job="ftqueue", instance="n2:7301", role="leader"}', values: '0x40'}

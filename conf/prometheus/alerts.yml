@@ -35,6 +35,14 @@ groups:
           summary: Node {{ $labels.instance }} has waited seconds for its disk
           description: Check the disk and the kernel's log on that machine; the node continues when its disk does.
 
+      - alert: FtqueueDiskSlow
+        expr: ftqueue_disk_fsync_seconds >= 0.2
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The disk of node {{ $labels.instance }} is slow
+          description: Requests and elections wait for its fsyncs. Check the disk's load and its limits, such as burst credits.
+
       - alert: FtqueueMemberMissing
         expr: >-
           ftqueue_raft_last_heard_seconds > 30

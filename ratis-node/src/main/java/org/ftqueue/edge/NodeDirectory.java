@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Membership;
+import org.ftqueue.api.NodeDisk;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.NodeSpace;
@@ -30,6 +31,11 @@ public interface NodeDirectory {
     /** Returns how full heap and disk are. */
     default NodeSpace space() {
         return NodeSpace.NONE;
+    }
+
+    /** Returns how fast the disk is. */
+    default NodeDisk disk() {
+        return NodeDisk.UNKNOWN;
     }
 
     /** Who belongs to the cluster, as this node has it from the log. */

@@ -15,6 +15,7 @@ import org.ftqueue.api.Level;
 import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
+import org.ftqueue.api.NodeDisk;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.NodeSpace;
@@ -236,12 +237,18 @@ final class NodeView implements NodeDirectory {
                 engine.chunks().figures(),
                 backlogFigures(),
                 progress(),
-                space());
+                space(),
+                disk());
     }
 
     @Override
     public NodeSpace space() {
         return engine.space();
+    }
+
+    @Override
+    public NodeDisk disk() {
+        return engine.diskSpeed();
     }
 
     private Progress progress() {

@@ -3,6 +3,7 @@ package org.ftqueue.observe;
 import java.util.Objects;
 import java.util.Optional;
 import org.ftqueue.api.MemoryFigures;
+import org.ftqueue.api.NodeDisk;
 import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
 
@@ -23,7 +24,8 @@ public record NodeState(
         ChunkFigures chunks,
         BacklogFigures backlog,
         Progress progress,
-        NodeSpace space) {
+        NodeSpace space,
+        NodeDisk disk) {
 
     public NodeState {
         Objects.requireNonNull(status, "status");
@@ -42,6 +44,7 @@ public record NodeState(
                 ChunkFigures.NONE,
                 BacklogFigures.NONE,
                 Progress.OK,
-                NodeSpace.NONE);
+                NodeSpace.NONE,
+                NodeDisk.UNKNOWN);
     }
 }

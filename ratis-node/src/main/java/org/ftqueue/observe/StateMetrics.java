@@ -49,6 +49,10 @@ final class StateMetrics {
                 "How long this node has been waiting for its disk",
                 at -> at.progress().diskWaitMillis() / 1e3);
         gauge(
+                "ftqueue_disk_fsync_seconds",
+                "How long an fsync takes on this node",
+                at -> at.disk().fsyncNanos() / 1e9);
+        gauge(
                 "ftqueue_cluster_level",
                 "Level that the cluster is at",
                 at -> at.status().levels().cluster().number());

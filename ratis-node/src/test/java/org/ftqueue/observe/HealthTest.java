@@ -71,7 +71,8 @@ class HealthTest {
                 new ChunkFigures(9, 0, 0, 5, List.of("1-0a", "2-0b"), 0, 0),
                 new BacklogFigures(0, 0, 1, List.of("jobs waits"), 0),
                 Progress.OK,
-                well.space());
+                well.space(),
+                well.disk());
 
         assertThat(Health.of(well, PATIENCE).backlog()).isEmpty();
         assertThat(unready(lacking)).isEmpty();
@@ -173,7 +174,8 @@ class HealthTest {
                 well.chunks(),
                 well.backlog(),
                 new Progress(3_000, true, Optional.of("its disk hangs")),
-                well.space());
+                well.space(),
+                well.disk());
 
         assertThat(unready(stalled)).containsExactly("progress: its disk hangs");
         assertThat(dead(stalled)).isEmpty();

@@ -107,6 +107,7 @@ enum Decoders {
     MEMBERSHIP("StatusCodec.decodeMembership", StatusCodec::decodeMembership, Stream.of("reply-members")),
     DIGEST("StatusCodec.decodeDigest", StatusCodec::decodeDigest, Stream.of("reply-digest")),
     SPACE("SpaceCodec.decode", SpaceCodec::decode, Stream.of("reply-space")),
+    DISK("DiskCodec.decode", DiskCodec::decode, Stream.of("reply-disk")),
     COPY("StatusCodec.decodeCopy", StatusCodec::decodeCopy, Stream.of("reply-copy", "reply-copy-writing")),
     /** Log entries as they are in the log. */
     ENTRY("LogEntryCodec.decode", LogEntryCodec::decode, GoldenEntriesTest.names()),

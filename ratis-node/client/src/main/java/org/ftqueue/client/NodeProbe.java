@@ -12,6 +12,7 @@ import org.ftqueue.api.Digest;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Membership;
+import org.ftqueue.api.NodeDisk;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
@@ -24,6 +25,7 @@ import org.ftqueue.env.EventThread;
 import org.ftqueue.env.Sockets;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.wire.DiskCodec;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.SpaceCodec;
 import org.ftqueue.wire.StatusCodec;
@@ -126,6 +128,16 @@ public final class NodeProbe {
                 timeout,
                 welcome -> new ClientFrame.AskSpace(CORRELATION),
                 (welcome, answer) -> SpaceCodec.decode(answer.reply()));
+    }
+
+    /** Asks how fast the disk of a node is. It needs a node of FTQueue 0.5.0 or later. */
+    public static CompletableFuture<NodeDisk> disk(NodeAddress node, Duration timeout) {
+        return ask(
+                ClientThreads.SOCKETS,
+                node,
+                timeout,
+                welcome -> new ClientFrame.AskDisk(CORRELATION),
+                (welcome, answer) -> DiskCodec.decode(answer.reply()));
     }
 
     private static boolean knowsSqs(NodeFrame.Welcome welcome) {

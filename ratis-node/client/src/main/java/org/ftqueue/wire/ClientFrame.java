@@ -94,6 +94,9 @@ public sealed interface ClientFrame {
     /** Asks how full heap and disk are. Only for a node whose newest level is at least 4. */
     record AskSpace(long correlation) implements ClientFrame {}
 
+    /** Asks how fast the disk is. Only for a node whose newest level is at least 5. */
+    record AskDisk(long correlation) implements ClientFrame {}
+
     /** Asks the node to change something about the cluster. */
     record Change(long correlation, ClusterChange change) implements ClientFrame {}
 

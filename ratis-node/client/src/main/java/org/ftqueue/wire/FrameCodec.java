@@ -55,6 +55,7 @@ public final class FrameCodec {
     private static final int WANT_DETAILS = 0x15;
     private static final int ASK_SPACE = 0x16;
     private static final int AWAIT_END = 0x17;
+    private static final int ASK_DISK = 0x18;
     private static final int WELCOME = 0x81;
     private static final int ANSWER = 0x82;
     private static final int LEADER = 0x83;
@@ -110,6 +111,8 @@ public final class FrameCodec {
             header(out, ASK_MEMBERS).u64(ask.correlation());
         } else if (frame instanceof ClientFrame.AskSpace ask) {
             header(out, ASK_SPACE).u64(ask.correlation());
+        } else if (frame instanceof ClientFrame.AskDisk ask) {
+            header(out, ASK_DISK).u64(ask.correlation());
         } else if (frame instanceof ClientFrame.Change change) {
             ChangeCodec.write(header(out, CHANGE).u64(change.correlation()), change.change());
         } else if (frame instanceof ClientFrame.AskDigest ask) {
@@ -153,6 +156,7 @@ public final class FrameCodec {
             case ASK_STATUS_SQS -> new ClientFrame.AskStatus(in.i64("correlation"), true);
             case ASK_MEMBERS -> new ClientFrame.AskMembers(in.i64("correlation"));
             case ASK_SPACE -> new ClientFrame.AskSpace(in.i64("correlation"));
+            case ASK_DISK -> new ClientFrame.AskDisk(in.i64("correlation"));
             case CHANGE -> new ClientFrame.Change(in.i64("correlation"), ChangeCodec.read(in));
             case ASK_DIGEST -> new ClientFrame.AskDigest(in.i64("correlation"), in.count64("index"));
             case WATCH -> new ClientFrame.Watch(in.i64("correlation"), ChatCodec.login(in), in.count64("after"));

@@ -30,6 +30,7 @@ import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
+import org.ftqueue.api.NodeDisk;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.NodeSpace;
@@ -494,5 +495,6 @@ class GoldenQueueTest {
                 new NodeSpace.Use(4, 5, 6),
                 new LargestQueues(List.of(new QueueSpace(Label.of("jobs"), 7, 8)), List.of()));
         assertGolden("reply-space", space, SpaceCodec::encode, SpaceCodec::decode);
+        assertGolden("reply-disk", new NodeDisk(500_000_000, true), DiskCodec::encode, DiskCodec::decode);
     }
 }

@@ -23,6 +23,7 @@ import org.ftqueue.ordering.Recipient;
 import org.ftqueue.tls.Caller;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.wire.DiskCodec;
 import org.ftqueue.wire.FrameAssembler;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
@@ -248,6 +249,8 @@ final class BinaryConnection implements Connection.Handler {
             if (isAdmin(change.correlation(), "change")) {
                 change(change);
             }
+        } else if (frame instanceof ClientFrame.AskDisk ask) {
+            reply(ask.correlation(), new Outcome.Applied(Position.NONE, DiskCodec.encode(node.disk())));
         } else if (frame instanceof ClientFrame.AskSpace ask) {
             if (isAdmin(ask.correlation(), "space")) {
                 reply(ask.correlation(), new Outcome.Applied(Position.NONE, SpaceCodec.encode(node.space())));

@@ -100,6 +100,9 @@ final class ChunkTransfers implements AutoCloseable {
         if (message.equals(DiskQuestion.MESSAGE)) {
             return DiskQuestion.answer(progress.slowestMillis());
         }
+        if (message.equals(DiskQuestion.FSYNC)) {
+            return DiskQuestion.answer(progress.writeMillis());
+        }
         return exchange.answer(RaftPeerId.valueOf(header.getRequestorId()), message);
     }
 

@@ -13,6 +13,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.ftqueue.api.Leadership;
+import org.ftqueue.api.NodeDisk;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.DaemonThreads;
@@ -26,19 +27,24 @@ import org.ftqueue.ordering.raft.rpc.StallGate;
  */
 final class ProgressWatch implements AutoCloseable {
     static final long LOOK_MILLIS = 250;
+    private static final long COMPARE_MILLIS = 1_000;
 
     private final NodeId self;
     private final Clock clock;
     private final EventLog events;
     private final ProgressMeter meter;
+    private final SlowDiskMeter speed = new SlowDiskMeter();
     private final StallGate gate = new StallGate();
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-progress"));
+    private final ScheduledExecutorService comparing =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-slow-leader"));
     private final ExecutorService helpers = Executors.newCachedThreadPool(DaemonThreads.named("raft-stalled"));
 
     private volatile ProgressMeter.Sample sample = ProgressMeter.Sample.NONE;
     private volatile Progress progress = Progress.OK;
     private volatile long slowestMillis;
+    private volatile NodeDisk disk = NodeDisk.UNKNOWN;
 
     /** Own thread only, as the next two. */
     private long lookedNanos;
@@ -57,18 +63,27 @@ final class ProgressWatch implements AutoCloseable {
      * Starts to watch. From now on another thread must call {@link #sample} every {@link #LOOK_MILLIS}.
      *
      * @param diskTicks see {@link ProgressMeter#look}
+     * @param fsyncNanos returns how long an fsync takes; must not block
      * @param onLeader  told of each leader that calls while this node's disk is slow, and of {@link Leadership#NONE} afterwards; must
      *                  not block
      */
     void start(
-            RaftServer.Division division, LongSupplier diskTicks, StalledLeader leader, Consumer<Leadership> onLeader) {
+            RaftServer.Division division,
+            LongSupplier diskTicks,
+            LongSupplier fsyncNanos,
+            StalledLeader leader,
+            SlowLeaderWatch slowLeader,
+            Consumer<Leadership> onLeader) {
         lookedNanos = clock.monotonicNanos();
         Runnable look = () -> {
             measure(diskTicks.getAsLong());
+            measureSpeed(fsyncNanos.getAsLong());
             handOverIfStalled(division, leader);
             announceLeader(onLeader);
         };
         new PeriodicTask("watch its progress", look, events::warning).start(thread, LOOK_MILLIS, LOOK_MILLIS);
+        new PeriodicTask("compare its disk with the others", () -> slowLeader.look(disk), events::warning)
+                .start(comparing, COMPARE_MILLIS, COMPARE_MILLIS);
     }
 
     /**
@@ -113,6 +128,20 @@ final class ProgressWatch implements AutoCloseable {
         }
     }
 
+    private void measureSpeed(long fsyncNanos) {
+        boolean wasSlow = disk.slow();
+        NodeDisk now = speed.look(LOOK_MILLIS, fsyncNanos);
+        disk = now;
+        if (now.slow() && !wasSlow) {
+            helpers.execute(
+                    () -> events.warning("node " + self + " has a slow disk: an fsync takes " + now.fsyncMillis()
+                            + " ms, which delays requests and elections; check the disk's load and limits"));
+        } else if (wasSlow && !now.slow()) {
+            helpers.execute(() -> events.notice(
+                    "node " + self + " no longer has a slow disk: an fsync takes " + now.fsyncMillis() + " ms"));
+        }
+    }
+
     private void handOverIfStalled(RaftServer.Division division, StalledLeader leader) {
         Progress now = progress;
         if (now.stalled() && division.getInfo().isLeader() && handingOver.isDone()) {
@@ -136,6 +165,16 @@ final class ProgressWatch implements AutoCloseable {
         return progress;
     }
 
+    NodeDisk disk() {
+        return disk;
+    }
+
+    /** Returns how long an fsync takes, or the longest recent wait if a write has hung. */
+    long writeMillis() {
+        long slowest = slowestMillis;
+        return Math.max(disk.fsyncMillis(), slowest >= ProgressMeter.SLOW_MILLIS ? slowest : 0);
+    }
+
     /** See {@link ProgressMeter#slowestMillis}. */
     long slowestMillis() {
         return slowestMillis;
@@ -143,7 +182,7 @@ final class ProgressWatch implements AutoCloseable {
 
     /** Returns whether a write has been slow in the last seconds. */
     boolean isDiskSlow() {
-        return slowestMillis >= ProgressMeter.SLOW_MILLIS;
+        return writeMillis() >= SlowDiskMeter.SLOW_FSYNC_MILLIS;
     }
 
     StallGate gate() {
@@ -153,6 +192,7 @@ final class ProgressWatch implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
+        comparing.shutdownNow();
         helpers.shutdownNow();
     }
 }

@@ -35,6 +35,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Leadership;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
+import org.ftqueue.api.NodeDisk;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.Outcome;
@@ -97,8 +98,6 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private final ClientId ownClient = ClientId.randomId();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-timer"));
-    private final ScheduledExecutorService repairing =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-files"));
     private final ScheduledExecutorService termsWriter =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-terms"));
     private final AppliedTerms terms = new AppliedTerms();
@@ -110,6 +109,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private final LeaderStepDown stepDown;
     private final RatisAdmin admin;
     private final ProgressWatch progress;
+    private final DiskWatch diskWatch;
     private final ChunkTransfers transfers;
     private final GroupChanges changes;
     private final LeaderServices services;
@@ -207,6 +207,8 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         new PeerSecurity(tls).addTo(parameters);
         roundTrips.addTo(parameters);
         this.progress = new ProgressWatch(raftMember.node(), clock, events);
+        this.diskWatch = new DiskWatch(disk, progress, clock, events);
+        diskWatch.pace().addTo(parameters);
         this.transfers = new ChunkTransfers(
                 raftMember,
                 config.throughGrpc(),
@@ -228,7 +230,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 .setParameters(parameters)
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .build();
-        this.admin = new RatisAdmin(server, group.getGroupId());
+        this.admin = new RatisAdmin(server, group.getGroupId(), diskWatch.pace());
         this.stepDown = new LeaderStepDown(raftMember.node(), this::division, watch, admin, events);
         Supplier<StoredIndices> indices =
                 () -> division().map(StoredIndices::of).orElse(StoredIndices.UNKNOWN);
@@ -286,23 +288,13 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         new PeriodicTask("close idle sessions", services::expireSessions, events::warning)
                 .start(timer, LeaderServices.EXPIRY_MILLIS, LeaderServices.EXPIRY_MILLIS);
         transfers.begin(timer, this::leadsAtLevelThree);
-        watchDisk(server.getDivision(group.getGroupId()));
+        RaftServer.Division division = server.getDivision(group.getGroupId());
+        diskWatch.start(division, machine::installing, transfers.messages(), admin, this::handOverTo, this::hear);
     }
 
-    private void watchDisk(RaftServer.Division division) {
-        FailedWrites writes = new FailedWrites(division, disk.snapshots().members(), events);
-        new PeriodicTask("repair its small files", writes::repair, events::warning)
-                .start(repairing, 0, ProgressWatch.LOOK_MILLIS);
-        new PeriodicTask(
-                        "read its log's indices",
-                        () -> progress.sample(division, machine.installing()),
-                        events::warning)
-                .start(repairing, 0, ProgressWatch.LOOK_MILLIS);
-        progress.start(
-                division, disk::diskTicks, new StalledLeader(division, transfers.messages(), admin, events), leader -> {
-                    watch.hear(leader);
-                    timer.execute(watch::announce);
-                });
+    private void hear(Leadership leader) {
+        watch.hear(leader);
+        timer.execute(watch::announce);
     }
 
     private boolean leadsAtLevelThree() {
@@ -416,10 +408,13 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 : List.of();
         fullLeader.successor(services.isDiskFull(), others).ifPresent(successor -> {
             events.notice("node " + self + " asks " + successor + " to lead, since its own disk is full");
-            Future<?> unused = changes.handOver(
-                    new ClusterChange.HandOver(Optional.of(successor)),
-                    member -> CompletableFuture.completedFuture(true));
+            handOverTo(successor);
         });
+    }
+
+    private void handOverTo(NodeId successor) {
+        Future<?> unused = changes.handOver(
+                new ClusterChange.HandOver(Optional.of(successor)), member -> CompletableFuture.completedFuture(true));
     }
 
     private void requireOpen(DivisionInfo division) {
@@ -566,6 +561,11 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         return progress.progress();
     }
 
+    /** Returns how fast this node's disk is. Any thread; never blocks. */
+    public NodeDisk diskSpeed() {
+        return progress.disk();
+    }
+
     /** What this node has too little of to catch up, or to order what adds to the state, in one line. Any thread. */
     public Optional<String> shortage() {
         return transfers.shortage().or(services::shortage);
@@ -583,7 +583,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         progress.close();
         timer.shutdownNow();
         paging.shutdownNow();
-        repairing.shutdown();
+        diskWatch.close();
         termsWriter.shutdown();
         batcher.sendSoon();
         transfers.close();

@@ -20,6 +20,7 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.ordering.raft.rpc.ElectionPace;
 
 /**
  * What Ratis is asked to change about the group, in process, at the leader. Any thread; answers come on threads of Ratis
@@ -28,10 +29,12 @@ import org.ftqueue.api.NodeId;
 final class RatisAdmin {
     private final RaftServer server;
     private final RaftGroupId group;
+    private final ElectionPace pace;
     private final ClientId ownClient = ClientId.randomId();
     private final AtomicLong lastCallId = new AtomicLong();
 
-    RatisAdmin(RaftServer server, RaftGroupId group) {
+    RatisAdmin(RaftServer server, RaftGroupId group, ElectionPace pace) {
+        this.pace = pace;
         this.server = server;
         this.group = group;
     }
@@ -67,7 +70,7 @@ final class RatisAdmin {
         });
     }
 
-    /** Lets the other node be elected, unless that takes longer. */
+    /** Lets the other node be elected, unless that takes longer. Slow disks get more time. */
     CompletableFuture<Optional<Throwable>> handOver(Member successor, long millis) {
         return ask(() -> server.transferLeadershipAsync(new TransferLeadershipRequest(
                 ownClient,
@@ -75,7 +78,7 @@ final class RatisAdmin {
                 group,
                 lastCallId.incrementAndGet(),
                 RaftPeers.id(successor.id(), successor.incarnation()),
-                millis)));
+                millis + pace.extraMillis())));
     }
 
     /** Gives up leadership; whoever is elected next, perhaps this node again, begins with a new entry. */

@@ -89,7 +89,7 @@ final class StalledLeader {
     private boolean hasFasterDisk(RaftPeer member, long matchIndex, long waitMillis) {
         try {
             return isFaster(
-                    DiskQuestion.slowestMillis(messages.call(member, DiskQuestion.MESSAGE, ANSWER_MILLIS)), waitMillis);
+                    DiskQuestion.millis(messages.call(member, DiskQuestion.MESSAGE, ANSWER_MILLIS)), waitMillis);
         } catch (InterruptedIOException silent) {
             return false;
         } catch (IOException refused) {

@@ -150,6 +150,11 @@ final class StorageMaintenance implements AutoCloseable {
         return mark.ticks();
     }
 
+    /** See {@link AppliedMarkWriter#fsyncNanos}. After {@link #begin}. */
+    long fsyncNanos() {
+        return mark.fsyncNanos();
+    }
+
     /** An entry was applied. Apply thread, which holds no lock; it waits here while the writer of chunks is behind. */
     void applied(int entryBytes) {
         noteState();

@@ -6,6 +6,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.ftqueue.env.Clock;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.FileErrors;
 
@@ -23,6 +24,8 @@ public final class AppliedMarkWriter implements AutoCloseable {
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-applied"));
 
+    private final FsyncTimes fsyncs = new FsyncTimes();
+    private final Clock clock = Clock.system();
     private long written;
     private final AtomicLong ticks = new AtomicLong();
     private volatile boolean readOnly;
@@ -50,6 +53,11 @@ public final class AppliedMarkWriter implements AutoCloseable {
         return ticks.get();
     }
 
+    /** See {@link FsyncTimes#typicalNanos}. Any thread; never blocks. */
+    public long fsyncNanos() {
+        return fsyncs.typicalNanos();
+    }
+
     /** Returns whether a write found the file system read-only. After an error, ext4 can be so and still report writable directories. */
     public boolean foundReadOnly() {
         return readOnly;
@@ -65,7 +73,11 @@ public final class AppliedMarkWriter implements AutoCloseable {
             return;
         }
         try {
+            long began = clock.monotonicNanos();
             AppliedMark.write(directory, index, fsync);
+            if (fsync) {
+                fsyncs.add(clock.monotonicNanos() - began);
+            }
             written = index;
         } catch (IOException e) {
             // Usually the disk is full, or the directory is being removed. The older mark stays true.

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.protocol.RaftPeer;
@@ -26,8 +26,10 @@ final class GrpcClients {
     private final PeerSecurity security;
     private final GrpcServicesImpl plain;
 
-    /** Guarded by this, as the next two. */
-    private final Map<RaftPeerId, RaftPeer> peers = new HashMap<>();
+    private final PeerAddresses peers = new PeerAddresses();
+
+    /** Instances without TLS for the nodes whose first address was wrong, since an instance keeps that. Guarded by this, as the next two. */
+    private final Map<RaftPeerId, GrpcServicesImpl> moved = new HashMap<>();
 
     private final Map<RaftPeerId, Secured> secured = new HashMap<>();
     private boolean closed;
@@ -39,21 +41,60 @@ final class GrpcClients {
         this.plain = plain;
     }
 
-    /** Records the address of a node. As in Ratis, the first address of an id stays. */
+    /** Records the address of a node. The first address of an id stays, until {@link #correct}. */
     synchronized void add(RaftPeer peer) {
-        peers.putIfAbsent(peer.getId(), peer);
+        peers.addIfAbsent(peer);
         plain.addRaftPeers(List.of(peer));
     }
 
+    /** Adds the node, and calls it at this address from now on. Does not block. */
+    synchronized void correct(RaftPeer peer) {
+        add(peer);
+        if (!peers.correct(peer) || closed) {
+            return;
+        }
+        GrpcServicesImpl formerPlain = moved.put(peer.getId(), caller(peer, GrpcServicesImpl.newBuilder()));
+        Secured formerSecured = secured.remove(peer.getId());
+        DaemonThreads.start("raft-redial", () -> {
+            plain.getProxies().resetProxy(peer.getId());
+            if (formerPlain != null) {
+                formerPlain.closeImpl();
+            }
+            if (formerSecured != null) {
+                formerSecured.rpc.closeImpl();
+            }
+        });
+    }
+
+    private GrpcServicesImpl caller(RaftPeer peer, GrpcServicesImpl.Builder builder) {
+        GrpcServicesImpl rpc = builder.setServer(server)
+                .setCustomizer(GrpcServices.Customizer.getDefaultInstance())
+                .build();
+        rpc.addRaftPeers(List.of(peer));
+        return rpc;
+    }
+
+    /** Closes the connections to a node that was added; the next call opens new ones. Blocks for some seconds if streams are open. */
+    void reconnect(RaftPeerId id) {
+        GrpcServicesImpl rpc;
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            rpc = to(id);
+        }
+        rpc.getProxies().resetProxy(id);
+    }
+
     /** Returns a node that was added. */
-    synchronized RaftPeer peer(RaftPeerId id) {
-        return Objects.requireNonNull(peers.get(id), () -> id + " has no address");
+    RaftPeer peer(RaftPeerId id) {
+        return peers.get(id);
     }
 
     /** Returns the instance for the next call or stream to a node that was added. Does not wait for the network. */
     synchronized GrpcServicesImpl to(RaftPeerId id) {
         if (security.tls().isEmpty()) {
-            return plain;
+            return moved.getOrDefault(id, plain);
         }
         if (closed && !secured.containsKey(id)) {
             throw new IllegalStateException("this node is closing");
@@ -62,18 +103,20 @@ final class GrpcClients {
         if (security.tls().get().isOptional() && !closed) {
             node.probeSoon();
         }
-        return node.speaksTls ? node.rpc : plain;
+        return node.speaksTls ? node.rpc : moved.getOrDefault(id, plain);
     }
 
-    /** Closes the connections with TLS. Blocks for some seconds if streams are open. */
+    /** Closes the connections of all instances that do not listen. Blocks for some seconds if streams are open. */
     void close() {
-        List<Secured> all;
+        List<GrpcServicesImpl> all;
         synchronized (this) {
             closed = true;
-            all = List.copyOf(secured.values());
+            all = Stream.concat(
+                            moved.values().stream(), secured.values().stream().map(node -> node.rpc))
+                    .toList();
         }
         // Ratis' close() does nothing for an instance that was not started.
-        all.forEach(node -> node.rpc.closeImpl());
+        all.forEach(GrpcServicesImpl::closeImpl);
     }
 
     private final class Secured {
@@ -86,12 +129,9 @@ final class GrpcClients {
 
         Secured(RaftPeer peer) {
             this.peer = peer;
-            this.rpc = GrpcServicesImpl.newBuilder()
-                    .setServer(server)
-                    .setCustomizer(GrpcServices.Customizer.getDefaultInstance())
-                    .setServerSslContextForClient(new GrpcClientTls(security, peer))
-                    .build();
-            rpc.addRaftPeers(List.of(peer));
+            this.rpc = caller(
+                    peer,
+                    GrpcServicesImpl.newBuilder().setServerSslContextForClient(new GrpcClientTls(security, peer)));
         }
 
         /** A call that guesses wrong fails, and Ratis repeats it. */

@@ -31,6 +31,7 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.ftqueue.env.Clock;
@@ -59,6 +60,7 @@ public final class GrpcRpc implements RpcType {
         private final RecipientCheck self;
         private final PeerServices added;
         private final PeerSecurity security;
+        private final ElectionPace pace;
         private final Clock clock = Clock.system();
         private final GrpcRedial redial = new GrpcRedial(clock);
         private volatile GrpcClients clients;
@@ -69,11 +71,12 @@ public final class GrpcRpc implements RpcType {
             self = RecipientCheck.of(parameters);
             added = PeerServices.of(parameters);
             security = PeerSecurity.of(parameters);
+            pace = ElectionPace.of(parameters);
         }
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
-            border = new RatisBorder(server, added, self.events());
+            border = new RatisBorder(server, added, pace, self.events());
             GrpcServicesImpl services = GrpcServicesImpl.newBuilder()
                     .setServer(border.incoming())
                     .setCustomizer((port, types) -> customize(port))
@@ -96,7 +99,8 @@ public final class GrpcRpc implements RpcType {
         private Object invoke(GrpcServices services, Method method, Object[] arguments) throws Throwable {
             Object argument = arguments == null ? null : arguments[0];
             if (argument instanceof RequestVoteRequestProto request) {
-                return border.askForVote(request, () -> requestVote(request));
+                border.member(request.getServerRequest()).ifPresent(clients::correct);
+                return border.askForVote(request, () -> requestVoteUntilInterrupted(request));
             }
             if (argument instanceof StartLeaderElectionRequestProto request) {
                 return clients.to(recipient(request.getServerRequest())).startLeaderElection(self.signed(request));
@@ -113,6 +117,20 @@ public final class GrpcRpc implements RpcType {
             } finally {
                 if (method.getName().equals("close")) {
                     clients.close();
+                }
+            }
+        }
+
+        /** Ratis' deadline for a call is fixed. A voter that has stored its vote meanwhile needs only one fsync for the repetition. */
+        private RequestVoteReplyProto requestVoteUntilInterrupted(RequestVoteRequestProto request) throws IOException {
+            while (true) {
+                try {
+                    return requestVote(request);
+                } catch (StatusRuntimeException e) {
+                    if (e.getStatus().getCode() != Status.Code.DEADLINE_EXCEEDED
+                            || Thread.currentThread().isInterrupted()) {
+                        throw e;
+                    }
                 }
             }
         }
@@ -135,7 +153,7 @@ public final class GrpcRpc implements RpcType {
         @Override
         public LogAppender newLogAppender(RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
             border.beforeAppender(leader, follower);
-            clients.add(follower.getPeer());
+            clients.correct(follower.getPeer());
             redial.inUse(follower.getId());
             return new SigningAppender(leader, state, follower, new FollowerMemory(follower, self.events()));
         }
@@ -148,17 +166,24 @@ public final class GrpcRpc implements RpcType {
             private final IgnoredTerm ignoredTerm = new IgnoredTerm(this, self.events());
             private final AppendThrottle throttle = new AppendThrottle();
 
-            /** Whether the follower needs a snapshot that cannot be sent yet. Appender's thread only, as the next. */
+            /** Whether the follower needs a snapshot that cannot be sent yet. Appender's thread only. */
             private boolean preparing;
 
             /** What Ratis is sending; null if nothing. */
-            private CatchUp.Ready ready;
+            private volatile CatchUp.Ready ready;
 
             SigningAppender(
                     RaftServer.Division leader, LeaderState state, FollowerInfo follower, FollowerMemory memory) {
                 super(leader, memory.watching(state), follower);
                 this.memory = memory;
                 catchUp = new CatchUp(this, leader.getInfo().getCurrentTerm(), added, self.events());
+            }
+
+            @Override
+            public void run() throws IOException {
+                SilentFollower.watch(
+                        this, () -> ready != null, () -> clients.reconnect(getFollowerId()), self.events());
+                super.run();
             }
 
             /** Ratis needs its own class here. It asks when it opens a stream, and when one has failed. */

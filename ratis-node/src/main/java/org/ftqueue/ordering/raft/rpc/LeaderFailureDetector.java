@@ -3,6 +3,7 @@ package org.ftqueue.ordering.raft.rpc;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeer;
@@ -32,6 +33,7 @@ final class LeaderFailureDetector {
 
     private final RaftServer server;
     private final Others others;
+    private final LongSupplier extraTurnMillis;
 
     /** The other nodes of a group. */
     interface Others {
@@ -49,7 +51,9 @@ final class LeaderFailureDetector {
      */
     private record Poll(boolean majority, int before, int failed) {}
 
-    LeaderFailureDetector(RaftServer server, Others others) {
+    /** @param extraTurnMillis how much longer an election takes because of slow disks */
+    LeaderFailureDetector(RaftServer server, Others others, LongSupplier extraTurnMillis) {
+        this.extraTurnMillis = extraTurnMillis;
         this.server = server;
         this.others = others;
     }
@@ -79,7 +83,8 @@ final class LeaderFailureDetector {
                 }
                 Poll poll = poll(division, leader, last, call);
                 if (poll.majority()) {
-                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TURN_MILLIS * poll.before()));
+                    LockSupport.parkNanos(
+                            TimeUnit.MILLISECONDS.toNanos((TURN_MILLIS + extraTurnMillis.getAsLong()) * poll.before()));
                     if (follows(division, leader, term)) {
                         server.startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
                                 .setServerRequest(call)

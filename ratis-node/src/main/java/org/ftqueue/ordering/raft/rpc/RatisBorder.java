@@ -5,8 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -16,6 +19,8 @@ import org.ftqueue.observe.EventLog;
 /** Everything that a transport exchanges with Ratis passes here: through the guards and, in tests, {@link RaftRuleCheck}. Thread-safe. */
 final class RatisBorder {
     private final RaftServer incoming;
+    private final ElectionPace pace;
+    private final VoteRounds rounds;
     private final ElectionGuard elections;
     private final Optional<RaftRuleCheck> check;
     private final Optional<ForkGuard> forks;
@@ -24,8 +29,11 @@ final class RatisBorder {
     private final Map<ByteString, FollowerInfo> followers = new ConcurrentHashMap<>();
 
     /** Create one for each server. */
-    RatisBorder(RaftServer server, PeerServices services, EventLog events) {
-        RaftServer guarded = RatisGuard.around(server, services);
+    RatisBorder(RaftServer server, PeerServices services, ElectionPace pace, EventLog events) {
+        RaftServer ruled = RatisGuard.around(server, services);
+        this.pace = pace;
+        this.rounds = new VoteRounds(ruled, pace, events);
+        RaftServer guarded = rounds.before(ruled);
         this.check = RaftRuleCheck.ifWanted(guarded, events);
         this.incoming = check.map(rules -> rules.before(guarded)).orElse(guarded);
         this.forks = services.forks();
@@ -37,13 +45,26 @@ final class RatisBorder {
         return incoming;
     }
 
+    /** See {@link ElectionPace#extraMillis}. */
+    int extraElectionMillis() {
+        return Math.toIntExact(pace.extraMillis());
+    }
+
+    /** Returns the recipient of a request as this node's configuration has it; empty if it is no member. */
+    Optional<RaftPeer> member(RaftRpcRequestProto header) throws IOException {
+        return Optional.ofNullable(
+                PeerCalls.division(incoming, header).getRaftConf().getPeer(RaftPeerId.valueOf(header.getReplyId())));
+    }
+
     /** Asks for a vote or a pre-vote by calling {@code send}, unless an earlier election could still change the term. Blocks. */
     RequestVoteReplyProto askForVote(
             RequestVoteRequestProto request, CheckedSupplier<RequestVoteReplyProto, IOException> send)
             throws IOException {
         ElectionThreads.awaitAtMost(1, PeerCalls.division(incoming, request.getServerRequest()));
-        RaftMetadata.syncVote(incoming, request);
-        RequestVoteReplyProto reply = send.get();
+        RequestVoteReplyProto reply = rounds.ask(request, () -> {
+            RaftMetadata.syncVote(incoming, request);
+            return send.get();
+        });
         check.ifPresent(rules -> rules.voteAnswered(request, reply));
         elections.answered(request, reply);
         return reply;
@@ -52,6 +73,7 @@ final class RatisBorder {
     /** Call it before an appender is created, and let its exception reach Ratis. */
     void beforeAppender(RaftServer.Division leader, FollowerInfo follower) {
         elections.beforeAppender(leader);
+        pace.elected();
         check.ifPresent(rules -> rules.leads(leader));
         followers.put(follower.getId().toByteString(), follower);
     }

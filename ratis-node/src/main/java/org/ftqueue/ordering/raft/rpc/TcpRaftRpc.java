@@ -33,6 +33,7 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
     private static final int NARROW_BYTES_PER_SECOND = 1 << 15;
 
     private final RatisBorder border;
+    private final PeerAddresses addresses;
     private final RpcType type;
     private final RecipientCheck self;
     private final InetSocketAddress address;
@@ -40,16 +41,25 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
     private final int appendMillis;
     private final PeerServer peerServer;
 
-    TcpRaftRpc(RatisBorder border, RpcType type, RecipientCheck self, PeerSecurity security, PeerServices services) {
+    TcpRaftRpc(
+            RatisBorder border,
+            RpcType type,
+            RecipientCheck self,
+            PeerSecurity security,
+            PeerServices services,
+            PeerAddresses addresses) {
         super(
                 border.incoming()::getId,
                 id -> new PeerProxyMap<>(
                         id.toString(),
                         peer -> new PeerClient(
-                                peer, security, electionMillis(border.incoming().getProperties()))));
+                                addresses.get(peer.getId()),
+                                security,
+                                electionMillis(border.incoming().getProperties()))));
         RaftServer server = border.incoming();
         RaftProperties properties = server.getProperties();
         this.border = border;
+        this.addresses = addresses;
         this.type = type;
         this.self = self;
         this.address =
@@ -59,7 +69,7 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
         this.peerServer = new PeerServer(
                 server,
                 address,
-                new LeaderFailureDetector(server, this::lastEntry),
+                new LeaderFailureDetector(server, this::lastEntry, border::extraElectionMillis),
                 new PendingAppends(LeaderFailureDetector.KNOCK_MILLIS / 2),
                 self,
                 security,
@@ -93,22 +103,37 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
 
     @Override
     public void addRaftPeers(Collection<RaftPeer> peers) {
+        peers.forEach(addresses::addIfAbsent);
         super.addRaftPeers(peers);
         peers.forEach(peer -> PeerAddress.expect(peer.getAddress()));
     }
 
+    /** Calls the node at this address from now on. Does not block. */
+    void correctAddress(RaftPeer peer) {
+        if (addresses.correct(peer)) {
+            getProxies().resetProxy(peer.getId());
+        }
+    }
+
+    /** Returns the timeout of a call during which the other node stores a vote. */
+    private int storingMillis() {
+        return voteMillis + border.extraElectionMillis();
+    }
+
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto call) throws IOException {
+        border.member(call.getServerRequest()).ifPresent(this::correctAddress);
+        // The end of the round ends the call; this timeout comes later.
         return border.askForVote(
                 call,
                 () -> peer(call.getServerRequest())
-                        .ask(Frames.VOTE, self.signed(call), RequestVoteReplyProto.parser(), voteMillis));
+                        .ask(Frames.VOTE, self.signed(call), RequestVoteReplyProto.parser(), 2 * storingMillis()));
     }
 
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto call) throws IOException {
         return peer(call.getServerRequest())
-                .ask(Frames.ELECT, self.signed(call), StartLeaderElectionReplyProto.parser(), voteMillis);
+                .ask(Frames.ELECT, self.signed(call), StartLeaderElectionReplyProto.parser(), storingMillis());
     }
 
     @Override

@@ -21,14 +21,21 @@ public final class TcpRpcType implements RpcType, ServerFactory {
     private final PeerSecurity security;
     private final PeerServices services;
     private final RoundTrips roundTrips;
+    private final ElectionPace pace;
     private volatile RatisBorder border;
 
     /** For Ratis, which asks it for a factory with parameters. */
     public TcpRpcType() {
-        this(null, null, null, null);
+        this(null, null, null, null, null);
     }
 
-    private TcpRpcType(RecipientCheck self, PeerSecurity security, PeerServices services, RoundTrips roundTrips) {
+    private TcpRpcType(
+            RecipientCheck self,
+            PeerSecurity security,
+            PeerServices services,
+            RoundTrips roundTrips,
+            ElectionPace pace) {
+        this.pace = pace;
         this.self = self;
         this.security = security;
         this.services = services;
@@ -53,7 +60,8 @@ public final class TcpRpcType implements RpcType, ServerFactory {
                 RecipientCheck.of(parameters),
                 PeerSecurity.of(parameters),
                 PeerServices.of(parameters),
-                RoundTrips.of(parameters));
+                RoundTrips.of(parameters),
+                ElectionPace.of(parameters));
     }
 
     @Override
@@ -63,13 +71,14 @@ public final class TcpRpcType implements RpcType, ServerFactory {
 
     @Override
     public RaftServerRpc newRaftServerRpc(RaftServer server) {
-        border = new RatisBorder(server, services, self.events());
-        return new TcpRaftRpc(border, this, self, security, services);
+        border = new RatisBorder(server, services, pace, self.events());
+        return new TcpRaftRpc(border, this, self, security, services, new PeerAddresses());
     }
 
     @Override
     public LogAppender newLogAppender(RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
         border.beforeAppender(leader, follower);
+        ((TcpRaftRpc) leader.getRaftServer().getServerRpc()).correctAddress(follower.getPeer());
         return new Appender(leader, state, follower, self, services, roundTrips);
     }
 }

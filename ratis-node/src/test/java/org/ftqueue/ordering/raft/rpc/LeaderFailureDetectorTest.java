@@ -125,6 +125,6 @@ class LeaderFailureDetectorTest {
                 RaftRpcRequestProto.newBuilder().setRequestorId(leader.getId().toByteString());
         call.getRaftGroupIdBuilder().setId(RaftGroupId.randomId().toByteString());
 
-        new LeaderFailureDetector(server, others).hungUp(call.build());
+        new LeaderFailureDetector(server, others, () -> 0).hungUp(call.build());
     }
 }

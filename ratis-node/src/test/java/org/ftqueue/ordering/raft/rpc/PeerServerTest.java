@@ -100,7 +100,7 @@ class PeerServerTest {
         PeerServer listener = new PeerServer(
                 server,
                 new InetSocketAddress("127.0.0.1", port),
-                new LeaderFailureDetector(server, (peer, group, patience) -> last),
+                new LeaderFailureDetector(server, (peer, group, patience) -> last, () -> 0),
                 new PendingAppends(patienceMillis),
                 new RecipientCheck(SELF, Optional::empty, Optional::empty, new EventLog(new NodeId("n2"))),
                 new PeerSecurity(Optional.empty()),

@@ -20,6 +20,7 @@ import picocli.CommandLine.Command;
         description = {
             "Print the health of the cluster in one line.",
             "Exit code 0: healthy; 1: degraded (available, but a node is missing or stalled); 4: no quorum.",
+            "A slow disk is named, and does not change the exit code.",
             "The quorum is tested with a linearizable read, not taken from the status that nodes report."
         },
         footer = {"", "Examples:", "  ftq cluster health", "  ftq cluster health --deadline 2s || echo unhealthy"})
@@ -37,18 +38,20 @@ final class ClusterHealth extends ShellCommand {
                 .toList();
         boolean complete = silent.isEmpty() && stalled.isEmpty();
         String hanging = stalled.isEmpty() ? "" : "; the disk hangs on: " + String.join(", ", stalled);
+        SlowDisks slow = SlowDisks.of(view);
         String health = !quorum ? "no quorum" : complete ? "healthy" : "degraded";
         String stuck = quorum
                 ? ""
                 : StuckElection.explain(view).map(line -> "; " + line).orElse("");
         shell.print(Result.one(
-                Field.everywhere("summary", health + ": " + details(view, silent) + hanging + stuck),
+                Field.everywhere("summary", health + ": " + details(view, silent) + hanging + slow.clause() + stuck),
                 Field.onlyData("health", health),
                 Field.onlyData("nodes", view.members().size()),
                 Field.onlyData("answering", view.answering().size()),
                 Field.onlyData("leader", view.leader().map(leader -> leader.id())),
                 Field.onlyData("silent", new Cell.Names(silent)),
-                Field.onlyData("stalled", new Cell.Names(stalled))));
+                Field.onlyData("stalled", new Cell.Names(stalled)),
+                Field.onlyData("slow", new Cell.Names(slow.names()))));
         return !quorum ? ExitCode.UNAVAILABLE : complete ? ExitCode.APPLIED : ExitCode.REJECTED;
     }
 

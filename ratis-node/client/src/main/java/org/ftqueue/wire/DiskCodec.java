@@ -1,0 +1,18 @@
+package org.ftqueue.wire;
+
+import org.ftqueue.api.NodeDisk;
+
+/** The reply to {@link ClientFrame.AskDisk}; {@code docs/protocol.md} has its bytes. */
+public final class DiskCodec {
+    private DiskCodec() {}
+
+    /** Returns the bytes of the reply. */
+    public static byte[] encode(NodeDisk disk) {
+        return new WireWriter(9).u64(disk.fsyncNanos()).flag(disk.slow()).toByteArray();
+    }
+
+    /** Reads a whole reply. */
+    public static NodeDisk decode(byte[] reply) {
+        return new WireReader(reply).whole("disk", in -> new NodeDisk(in.count64("fsync time"), in.flag("slow")));
+    }
+}

@@ -1,0 +1,63 @@
+package org.ftqueue.ordering.raft.rpc;
+
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.apache.ratis.conf.Parameters;
+
+/**
+ * Decides how much longer than the election timeout a candidate waits for votes. The time follows this node's fsyncs, and grows after
+ * each election without enough answers, since the voters' disks may be slower. It is 0 on fast disks. Thread-safe; never blocks.
+ *
+ * <p>A follower's timeout never grows: it waits for heartbeats, which need no disk.
+ */
+public final class ElectionPace {
+    private static final String KEY = "ftq.electionPace";
+
+    /** The candidate's directory, the voter's file, the voter's directory, and one as a margin. */
+    private static final int FSYNCS = 4;
+
+    /** Shorter fsyncs fit into the shortest default timeout. */
+    private static final long NEGLIGIBLE_FSYNC_MILLIS = 50;
+
+    private static final long MOST_MILLIS = 60_000;
+    private static final long STEP_MILLIS = 2_000;
+
+    /** Two fsyncs of a voter that is just not stalled. Missing answers can also mean a cut link, after which this is waited in vain. */
+    private static final long MOST_BACKOFF_MILLIS = 6_000;
+
+    private final LongSupplier fsyncMillis;
+    private volatile long backoffMillis;
+
+    /** {@code fsyncMillis} returns how long an fsync takes on this node; any thread calls it, and it must not block. */
+    public ElectionPace(LongSupplier fsyncMillis) {
+        this.fsyncMillis = fsyncMillis;
+    }
+
+    /** Makes the transport of a Raft server with these parameters use this pace. */
+    public void addTo(Parameters parameters) {
+        parameters.put(KEY, this, ElectionPace.class);
+    }
+
+    static ElectionPace of(Parameters parameters) {
+        return Optional.ofNullable(parameters.get(KEY, ElectionPace.class)).orElseGet(() -> new ElectionPace(() -> 0));
+    }
+
+    /** Returns the time to add to a timeout that includes the fsyncs of an election. */
+    public long extraMillis() {
+        long fsync = fsyncMillis.getAsLong();
+        long forOwnDisk = fsync < NEGLIGIBLE_FSYNC_MILLIS ? 0 : Math.min(FSYNCS * fsync, MOST_MILLIS);
+        return Math.max(forOwnDisk, backoffMillis);
+    }
+
+    /** Records an election of this node that timed out before a majority had answered. */
+    synchronized void unanswered() {
+        backoffMillis = Math.min(backoffMillis + STEP_MILLIS, MOST_BACKOFF_MILLIS);
+    }
+
+    /** Records that some node has won an election. */
+    void elected() {
+        if (backoffMillis != 0) {
+            backoffMillis = 0;
+        }
+    }
+}

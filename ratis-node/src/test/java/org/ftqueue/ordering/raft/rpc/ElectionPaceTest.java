@@ -1,0 +1,30 @@
+package org.ftqueue.ordering.raft.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ElectionPaceTest {
+    @ParameterizedTest
+    @CsvSource({"0,0", "49,0", "220,880", "2000,8000", "3600000,60000"})
+    void theExtraTimeFollowsTheFsyncs(long fsyncMillis, long extraMillis) {
+        assertThat(new ElectionPace(() -> fsyncMillis).extraMillis()).isEqualTo(extraMillis);
+    }
+
+    @Test
+    void itGrowsWithEachUnansweredElectionUntilOneIsWon() {
+        ElectionPace pace = new ElectionPace(() -> 1);
+        List<Long> extras = new ArrayList<>();
+        for (int round = 0; round < 4; round++) {
+            pace.unanswered();
+            extras.add(pace.extraMillis());
+        }
+        assertThat(extras).containsExactly(2_000L, 4_000L, 6_000L, 6_000L);
+        pace.elected();
+        assertThat(pace.extraMillis()).isZero();
+    }
+}
