@@ -30,6 +30,8 @@ class MutantsIT {
     private static final Map<Mutant, String> CLAIMS = Map.of(
             Mutant.LEADS_ON_HUNG_DISK,
             "While a majority was healthy",
+            Mutant.HURRIES_ELECTIONS,
+            "While a majority was healthy",
             Mutant.STAYS_CANDIDATE,
             "While a majority was healthy",
             Mutant.SWAPS_IN_ONE_STEP,

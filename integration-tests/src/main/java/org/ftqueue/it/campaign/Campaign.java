@@ -104,6 +104,9 @@ public final class Campaign implements AutoCloseable {
         if (plan.kinds().stream().anyMatch(FaultChoice::needsDebugger)) {
             own.add(Own.DEBUG_PORT);
         }
+        if (plan.kinds().stream().map(FaultChoice::kind).anyMatch(FaultKind::needsSlowFsyncs)) {
+            own.add(Own.SLOW_FSYNCS);
+        }
         if (plan.tls()) {
             own.add(Own.CERTIFICATE);
         }

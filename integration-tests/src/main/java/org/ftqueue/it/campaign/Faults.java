@@ -92,7 +92,7 @@ public final class Faults {
         @Override
         public Integer call() {
             for (FaultKind kind : FaultKind.values()) {
-                String here = kind.isPossible() ? "" : " (not here: only the superuser can)";
+                String here = kind.isPossible() ? "" : " (not here: it needs " + kind.requirement() + ")";
                 List<Victim> victims = FaultChoice.victimsOf(kind);
                 System.out.printf(
                         "%-20s %s%s%s%n", kind, kind.what(), victims.isEmpty() ? "" : "; victims: " + victims, here);
@@ -199,7 +199,8 @@ public final class Faults {
                     wanted.stream().filter(choice -> choice.kind().isPossible()).toList();
             wanted.stream()
                     .filter(kind -> !possible.contains(kind))
-                    .forEach(kind -> System.err.println("left out, since only the superuser can do it: " + kind));
+                    .forEach(kind -> System.err.println(
+                            "left out, since it needs " + kind.kind().requirement() + ": " + kind));
             int count = faults == null ? possible.size() : faults;
             Plan plan = new Plan(
                     chosen,
@@ -324,7 +325,8 @@ public final class Faults {
             throws IOException, InterruptedException {
         for (FaultChoice choice : plan.kinds()) {
             if (!choice.kind().isPossible()) {
-                throw new IllegalArgumentException("only the superuser can do this: " + choice);
+                throw new IllegalArgumentException(
+                        choice + " needs " + choice.kind().requirement());
             }
         }
         System.err.println("seed " + plan.seed() + ", " + plan.faults() + " faults, into " + files.directory());

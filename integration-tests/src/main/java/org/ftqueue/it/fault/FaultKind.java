@@ -1,5 +1,6 @@
 package org.ftqueue.it.fault;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -15,6 +16,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.it.link.Condition;
 import org.ftqueue.it.link.Link;
 import org.ftqueue.it.load.Recorder;
+import org.ftqueue.it.process.SlowFsyncs;
 import org.ftqueue.it.process.TestCluster;
 
 /** Everything that can be done to a cluster with links, and for how long. */
@@ -66,6 +68,12 @@ public enum FaultKind {
         @Override
         public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
             return Victim.LEADER.hit(cluster, random, nodes -> new HangDisk(cluster, nodes));
+        }
+    },
+    SLOW_DISKS("each fsync takes 250 to 400 ms on all nodes, and the leader is paused", 4_000, 8_000) {
+        @Override
+        public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
+            return new SlowDisks(cluster, cluster.awaitLeader(), Duration.ofMillis(random.nextInt(250, 401)));
         }
     },
     FULL_DISK("another program fills the disks of all candidates in an election, for some seconds", 2_000, 8_000) {
@@ -236,6 +244,12 @@ public enum FaultKind {
             return new Fault.ResetLinks(cluster, between(cluster.nodes(), cluster));
         }
     },
+    NEW_ADDRESS("a follower vanishes without closing its connections, and returns at another address", 500, 3_000) {
+        @Override
+        public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
+            return new NewAddress(cluster, any(cluster.followers(), random));
+        }
+    },
     LOST_ANSWERS(
             "requests arrive, answers do not; then the connections are reset, and everybody asks again", 200, 1_000) {
         @Override
@@ -367,9 +381,19 @@ public enum FaultKind {
         return this == KILL_ALL || this == CUT_POWER || this == PAUSE_ALL;
     }
 
+    /** Returns whether the nodes must be started with the library that delays their fsyncs. */
+    public boolean needsSlowFsyncs() {
+        return this == SLOW_DISKS;
+    }
+
+    /** Returns what a machine lacks on which this kind is not possible. */
+    public String requirement() {
+        return needsSlowFsyncs() ? "gcc" : "the superuser";
+    }
+
     /** Whether this machine lets us do it. */
     public boolean isPossible() {
-        return !needsDisks() || TestCluster.canCutPower();
+        return needsSlowFsyncs() ? SlowFsyncs.isPossible() : !needsDisks() || TestCluster.canCutPower();
     }
 
     /** How long it stays, between the shortest and the longest. */

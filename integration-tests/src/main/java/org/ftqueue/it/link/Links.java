@@ -14,6 +14,7 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.util.AttributeKey;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
@@ -35,6 +36,8 @@ import java.util.stream.Collectors;
  */
 public final class Links implements AutoCloseable {
     private static final int CONNECT_MILLIS = 1_000;
+    private static final int FIRST_NETWORK = 77;
+    private static final AttributeKey<Boolean> SILENT = AttributeKey.valueOf("silent");
 
     /** Uses epoll, because the timers of a NIO selector are rounded up to milliseconds. */
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
@@ -44,11 +47,44 @@ public final class Links implements AutoCloseable {
     /** Of the event loop. */
     private final Set<Stream> streams = new HashSet<>();
 
+    private final Map<Link, List<Integer>> openPorts = new ConcurrentHashMap<>();
+    private final Map<Integer, Integer> moves = new ConcurrentHashMap<>();
+
     private volatile long distanceNanos;
 
     /** The address under which a place reaches a node; a node reaches itself where it listens. */
     public static String address(Link link) {
-        return "127.77." + link.from() + "." + link.to();
+        return address(link, 0);
+    }
+
+    private static String address(Link link, int moves) {
+        return "127." + (FIRST_NETWORK + moves) + "." + link.from() + "." + link.to();
+    }
+
+    /** Returns the address under which a place reaches a node after the node's last {@link #move}. */
+    public String currentAddress(Link link) {
+        return address(link, isBetweenNodes(link) ? moves.getOrDefault(link.to(), 0) : 0);
+    }
+
+    private static boolean isBetweenNodes(Link link) {
+        return link.from() != Link.CLIENTS && link.to() != Link.CLIENTS && link.from() != link.to();
+    }
+
+    /**
+     * Gives the node a new address for the other nodes, at most 178 times. Its connections with them go silent for good, and never end.
+     * New ones to an old address are accepted, and hear nothing.
+     */
+    public void move(int node) {
+        moves.merge(node, 1, Integer::sum);
+        onLoop(() -> streams.stream()
+                .filter(stream -> isBetweenNodes(stream.link())
+                        && (stream.link().from() == node || stream.link().to() == node))
+                .forEach(stream -> stream.ends().forEach(end -> end.attr(SILENT).set(true))));
+        Map.copyOf(openPorts).forEach((link, ports) -> {
+            if (link.to() == node && isBetweenNodes(link)) {
+                open(link, ports);
+            }
+        });
     }
 
     /** Where a node listens. */
@@ -63,6 +99,8 @@ public final class Links implements AutoCloseable {
 
     /** Lets connections through from this place to these ports of a node. */
     public void open(Link link, Collection<Integer> ports) {
+        String address = currentAddress(link);
+        openPorts.put(link, List.copyOf(ports));
         for (int port : ports) {
             ServerBootstrap listener = new ServerBootstrap()
                     .group(loop)
@@ -72,10 +110,12 @@ public final class Links implements AutoCloseable {
                     .childHandler(new ChannelInitializer<SocketChannel>() {
                         @Override
                         protected void initChannel(SocketChannel caller) {
-                            join(link, caller, port);
+                            if (address.equals(currentAddress(link))) {
+                                join(link, caller, port);
+                            }
                         }
                     });
-            listener.bind(address(link), port).syncUninterruptibly();
+            listener.bind(address, port).syncUninterruptibly();
         }
     }
 
@@ -105,7 +145,12 @@ public final class Links implements AutoCloseable {
 
     private Stream stream(Link link, Channel from, Channel to) {
         boolean ofClients = link.from() == Link.CLIENTS || link.to() == Link.CLIENTS;
-        Stream stream = new Stream(link, () -> condition(link), () -> ofClients ? 0 : distanceNanos, from, to);
+        Stream stream = new Stream(
+                link,
+                () -> from.hasAttr(SILENT) ? Condition.CUT : condition(link),
+                () -> ofClients ? 0 : distanceNanos,
+                from,
+                to);
         streams.add(stream);
         to.closeFuture().addListener(closed -> {
             streams.remove(stream);

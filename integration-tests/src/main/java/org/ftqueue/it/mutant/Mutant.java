@@ -304,6 +304,12 @@ public enum Mutant {
             List.of(FaultKind.HANG_DISK),
             new Patch("ordering/raft/ProgressWatch.java", "handOverIfStalled(division, leader);", "")),
 
+    HURRIES_ELECTIONS(
+            "a candidate waits for votes no longer on slow disks than on fast ones",
+            List.of(FaultKind.SLOW_DISKS),
+            new Patch(
+                    "ordering/raft/rpc/ElectionPace.java", "return Math.max(forOwnDisk, backoffMillis);", "return 0;")),
+
     STAYS_CANDIDATE(
             "a candidate that could not store its vote never holds an election again",
             Collections.nCopies(4, FaultKind.FULL_DISK),

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.ClusterConfig;
@@ -42,22 +43,26 @@ record ClusterLinks(Links links) implements AutoCloseable {
      * @return the JVM option that makes it believe that
      */
     static String writeHosts(Path directory, NodeId node, int nodes) {
-        Path file = directory.resolve(node + ".hosts");
+        Path file = hostsFile(directory, node);
         try {
-            Files.write(file, hosts(node.number(), nodes));
+            Files.write(file, hosts(node.number(), nodes, Links::address));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return "-Djdk.net.hosts.file=" + file;
     }
 
-    private static List<String> hosts(int from, int nodes) throws IOException {
+    static Path hostsFile(Path directory, NodeId node) {
+        return directory.resolve(node + ".hosts");
+    }
+
+    static List<String> hosts(int from, int nodes, Function<Link, String> addresses) throws IOException {
         // With such a file a JVM knows no other names, and some libraries ask for that of their own machine.
         String self = Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
         return IntStream.rangeClosed(0, nodes)
                 .mapToObj(to -> to == 0
                         ? "127.0.0.1 localhost " + self
-                        : Links.address(new Link(from, to)) + " " + Links.name(to))
+                        : addresses.apply(new Link(from, to)) + " " + Links.name(to))
                 .toList();
     }
 

@@ -42,6 +42,8 @@ public record ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebi
         CONTAINER,
         /** A JDWP port on loopback, for {@link Debugger}. */
         DEBUG_PORT,
+        /** Fsyncs that {@link SlowFsyncs} can delay. Needs gcc. */
+        SLOW_FSYNCS,
         /** A port for the SQS protocol. Releases before 0.3.0 refuse its configuration key. */
         SQS_PORT
     }
@@ -171,6 +173,9 @@ public record ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebi
                     id.value());
         }
         List<String> command = new ArrayList<>(has(Own.HOST) ? Hosts.at(id) : List.of());
+        if (has(Own.SLOW_FSYNCS)) {
+            command.addAll(SlowFsyncs.prefix(directory, id));
+        }
         command.addAll(program.nodeCommand(options, "--config", file.toString(), "--id", id.value()));
         if (has(Own.HOST)) {
             // Beyond loopback, and still only on this machine.
