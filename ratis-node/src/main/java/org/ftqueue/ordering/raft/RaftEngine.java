@@ -240,7 +240,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 new LeaderContext(
                         this::membership, this::status, watch, batcher, () -> timer.execute(this::lookAfterPause)),
                 new NewcomerCopy(transfers),
-                new NewcomerPause(indices, submitter, clock, config.electionTimeoutMaxMillis()),
+                new NewcomerPause(indices, submitter, clock, config.electionTimeoutMaxMillis(), events::warning),
                 indices,
                 timer,
                 HEARD_WITHIN_TIMEOUTS * config.electionTimeoutMaxMillis());
