@@ -4,7 +4,7 @@ package org.ftqueue.ordering;
  * One way in which a request would take space, and the queue that is charged for it.
  *
  * @param queueId        0 if no existing queue is charged
- * @param heapBytes      the heap that the queue and its dead letters would hold with the request
+ * @param heapBytes      the heap that the queue, its dead letters, its unfinished batches and its schedules would hold with the request
  * @param diskBytes      the same for the disk
  * @param unacknowledged the queue's leases minus its acknowledgements, those of the request included; only differences matter
  * @param items          how many items the request asks for
@@ -12,7 +12,7 @@ package org.ftqueue.ordering;
 public record Claim(Purpose purpose, int queueId, long heapBytes, long diskBytes, long unacknowledged, int items) {
     /** What the space is for. */
     public enum Purpose {
-        /** New items, messages, accounts or schedules. */
+        /** New items, batches, schedules, messages or accounts. */
         DATA,
         /** The reason of a failure, a result, or the name of a worker. The request also works without it. */
         TEXT,

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.LargestQueues;
 import org.ftqueue.api.SessionId;
 
 /**
@@ -65,7 +64,7 @@ public interface StateMemory {
     List<Claim> claims(Envelope request);
 
     /** Freezes the queues, and returns a computation that passes over all of them. It may run on any thread. */
-    Supplier<LargestQueues> largestQueues();
+    Supplier<SpaceOwner.Largest> largestOwners();
 
     /** Returns whether the caller of a request has any right on a queue, so that a refusal may name it. */
     boolean mayKnow(Envelope request, Label queue);

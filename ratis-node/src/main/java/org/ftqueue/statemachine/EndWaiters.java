@@ -29,8 +29,14 @@ import org.jspecify.annotations.Nullable;
  * and none while no item is awaited. Guarded by the lock of {@link Replica}.
  */
 final class EndWaiters implements EndWatcher {
-    /** Most waits of one node. */
+    /** Most waits of one node, without the reserve. */
     static final int MAX_WAITS = 32_768;
+
+    /** So many further waits are for queues that have few. A wait for a batch counts for the queue of its follow-up. */
+    private static final int RESERVED_WAITS = 4_096;
+
+    /** A queue has few waits while the rest of the reserve is more than so many times their number. */
+    private static final int REST_FOR_FEW_WAITS = 4;
 
     private static final int NO_QUEUE = 0;
 
@@ -42,6 +48,7 @@ final class EndWaiters implements EndWatcher {
     private final Index<ItemId> byItem = new Index<>();
     private final Index<Integer> byQueue = new Index<>();
     private final Index<String> byBatch = new Index<>();
+    private final Map<Integer, Integer> countByOwner = new LinkedHashMap<>();
 
     /** To be woken when the entry has been applied. */
     private final ArrayDeque<Waiting> due = new ArrayDeque<>();
@@ -72,6 +79,9 @@ final class EndWaiters implements EndWatcher {
         /** As it was at the registration. A node that lags may not have had the queue yet. */
         private final int queueId;
 
+        /** The queue that it counts for. */
+        private final int ownerId;
+
         /** The least that was seen: the replicated time of an idle cluster is old. */
         private long lagNanos = lag.lagNanos(host.stampNanos());
 
@@ -80,6 +90,9 @@ final class EndWaiters implements EndWatcher {
             this.wake = wake;
             this.caller = caller;
             this.queueId = queueOf(query);
+            this.ownerId = query instanceof Query.ShowBatch batch
+                    ? queues.idOfFollowUps(batch.name()).orElse(NO_QUEUE)
+                    : queueId;
         }
 
         @Override
@@ -114,14 +127,17 @@ final class EndWaiters implements EndWatcher {
         Query query = decode(encoded);
         if (refusal(query, caller) instanceof Outcome.Rejected refusal) {
             throw new RejectedException(refusal.reason(), refusal.hint());
-        } else if (all.size() >= MAX_WAITS) {
-            throw new RejectedException(
-                    Reason.BUSY,
-                    MAX_WAITS
-                            + " requests wait for items or batches to end at this node, which is the limit; try again later");
         }
         Waiting waiting = new Waiting(query, wake, caller);
+        int own = countByOwner.getOrDefault(waiting.ownerId, 0);
+        if (all.size() >= MAX_WAITS && own * REST_FOR_FEW_WAITS >= MAX_WAITS + RESERVED_WAITS - all.size()) {
+            throw new RejectedException(
+                    Reason.BUSY,
+                    all.size() + " requests wait for items or batches to end at this node, " + own
+                            + " of them for this queue, which is the limit; try again later");
+        }
         all.add(waiting);
+        countByOwner.put(waiting.ownerId, own + 1);
         if (query instanceof Query.Status status) {
             byItem.add(status.id(), waiting);
             byQueue.add(waiting.queueId, waiting);
@@ -159,7 +175,9 @@ final class EndWaiters implements EndWatcher {
     }
 
     private void remove(Waiting waiting) {
-        all.remove(waiting);
+        if (all.remove(waiting)) {
+            countByOwner.computeIfPresent(waiting.ownerId, (owner, count) -> count == 1 ? null : count - 1);
+        }
         if (waiting.query instanceof Query.Status status) {
             byItem.remove(status.id(), waiting);
             byQueue.remove(waiting.queueId, waiting);

@@ -14,11 +14,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.LargestQueues;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.LocalView;
 import org.ftqueue.api.LoginId;
@@ -37,6 +37,7 @@ import org.ftqueue.ordering.Chunks;
 import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
+import org.ftqueue.ordering.SpaceOwner;
 import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.statemachine.chat.ChatStateMachine;
 import org.ftqueue.statemachine.machine.LevelRule;
@@ -226,8 +227,13 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     }
 
     @Override
-    public synchronized Supplier<LargestQueues> largestQueues() {
-        return host.largestQueues();
+    public synchronized Supplier<SpaceOwner.Largest> largestOwners() {
+        return host.largestOwners();
+    }
+
+    /** See {@link StateMachineHost#owners}. */
+    public synchronized Supplier<Stream<SpaceOwner>> owners() {
+        return host.owners();
     }
 
     @Override

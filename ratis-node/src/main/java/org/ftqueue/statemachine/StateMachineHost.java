@@ -10,13 +10,13 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.LargestQueues;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.MemoryFigures;
@@ -30,6 +30,7 @@ import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.NewerVersionException;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
+import org.ftqueue.ordering.SpaceOwner;
 import org.ftqueue.statemachine.access.AccessStateMachine;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.chat.ChatStateMachine;
@@ -37,6 +38,7 @@ import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
+import org.ftqueue.statemachine.queue.view.SpaceRanking;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.Founding;
 import org.ftqueue.wire.LevelCodec;
@@ -474,8 +476,19 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     }
 
     @Override
-    public Supplier<LargestQueues> largestQueues() {
-        return queues.largestQueues();
+    public Supplier<SpaceOwner.Largest> largestOwners() {
+        Supplier<Stream<SpaceOwner>> owners = owners();
+        return () -> SpaceRanking.of(owners.get());
+    }
+
+    /** Returns a computation for any thread, which lists the owners of all {@link #heldBytes} as they are now. */
+    Supplier<Stream<SpaceOwner>> owners() {
+        Supplier<Stream<SpaceOwner>> ofQueues = queues.owners();
+        List<SpaceOwner> others = List.of(
+                SpaceOwner.shared(SpaceOwner.Kind.SESSIONS, sessions.heldBytes()),
+                SpaceOwner.shared(SpaceOwner.Kind.CHAT, chat.heldBytes()),
+                SpaceOwner.shared(SpaceOwner.Kind.ACCESS, access.heldBytes()));
+        return () -> Stream.concat(ofQueues.get(), others.stream());
     }
 
     @Override

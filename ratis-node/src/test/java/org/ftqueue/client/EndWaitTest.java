@@ -302,13 +302,16 @@ class EndWaitTest extends WorkerFixture {
     }
 
     @Test
-    void aNodeRefusesOtherQueriesAndTooManyWaits() {
+    void aNodeRefusesOtherQueriesAndTooManyWaitsOfOneQueue() {
         for (byte[] query : List.of(new byte[0], new byte[] {0x4b}, QueueOps.encode(new Query.Size(QUEUE)))) {
             assertThatThrownBy(() -> register(query)).hasFieldOrPropertyWithValue("reason", Reason.MALFORMED);
         }
         LocalView.Waiter first = register(STATUS);
         IntStream.range(1, 32_768).forEach(i -> register(STATUS));
         assertThatThrownBy(() -> register(STATUS)).hasFieldOrPropertyWithValue("reason", Reason.BUSY);
+        order(new QueueCommand.Create(Label.of("quiet")));
+        register(QueueOps.encode(new Query.Status(QueueRef.of(Label.of("quiet")), FIRST)))
+                .cancel();
         first.cancel();
         register(STATUS);
         acknowledge();

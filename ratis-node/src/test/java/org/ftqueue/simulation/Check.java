@@ -14,9 +14,9 @@ enum Check {
     PROGRESS,
     /** The same while heap or disk are full. */
     PROGRESS_WHEN_FULL,
-    /** Consumers go on in their own way while heap or disk are full, also those that push smaller results. */
+    /** Consumers go on in their own way while heap or disk are full, also those that push smaller results or open batches. */
     CONSUMERS_WHEN_FULL,
-    /** A small queue accepts a few items, whatever the other queues hold. */
+    /** A small queue accepts a few items and a batch, whatever the other queues hold. */
     SMALL_QUEUE_ACCEPTS,
     /** A small queue delivers its items, whatever the other queues hold. */
     SMALL_QUEUE_DELIVERS,
@@ -26,6 +26,8 @@ enum Check {
     EVICTION,
     /** The state fits the heap, and the files fit the disk. Both are free again when all queues are gone. */
     BOUNDS,
+    /** The bytes of all owners add up to the heap that the state takes. */
+    OWNERS,
     /** Without requests, the state does not grow past the heap limit that admitted its items. */
     HEAP_AFTER_TIME,
     /** Beyond the memory for items, only leases take much heap; an item that waits for a time takes 48 bytes. */

@@ -140,6 +140,17 @@ final class Client {
         }
     }
 
+    /** Repeats a command for three seconds while it gets {@code NO_SPACE}, and returns whether it got another answer. */
+    boolean getsSpaceFor(QueueCommand command) {
+        for (int attempt = 0; attempt < 10; attempt++) {
+            if (!isRejected(call(command), Reason.NO_SPACE)) {
+                return true;
+            }
+            world.pass(300);
+        }
+        return false;
+    }
+
     Outcome lastOutcome() {
         return lastOutcome;
     }

@@ -77,7 +77,8 @@ class FullClusterTest {
     void theRefusalNamesTheQueueThatHoldsMost(Resource resource) {
         assertThat(new FullCluster(resource).refusal.hint())
                 .contains("; queue 'jobs' holds most, ")
-                .endsWith("iB of " + resource.name().toLowerCase(Locale.ROOT));
+                .endsWith("iB of " + resource.name().toLowerCase(Locale.ROOT)
+                        + ", mainly in items; consume or purge them");
     }
 
     @ParameterizedTest

@@ -77,9 +77,21 @@ final class Referee {
             checkKept();
             kept = frozen;
         }
+        checkOwners(node);
         byte[] digest = frozen.contentDigest();
         if (!Arrays.equals(digest, digests.computeIfAbsent(index, absent -> digest))) {
             throw new World.Stop(Check.REPLICAS, node.id + " has another state after entry " + index);
+        }
+    }
+
+    private void checkOwners(Node node) {
+        long owned = node.replica
+                .owners()
+                .get()
+                .mapToLong(owner -> owner.bytes(true))
+                .sum();
+        if (owned != node.replica.heldBytes()) {
+            world.violated(Check.OWNERS, "the owners have " + owned + " of " + node.replica.heldBytes() + " bytes");
         }
     }
 

@@ -94,8 +94,9 @@ final class Run {
             SmallQueue early = new SmallQueue(world, cluster, operator, Label.of("small1"));
             SmallQueue late = new SmallQueue(world, cluster, operator, Label.of("small2"));
             BatchUser batches = new BatchUser(world, operator, model);
+            WaysOut waysOut = new WaysOut(world, cluster, operator);
             load();
-            calm();
+            calm(waysOut);
             early.use();
             batches.closeAll();
             letTimePass();
@@ -176,9 +177,10 @@ final class Run {
         actor.proceed();
     }
 
-    private void calm() {
+    private void calm(WaysOut waysOut) {
         phase = "calm";
         world.setFaulty(false);
+        waysOut.use(model.largestQueueBut(Set.of()).orElseThrow());
         actors.forEach(Actor::stop);
         actors.forEach(actor -> actor.client.awaitIdle());
         for (Jobs jobs : conditions.jobs()) {

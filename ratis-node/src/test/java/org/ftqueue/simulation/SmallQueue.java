@@ -1,6 +1,7 @@
 package org.ftqueue.simulation;
 
 import java.util.List;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -22,6 +23,7 @@ final class SmallQueue {
     private final World world;
     private final Cluster cluster;
     private final Client client;
+    private final Label label;
     private final QueueRef queue;
 
     /** Creates the queue and its items. */
@@ -29,6 +31,7 @@ final class SmallQueue {
         this.world = world;
         this.cluster = cluster;
         this.client = client;
+        this.label = label;
         this.queue = QueueRef.of(label);
         client.insist(new QueueCommand.Create(label));
         GROUPS.forEach(group -> client.insist(push(group)));
@@ -38,13 +41,18 @@ final class SmallQueue {
         return new QueueCommand.Push(queue, List.of(Item.of(group)), PushOptions.NONE.inGroup(Label.of(group)));
     }
 
-    /** Leases the first item of each group, and pushes one more. Works once. */
+    /** Leases the first item of each group, pushes one more, and opens a batch. Works once. */
     void use() {
         QueueCommand take = new QueueCommand.Take(List.of(queue), 1, Lease.DEFAULT_MILLIS);
         if (succeeds(take, Check.SMALL_QUEUE_DELIVERS)) {
             succeeds(take, Check.SMALL_QUEUE_DELIVERS);
         }
         succeeds(push("c"), Check.SMALL_QUEUE_ACCEPTS);
+        if (succeeds(
+                new QueueCommand.OpenBatch(new BatchDefinition(label, label, Item.of("d"))),
+                Check.SMALL_QUEUE_ACCEPTS)) {
+            client.insist(new QueueCommand.RemoveBatch(label));
+        }
     }
 
     private boolean succeeds(QueueCommand command, Check check) {

@@ -168,7 +168,12 @@ class JobCommandsIT {
                 .containsEntry("items[].batch", "whole")
                 .containsEntry("items[].attributes.done", "3");
         done("batch remove tree");
-        done("batch remove whole");
+        done("batch open elsewhere --then files x");
+        done("batch open unclosed --then ends x");
+        assertOneLine(2, "either", "batch remove whole --then ends");
+        assertThat(done("batch remove --then ends --yes")).isEqualTo("2\n");
+        assertThat(done("batch list")).contains("elsewhere").doesNotContain("whole", "unclosed");
+        done("batch remove elsewhere");
         assertOneLine(1, "NO_SUCH_BATCH", "batch show tree");
     }
 

@@ -211,7 +211,7 @@ public final class LeaderServices {
         return new NodeSpace(
                 new NodeSpace.Use(held, heap.firstLimitBytes(), heap.reserveBytes()),
                 new NodeSpace.Use(stored, Math.max(0, stored + disk.pushableBytes()), disk.reserveBytes()),
-                admission.refusals().largest());
+                admission.refusals().largest().queues());
     }
 
     /** Closes idle sessions if the heap is short. */

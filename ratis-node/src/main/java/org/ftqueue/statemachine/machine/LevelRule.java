@@ -74,7 +74,20 @@ public enum LevelRule {
     /** A visibility timeout of 0 releases the message in the same entry. Before, its lease expired in the next one. */
     SQS_RELEASE_AT_ONCE(Level.FOURTH, "SQS: the reason of a message returned with a timeout of 0"),
     /** The retention period removes ready tracked items without loading them. */
-    SQS_RETENTION_WITHOUT_LOADS(Level.FOURTH);
+    SQS_RETENTION_WITHOUT_LOADS(Level.FOURTH),
+
+    /** The run of a unique schedule is skipped only for its own previous run, and replacing that run needs {@code manage}. */
+    SCHEDULE_OWNS_ITS_KEY(Level.FIFTH, "a client's push with the unique key of a schedule"),
+    /** A push that replaces a waiting item is checked against the limit on bytes only. */
+    REPLACE_IGNORES_ITEM_LIMIT(Level.FIFTH, "`--replace` with a longer body"),
+    /** A close or an equal open gives a batch the caller's rights as soon as its creator has lost them. Before, it had to be blocked. */
+    BATCH_ADOPTED_BEFORE_BLOCKED(Level.FIFTH, "`batch close`, if the creator has lost its rights"),
+    /** An acknowledgement whose result has no space keeps the done item. */
+    DONE_ITEM_KEPT_WITHOUT_RESULT(Level.FIFTH, "an acknowledgement whose result has no space"),
+    /** Dead letters whose batches have ended share one count. */
+    ENDED_BATCHES_LEAVE_LEDGER(Level.FIFTH, "dead letters of batches that have ended"),
+    /** The late delete of a dead letter is an acknowledgement in the queue that delivered it, and counts as done in its batch. */
+    SQS_LATE_DELETE_COUNTS_AT_SOURCE(Level.FIFTH, "SQS: the late delete of a dead letter");
 
     private final int firstLevel;
     private final @Nullable String upgradeNote;

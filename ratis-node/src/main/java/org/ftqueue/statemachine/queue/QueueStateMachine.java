@@ -4,16 +4,16 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
-import org.ftqueue.api.LargestQueues;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -32,6 +32,7 @@ import org.ftqueue.ordering.ChunkOwner;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.ReplicatedStateMachine;
+import org.ftqueue.ordering.SpaceOwner;
 import org.ftqueue.schedule.Step;
 import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.statemachine.access.Permissions;
@@ -68,6 +69,7 @@ import org.ftqueue.statemachine.queue.state.Batch;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.EndWatcher;
+import org.ftqueue.statemachine.queue.state.EndedBatches;
 import org.ftqueue.statemachine.queue.state.QueueChanges;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
@@ -82,8 +84,8 @@ import org.ftqueue.statemachine.queue.view.OutcomeCounts;
 import org.ftqueue.statemachine.queue.view.Queries;
 import org.ftqueue.statemachine.queue.view.QueueCounts;
 import org.ftqueue.statemachine.queue.view.QueueListing;
+import org.ftqueue.statemachine.queue.view.QueueOwners;
 import org.ftqueue.statemachine.queue.view.QueueRanking;
-import org.ftqueue.statemachine.queue.view.SpaceRanking;
 import org.ftqueue.statemachine.queue.view.StaleTops;
 import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.WireException;
@@ -145,10 +147,10 @@ public final class QueueStateMachine implements StateMachine {
         DeadLetters deadLetters = new DeadLetters(queues);
         this.deliveries = new Deliveries(queues, bookkeeping, deadLetters);
         this.expiries = new Expiries(bookkeeping, deadLetters, new Failures(queues));
-        Batches batches = new Batches(queues);
-        this.pushes = new Pushes(queues, store, bookkeeping, batches);
-        this.followUps = new FollowUps(queues, bookkeeping, pushes);
+        Batches batches = new Batches(queues, creator -> creators.apply(creator));
         this.scheduled = new ScheduledPushes(queues, handlers);
+        this.pushes = new Pushes(queues, store, bookkeeping, batches, scheduled);
+        this.followUps = new FollowUps(queues, bookkeeping, pushes);
         this.tasks = new SqsTasks(queues, bookkeeping, cursor, pushes, sqs);
         Takes takes = new Takes(queues, cursor);
         this.sends = new SqsSends(queues, pushes, sqs);
@@ -187,7 +189,11 @@ public final class QueueStateMachine implements StateMachine {
     public void setLevel(Level level) {
         boolean hadAges = queues.follows(LevelRule.ITEM_AGES);
         boolean hadIds = queues.follows(LevelRule.ITEM_RECORDS);
+        boolean forgotBatches = queues.follows(LevelRule.ENDED_BATCHES_LEAVE_LEDGER);
         queues.setLevel(level);
+        if (queues.follows(LevelRule.ENDED_BATCHES_LEAVE_LEDGER) && !forgotBatches) {
+            EndedBatches.forgetAll(queues);
+        }
         if (queues.follows(LevelRule.ITEM_AGES) && !hadAges) {
             queues.noteAges(nowNanos);
         }
@@ -390,10 +396,18 @@ public final class QueueStateMachine implements StateMachine {
         return Claims.of(request, queues, scheduled, nowNanos);
     }
 
-    /** Returns a computation for any thread, which ranks the queues as they are now. */
-    public Supplier<LargestQueues> largestQueues() {
-        NavigableMap<Integer, QueueView> frozen = queues.freezeWithDone();
-        return () -> SpaceRanking.of(frozen);
+    /** Returns a computation for any thread, which lists the owners of all {@link #heldBytes} as they are now. */
+    public Supplier<Stream<SpaceOwner>> owners() {
+        QueueOwners frozen = QueueOwners.of(queues, scheduled.heldBytes());
+        SpaceOwner timers = SpaceOwner.shared(SpaceOwner.Kind.TIMERS, bookkeeping.heldBytes());
+        SpaceOwner tokens = SpaceOwner.shared(SpaceOwner.Kind.TOKENS, sqs.heldBytes());
+        return () -> Stream.concat(frozen.get(), Stream.of(timers, tokens));
+    }
+
+    /** Returns the queue of a batch's follow-up, if both exist. */
+    public OptionalInt idOfFollowUps(Label name) {
+        Batch batch = queues.batches().get(name);
+        return batch == null ? OptionalInt.empty() : idOf(QueueRef.of(batch.queue()));
     }
 
     @Override
@@ -506,7 +520,7 @@ public final class QueueStateMachine implements StateMachine {
     public long heldBytes() {
         return queues.heldBytes()
                 + bookkeeping.heldBytes()
-                + scheduled.heldBytes()
+                + scheduled.heldBytes().total()
                 + queues.batches().heldBytes()
                 + sqs.heldBytes();
     }

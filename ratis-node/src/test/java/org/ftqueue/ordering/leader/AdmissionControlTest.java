@@ -18,13 +18,13 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.api.QueueSpace;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.UserName;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.Claim;
+import org.ftqueue.ordering.SpaceOwner;
 import org.ftqueue.ordering.StateMemory;
 import org.ftqueue.ordering.leader.admission.AdmissionControl;
 import org.ftqueue.ordering.leader.admission.EntryAdmission;
@@ -65,6 +65,7 @@ class AdmissionControlTest {
 
     private long freeMebibytes = 1_000;
     private long heldMebibytes;
+    private boolean sessionsHoldMost;
 
     private MajoritySpace followers = MajoritySpace.UNKNOWN;
     private final PressureGauge gauge = new PressureGauge(
@@ -104,9 +105,11 @@ class AdmissionControlTest {
         }
 
         @Override
-        public Supplier<LargestQueues> largestQueues() {
-            List<QueueSpace> queues = List.of(new QueueSpace(Label.of("secret"), 1, 1));
-            return () -> new LargestQueues(queues, queues);
+        public Supplier<SpaceOwner.Largest> largestOwners() {
+            SpaceOwner secret = new SpaceOwner(
+                    Optional.of(Label.of("secret")), List.of(SpaceOwner.Part.inHeap(SpaceOwner.Kind.ITEMS, 1)));
+            SpaceOwner owner = sessionsHoldMost ? SpaceOwner.shared(SpaceOwner.Kind.SESSIONS, 300 * MEBIBYTE) : secret;
+            return () -> new SpaceOwner.Largest(owner, owner, new LargestQueues(List.of(), List.of()));
         }
 
         @Override
@@ -219,6 +222,17 @@ class AdmissionControlTest {
 
         heldMebibytes = 449;
         assertRefused(List.of(), "");
+    }
+
+    @Test
+    void aHolderThatIsNoQueueIsNamedToEveryCaller() {
+        heldMebibytes = 450;
+        sessionsHoldMost = true;
+
+        assertThat(refusal(ADDING.get(1)))
+                .get()
+                .asString()
+                .contains("; sessions hold most, 300 MiB of heap; 'ftq session list'");
     }
 
     private void assertRefused(List<Envelope> refused, String why) {

@@ -29,7 +29,7 @@ class FullClusterPageTest {
 
     private static String reserveTable() {
         List<Rule> rules = List.of(
-                probed("pushes, new batches and runs of schedules", Purpose.DATA),
+                probed("pushes, new batches and schedules, and the runs of schedules", Purpose.DATA),
                 probed("storing failure reasons, worker names and [results](results.md)", Purpose.TEXT),
                 probed("new queues", Purpose.NEW_QUEUE),
                 everywhere("leases beyond [the window](#failing-workers)", Threshold.UNPACED_LEASES),
@@ -39,7 +39,7 @@ class FullClusterPageTest {
                         fraction(Threshold.SEARCHES)),
                 probed("moves and retries; a worker's pushes that are longer than its job", Purpose.REWRITE),
                 probed("a worker's pushes with a key, a delay or a time to live", Purpose.RESULT_RECORDS),
-                everywhere("pushes and new batches of small queues", Threshold.SMALL_QUEUES),
+                everywhere("pushes, new batches and schedules of small queues too", Threshold.SMALL_QUEUES),
                 probed("deleting items that were never leased and have no delay or time to live", Purpose.GAPS),
                 probed("leasing such items, in any queue", Purpose.FIRST_LEASES));
         return "| what stops in large queues | at this part of the disk's reserve | of the heap's |\n|---|---|---|\n"
@@ -78,7 +78,7 @@ class FullClusterPageTest {
                 | free space, as a part of `keepFreeMebibytes` | a leader | a follower |
                 |---|---|---|
                 | below %s | asks another node to lead, and serves consumers meanwhile | refuses entries, unless the others have committed nothing without it for a second |
-                | below %s | accepts only purge and destroy, and evicts done items | |
+                | below %s | accepts only purge, destroy and the removal of batches and schedules; evicts done items | |
                 | below %s | rejects all requests | refuses all entries, and stops compacting its chunk files |
                 | below %s | | refuses a snapshot of the leader |
                 | below %s | does not start | does not start |

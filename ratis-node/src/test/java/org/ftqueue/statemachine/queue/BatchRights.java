@@ -112,7 +112,8 @@ final class BatchRights {
         if (batch == null
                 || (lends
                         && (batch.state() == BatchInfo.State.BLOCKED
-                                || creators.get(name).equals(Identity.UNKNOWN)))) {
+                                || creators.get(name).equals(Identity.UNKNOWN)
+                                || (batch.followUp().isEmpty() && !has(creators.get(name), Right.PUSH, name))))) {
             creators.put(name, caller);
         }
     }

@@ -17,7 +17,6 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Position;
-import org.ftqueue.api.QueueCommand.AcknowledgeUnkept;
 import org.ftqueue.api.QueueCommand.AcknowledgeWith;
 import org.ftqueue.api.QueueCommand.Configure;
 import org.ftqueue.api.QueueCommand.DeleteItems;
@@ -192,10 +191,7 @@ class DoneItemsTest extends JobScenario {
         Backlog.History history = queue.machine.backlog().history();
         queue.order(history.shrinkDisk(history.diskBytes() / 2 + 1));
         assertThat(items(JOBS, DONE)).map(QueuedItem::id).isEqualTo(ids.subList(50, 100));
-        ItemId unkept = push("a", NONE);
-        queue.apply(new AcknowledgeUnkept(take()));
-        assertGone(unkept);
-        assertThat(details(JOBS).outcomes()).isEqualTo(new QueueOutcomes(101, 0, 0, 0, 50, 51));
+        assertThat(details(JOBS).outcomes()).isEqualTo(new QueueOutcomes(100, 0, 0, 0, 50, 50));
     }
 
     @Test

@@ -15,10 +15,12 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.PushOptions;
@@ -54,6 +56,9 @@ public final class FollowingModel {
     private final ModelState state = model.state;
     private final SqsModel sqs = new SqsModel(model);
     private final Map<String, Added> schedules = new TreeMap<>();
+
+    /** By the name of a unique schedule, the item of its last run. */
+    private final Map<String, ItemId> lastRuns = new TreeMap<>();
 
     /** By queue id, the number of held-back items at which the leader has stopped the search; 0 once it may go on. */
     private final Map<Integer, Long> searchLimits = new TreeMap<>();
@@ -121,7 +126,12 @@ public final class FollowingModel {
         narrowed(step, reply)
                 .ifPresent(exact -> compare(step, new Outcome.Applied(Position.NONE, reply), model.apply(exact)));
         if (step instanceof QueueCommand.AddSchedule add && QueueReplies.decodeNumber(reply) == 1) {
-            schedules.put(add.schedule().name(), new Added(add.schedule(), state.nowNanos, new TreeSet<>()));
+            Added old =
+                    schedules.put(add.schedule().name(), new Added(add.schedule(), state.nowNanos, new TreeSet<>()));
+            if (old == null
+                    || !old.definition().timetable().equals(add.schedule().timetable())) {
+                lastRuns.remove(add.schedule().name());
+            }
         } else if (step instanceof QueueCommand.RemoveSchedule remove) {
             schedules.remove(remove.name());
         }
@@ -215,12 +225,30 @@ public final class FollowingModel {
                     .options()
                     .withAttribute(ScheduleDefinition.NAME_ATTRIBUTE, step.name())
                     .withAttribute(ScheduleDefinition.DUE_ATTRIBUTE, due.toString());
+            if (state.level.isAtLeast(Level.FIFTH)
+                    && added.definition().equals(added.definition().unique())) {
+                holderOfKey(added.definition())
+                        .filter(item -> !item.id.equals(lastRuns.get(step.name())))
+                        .ifPresent(item -> item.unique = Optional.empty());
+            }
             model.apply(new QueueCommand.Push(
                     QueueRef.of(added.definition().queue()),
                     List.of(added.definition().item()),
                     options));
+            lastRuns.compute(
+                    step.name(),
+                    (name, before) ->
+                            holderOfKey(added.definition()).map(item -> item.id).orElse(null));
             seen.add("scheduled push");
         }
+    }
+
+    private Optional<ModelItem> holderOfKey(ScheduleDefinition schedule) {
+        return Optional.ofNullable(state.find(QueueRef.of(schedule.queue()))).stream()
+                .flatMap(queue -> queue.items.stream())
+                .filter(item -> item.unique.isPresent()
+                        && item.unique.equals(schedule.options().unique()))
+                .findFirst();
     }
 
     /** Follows a command for the backlog. Only an eviction changes what clients see. */

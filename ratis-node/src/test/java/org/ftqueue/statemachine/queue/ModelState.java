@@ -71,8 +71,15 @@ final class ModelState {
 
     boolean fits(ModelQueue queue, long items, long bytes) {
         return isWithin(queue.items.size() + items, limits.maxItemsPerQueue(), queue.settings.maxItems())
-                && isWithin(
-                        ModelQueue.bytes(queue.items) + bytes, limits.maxBytesPerQueue(), queue.settings.maxBytes());
+                && fitsBytes(queue, bytes);
+    }
+
+    boolean fitsReplacement(ModelQueue queue, long moreBytes) {
+        return level.isAtLeast(Level.FIFTH) ? fitsBytes(queue, moreBytes) : fits(queue, 0, moreBytes);
+    }
+
+    private boolean fitsBytes(ModelQueue queue, long bytes) {
+        return isWithin(ModelQueue.bytes(queue.items) + bytes, limits.maxBytesPerQueue(), queue.settings.maxBytes());
     }
 
     private static boolean isWithin(long amount, long ofCluster, long ofQueue) {
@@ -107,13 +114,13 @@ final class ModelState {
         items.forEach(batches::consumed);
     }
 
-    /** Returns whether the item is kept. */
+    /** Returns whether the item is kept as the worker asked. */
     boolean acknowledge(ModelQueue queue, ModelItem item, QueueCommand.Settlement how) {
         consume(queue, List.of(item));
         queue.acknowledged += counted();
         if (queue.settings.keepDoneMillis() == 0) {
             return false;
-        } else if (how instanceof QueueCommand.AcknowledgeUnkept) {
+        } else if (how instanceof QueueCommand.AcknowledgeUnkept && !level.isAtLeast(Level.FIFTH)) {
             queue.done.countUnkept();
             return false;
         }
@@ -123,7 +130,7 @@ final class ModelState {
                 nowMillis(),
                 dayMillis,
                 how instanceof QueueCommand.AcknowledgeWith with ? Optional.of(with.result()) : Optional.empty()));
-        return true;
+        return !(how instanceof QueueCommand.AcknowledgeUnkept);
     }
 
     void evict(BacklogCommand.Evict evict) {

@@ -321,7 +321,7 @@ public final class QueueModel {
         long moreBytes = duplicate.bytes() - waiting.bytes();
         if (options.batch().isPresent() && itsBatch.isPresent() && !itsBatch.equals(options.batch())) {
             return Expected.refusal(Reason.BATCH_CONFLICT);
-        } else if (options.replace() && moreBytes > 0 && !state.fits(queue, 0, moreBytes)) {
+        } else if (options.replace() && moreBytes > 0 && !state.fitsReplacement(queue, moreBytes)) {
             return Expected.refusal(Reason.LIMIT_EXCEEDED);
         } else if (options.replace()) {
             waiting.setContent(duplicate.body, duplicate.attributes);

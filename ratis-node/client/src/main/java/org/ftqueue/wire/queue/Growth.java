@@ -3,6 +3,7 @@ package org.ftqueue.wire.queue;
 import java.util.List;
 import java.util.function.Function;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
@@ -34,9 +35,12 @@ public record Growth(
     /** The growth of an operation that leaves the size of the state as it is. */
     static final Growth NONE = of(Kind.KEEPS, 0);
 
+    /** About the heap of an unfinished batch or of a schedule, without its item. */
+    private static final int RECORD_BYTES = 1_500;
+
     /** What becomes of stored items and queues. */
     public enum Kind {
-        /** Removes all items of a queue, and reads none. */
+        /** Removes all items of a queue, a batch or a schedule, and reads no item. */
         CLEARS,
         /** Removes a leased item, which frees more than its answer takes. */
         FREES,
@@ -64,6 +68,11 @@ public record Growth(
 
     static Growth adds(QueueRef queue, long bytes, int itemRecords, int records, int otherBytes) {
         return new Growth(Kind.ADDS, List.of(queue), 0, itemRecords, records, otherBytes, bytes, null, List.of());
+    }
+
+    /** A batch or a schedule counts as a push to its queue, of its item and its records. */
+    static Growth addsRecord(Label queue, byte[] item) {
+        return adds(QueueRef.of(queue), (long) RECORD_BYTES + item.length, 0, 2, RECORD_BYTES);
     }
 
     static Growth delivers(List<QueueRef> queues, int count, boolean leases, int otherBytes) {

@@ -44,7 +44,7 @@ public final class JobOps {
             (out, open) -> BatchCodec.definition(out, open.batch()),
             in -> new OpenBatch(BatchCodec.definition(in)),
             QueueReplies::decodeNumber,
-            Growth.always(Growth.Kind.ADDS, 2),
+            open -> Growth.addsRecord(open.batch().queue(), open.batch().item()),
             (open, payload) ->
                     open.batch() + (payload ? ": " + Item.text(open.batch().item()) : ""));
 
@@ -63,7 +63,7 @@ public final class JobOps {
             (out, remove) -> out.bytes8(remove.name().utf8()),
             in -> new RemoveBatch(label(in)),
             reply -> null,
-            remove -> Growth.NONE,
+            Growth.always(Growth.Kind.CLEARS, 0),
             (remove, payload) -> "'" + remove.name() + "'");
 
     public static final Op<Query.Status, QueuedItem> STATUS = new Op<>(

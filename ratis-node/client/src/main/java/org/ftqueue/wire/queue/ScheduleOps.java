@@ -1,8 +1,7 @@
 package org.ftqueue.wire.queue;
 
 import static org.ftqueue.api.Level.THIRD;
-import static org.ftqueue.wire.queue.Growth.Kind.ADDS;
-import static org.ftqueue.wire.queue.Growth.Kind.KEEPS;
+import static org.ftqueue.wire.queue.Growth.Kind.CLEARS;
 import static org.ftqueue.wire.queue.Growth.always;
 
 import org.ftqueue.api.QueueCommand;
@@ -19,7 +18,7 @@ public final class ScheduleOps {
             ScheduleCodec::write,
             ScheduleCodec::readAdd,
             Rows.NUMBER,
-            always(ADDS, 1),
+            add -> Growth.addsRecord(add.schedule().queue(), add.schedule().item()),
             ScheduleCodec::text));
 
     public static final Op<QueueCommand.RemoveSchedule, Void> REMOVE_SCHEDULE = ROWS.command(
@@ -28,7 +27,7 @@ public final class ScheduleOps {
             (out, remove) -> out.text8(remove.name()),
             in -> new QueueCommand.RemoveSchedule(in.text8("name")),
             Rows.NOTHING,
-            always(KEEPS, 0),
+            always(CLEARS, 0),
             (remove, payload) -> "'" + remove.name() + "'");
 
     public static final Op<Query.ListSchedules, ScheduleInfo.Page> LIST_SCHEDULES = ROWS.query(

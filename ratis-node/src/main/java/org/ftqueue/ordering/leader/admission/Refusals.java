@@ -1,20 +1,18 @@
 package org.ftqueue.ordering.leader.admission;
 
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Envelope;
-import org.ftqueue.api.LargestQueues;
 import org.ftqueue.api.Outcome;
-import org.ftqueue.api.QueueSpace;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.Clock;
 import org.ftqueue.ordering.Claim;
+import org.ftqueue.ordering.SpaceOwner;
 import org.ftqueue.ordering.StateMemory;
 import org.ftqueue.ordering.space.Pressure;
 import org.ftqueue.ordering.space.Reserve;
 import org.jspecify.annotations.Nullable;
 
-/** Words the refusals for lack of space, each with the queue that holds most. Thread-safe. */
+/** Words the refusals for lack of space, each with the owner that holds most. Thread-safe. */
 public final class Refusals {
     static final EntryAdmission.Refuse SPILLING = busy("items are being moved to disk");
 
@@ -25,7 +23,7 @@ public final class Refusals {
 
     private final StateMemory state;
     private final Clock clock;
-    private @Nullable LargestQueues largest;
+    private SpaceOwner.@Nullable Largest largest;
     private long renewNanos;
 
     Refusals(StateMemory state, Clock clock) {
@@ -52,29 +50,21 @@ public final class Refusals {
                 : of(request, reserve.resource(), reserve.description() + "; " + consequence);
     }
 
-    /** Refuses a request for this cause, and names the queue that holds most of a resource if the caller may know it. */
+    /** Refuses a request for this cause, and names the owner that holds most of a resource if the caller may know it. */
     EntryAdmission.Refuse of(Envelope request, Reserve.Resource resource, String cause) {
         boolean heap = resource == Reserve.Resource.HEAP;
-        List<QueueSpace> queues = heap ? largest().byHeap() : largest().byDisk();
-        String holder = queues.stream()
-                .limit(1)
-                .filter(queue -> state.mayKnow(request, queue.label()))
-                .map(queue -> "; queue '" + queue.label() + "' holds most, "
-                        + size(heap ? queue.heapBytes() : queue.diskBytes()) + (heap ? " of heap" : " of disk"))
-                .findFirst()
-                .orElse("");
-        return new EntryAdmission.Refuse(Outcome.rejected(Reason.NO_SPACE, cause + holder));
+        SpaceOwner owner = heap ? largest().ofHeap() : largest().ofDisk();
+        boolean named =
+                owner.queue().map(queue -> state.mayKnow(request, queue)).orElse(true);
+        return new EntryAdmission.Refuse(
+                Outcome.rejected(Reason.NO_SPACE, named ? cause + "; " + owner.describe(heap) : cause));
     }
 
-    private static String size(long bytes) {
-        return bytes < 1 << 20 ? (bytes >> 10) + " KiB" : (bytes >> 20) + " MiB";
-    }
-
-    /** Returns the queues that hold most, as they were about a second ago. */
-    public synchronized LargestQueues largest() {
+    /** Returns the owners that hold most, as they were about a second ago. */
+    public synchronized SpaceOwner.Largest largest() {
         long nowNanos = clock.monotonicNanos();
         if (largest == null || nowNanos - renewNanos >= 0) {
-            largest = state.largestQueues().get();
+            largest = state.largestOwners().get();
             renewNanos = nowNanos + Math.max(SHORTEST_NANOS, SHARE * (clock.monotonicNanos() - nowNanos));
         }
         return largest;

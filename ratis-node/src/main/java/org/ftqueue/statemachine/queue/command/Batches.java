@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Identity;
@@ -14,8 +15,11 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.access.Permissions;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.state.Batch;
 import org.ftqueue.statemachine.queue.state.BatchTable;
+import org.ftqueue.statemachine.queue.state.EndedBatches;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -27,11 +31,14 @@ import org.jspecify.annotations.Nullable;
 /** Handles the commands that open, close and remove batches, and says who may add members. Rights are those on the follow-up's queue. */
 public final class Batches {
     private final QueueTable queues;
+    private final Function<Identity, Permissions> rights;
 
     /** The batches of the members that the running transaction acknowledges; it may add to them. */
     private Set<Long> ofWorker = Collections.emptySet();
 
-    public Batches(QueueTable queues) {
+    /** {@code rights} returns what the creator of a batch may do now. */
+    public Batches(QueueTable queues, Function<Identity, Permissions> rights) {
+        this.rights = rights;
         this.queues = queues;
     }
 
@@ -128,13 +135,20 @@ public final class Batches {
     }
 
     /** A batch whose creator has lost its rights, or came before access control, gets those of a caller who may push its follow-up. */
-    private static Batch adopted(Batch batch, Handler.Call call) {
+    private Batch adopted(Batch batch, Handler.Call call) {
         Identity caller = call.caller().identity();
-        boolean needsRights =
-                batch.state() == BatchInfo.State.BLOCKED || batch.creator().equals(Identity.UNKNOWN);
+        boolean needsRights = batch.state() == BatchInfo.State.BLOCKED
+                || batch.creator().equals(Identity.UNKNOWN)
+                || hasLostRights(batch);
         return needsRights && !caller.equals(Identity.UNKNOWN) && call.caller().has(Right.PUSH, batch.queue())
                 ? batch.withCreator(caller.withoutKey())
                 : batch;
+    }
+
+    private boolean hasLostRights(Batch batch) {
+        return queues.follows(LevelRule.BATCH_ADOPTED_BEFORE_BLOCKED)
+                && batch.ending() == null
+                && !rights.apply(batch.creator()).has(Right.PUSH, batch.queue());
     }
 
     private Result close(Handler.Call call, Label name) {
@@ -155,6 +169,7 @@ public final class Batches {
         }
         int dropped = batch.state() == BatchInfo.State.FINISHED ? 0 : 1;
         queues.setBatches(queues.batches().without(batch).plus(batch.plan().parentId(), -dropped, 0, dropped));
+        EndedBatches.forget(queues, batch);
         queues.watcher().batchEnded(name);
         return Result.DONE;
     }

@@ -21,6 +21,11 @@ final class Capacity {
                     RejectionHints.of(
                             new QueueFull(queue.label().toString(), false, queue.itemCount(), maxItems, added)));
         }
+        return bytesRefusal(queues, queue, bytes);
+    }
+
+    /** Returns null if so many more bytes fit the queue. */
+    static @Nullable Result bytesRefusal(QueueTable queues, QueueView queue, long bytes) {
         long maxBytes =
                 lower(queues.limits().maxBytesPerQueue(), queue.settings().maxBytes());
         if (queue.bytes() + bytes > maxBytes) {

@@ -170,7 +170,7 @@ public final class Deliveries {
         if (item == null) {
             return lost(lease);
         } else if (result.isEmpty()) {
-            done.acknowledgeUnkept(queues.write(lease.queueId()), item);
+            done.acknowledgeUnkept(queues.write(lease.queueId()), item, stampNanos);
             return Result.number(0);
         }
         return Result.number(done.acknowledge(queues.write(lease.queueId()), item, result, stampNanos) ? 1 : 0);

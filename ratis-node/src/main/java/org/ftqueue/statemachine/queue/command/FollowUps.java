@@ -14,6 +14,7 @@ import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.queue.state.Batch;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
+import org.ftqueue.statemachine.queue.state.EndedBatches;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.wire.queue.ItemCodec;
 
@@ -75,6 +76,7 @@ public final class FollowUps {
             queues.setBatches(queues.batches().plus(parentId, -1, 0, 0));
         }
         queues.setBatches(queues.batches().with(after).withFinishedAtMost(BatchDefinition.MAX_BATCHES));
+        EndedBatches.forget(queues, batch);
         if (after.state() != batch.state()) {
             queues.watcher().batchEnded(batch.name());
         }

@@ -44,8 +44,11 @@ public final class Pushes {
     private final ItemStore store;
     private final Bookkeeping bookkeeping;
     private final Batches batches;
+    private final ScheduledPushes schedules;
 
-    public Pushes(QueueTable queues, ItemStore store, Bookkeeping bookkeeping, Batches batches) {
+    public Pushes(
+            QueueTable queues, ItemStore store, Bookkeeping bookkeeping, Batches batches, ScheduledPushes schedules) {
+        this.schedules = schedules;
         this.batches = batches;
         this.queues = queues;
         this.store = store;
@@ -118,7 +121,11 @@ public final class Pushes {
         if (waiting == null) {
             return store(queue, stampNanos, push, large, answersIds, batchId);
         }
-        refusal = limitRefusal(queue, push);
+        if (options.replace() && schedules.isRun(options, queue.idOf(waiting))) {
+            QueueAccess access = new QueueAccess(queues, call.caller());
+            refusal = access.denial(access.needs(Right.MANAGE, push.queue()));
+        }
+        refusal = refusal != null ? refusal : limitRefusal(queue, push);
         refusal = refusal != null
                 ? refusal
                 : new UniquePushes(queues, store)

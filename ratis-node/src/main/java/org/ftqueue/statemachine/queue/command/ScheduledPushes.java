@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.ftqueue.api.Identity;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.Pushed;
 import org.ftqueue.api.QueueCommand;
@@ -24,10 +26,14 @@ import org.ftqueue.schedule.Step;
 import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.HeapSize;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.machine.TextSize;
 import org.ftqueue.statemachine.queue.items.Group;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
+import org.ftqueue.statemachine.queue.state.BytesByQueue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -41,6 +47,9 @@ public final class ScheduledPushes {
     private static final int RUN_BYTES = 112;
     private static final int OPTIONS_BYTES = 200;
 
+    /** Begins the key of {@link ScheduleDefinition#unique}. */
+    private static final String KEY_PREFIX = "schedule:";
+
     private static final Result NO_TIME_OF_DAY =
             new Result.Rejected(Reason.NOT_YET, "only a Raft cluster at level 3 has a time of day, and so schedules");
 
@@ -48,7 +57,7 @@ public final class ScheduledPushes {
     private final Handlers handlers;
 
     private TreePMap<String, StoredSchedule> byName = TreePMap.empty();
-    private long heldBytes;
+    private BytesByQueue heldBytes = BytesByQueue.NONE;
 
     public ScheduledPushes(QueueTable queues, Handlers handlers) {
         this.queues = queues;
@@ -147,7 +156,7 @@ public final class ScheduledPushes {
                             "there is no schedule '" + remove.name() + "'; 'ftq schedule list' shows them");
         }
         byName = byName.minus(remove.name());
-        heldBytes -= heldBytes(old);
+        count(old, -1);
         return Result.DONE;
     }
 
@@ -172,6 +181,7 @@ public final class ScheduledPushes {
             return Result.number(0);
         }
         Instant due = Instant.ofEpochMilli(step.run().get().toMillis());
+        reclaimKey(schedule, stampNanos);
         Result result =
                 push(schedule.definition(), due, new Handler.Call(stampNanos, rights.apply(schedule.creator())));
         if (result instanceof Result.Rejected refusal) {
@@ -186,6 +196,36 @@ public final class ScheduledPushes {
                 new ScheduleInfo.Run(due, Optional.of(pushed.ids().get(0)), "");
         put(schedule.after(step, pushed.ready() == QueueCommand.STORED_BEFORE ? Optional.empty() : Optional.of(run)));
         return Result.number(0);
+    }
+
+    /** Takes the schedule's key from an item that a client has pushed with it, which could otherwise stand in for every run. */
+    private void reclaimKey(StoredSchedule schedule, long stampNanos) {
+        PushOptions options = schedule.definition().options();
+        QueueView queue = queues.read(QueueRef.of(schedule.definition().queue()));
+        StoredItem waiting = queue == null ? null : UniquePushes.waiting(queue, options, stampNanos);
+        if (queue != null
+                && waiting != null
+                && schedule.equals(ownerOfKey(options))
+                && !isLastRun(schedule, queue.idOf(waiting))) {
+            queues.write(queue).releaseUniqueKey(waiting);
+        }
+    }
+
+    /** Returns whether the item that waits with the unique key of these options is the run of a schedule. */
+    boolean isRun(PushOptions options, ItemId waiting) {
+        StoredSchedule schedule = ownerOfKey(options);
+        return schedule != null && isLastRun(schedule, waiting);
+    }
+
+    private @Nullable StoredSchedule ownerOfKey(PushOptions options) {
+        String key = options.unique().map(Label::toString).orElse("");
+        return key.startsWith(KEY_PREFIX) && queues.follows(LevelRule.SCHEDULE_OWNS_ITS_KEY)
+                ? byName.get(key.substring(KEY_PREFIX.length()))
+                : null;
+    }
+
+    private static boolean isLastRun(StoredSchedule schedule, ItemId item) {
+        return schedule.last().flatMap(ScheduleInfo.Run::item).equals(Optional.of(item));
     }
 
     private Result push(ScheduleDefinition definition, Instant due, Handler.Call call) {
@@ -204,7 +244,14 @@ public final class ScheduledPushes {
         // Without the old entry, whose key would keep a second copy of the name.
         byName = byName.minus(schedule.definition().name())
                 .plus(schedule.definition().name(), schedule);
-        heldBytes += heldBytes(schedule) - (old == null ? 0 : heldBytes(old));
+        if (old != null) {
+            count(old, -1);
+        }
+        count(schedule, 1);
+    }
+
+    private void count(StoredSchedule schedule, int sign) {
+        heldBytes = heldBytes.plus(schedule.definition().queue(), sign * heldBytes(schedule));
     }
 
     /** Returns all schedules in the order of their names. Later changes do not show, so any thread may keep them. */
@@ -219,10 +266,11 @@ public final class ScheduledPushes {
 
     public void clear() {
         byName = TreePMap.empty();
-        heldBytes = 0;
+        heldBytes = BytesByQueue.NONE;
     }
 
-    public long heldBytes() {
+    /** Returns the bytes of heap that the schedules take, by their queues. */
+    public BytesByQueue heldBytes() {
         return heldBytes;
     }
 

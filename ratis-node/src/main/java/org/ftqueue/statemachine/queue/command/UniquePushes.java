@@ -3,6 +3,7 @@ package org.ftqueue.statemachine.queue.command;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
@@ -55,7 +56,7 @@ record UniquePushes(QueueTable queues, ItemStore store) {
         long ties = batchId == 0 ? extras.ties() : Ties.toBatch(batchId) | Ties.UNIQUE;
         if (options.replace()) {
             int moreBytes = stored.length - item.body().length();
-            Result refusal = moreBytes > 0 ? Capacity.refusal(queues, queue, 0, moreBytes) : null;
+            Result refusal = moreBytes > 0 ? growthRefusal(queue, moreBytes) : null;
             if (refusal != null) {
                 return refusal;
             }
@@ -66,5 +67,11 @@ record UniquePushes(QueueTable queues, ItemStore store) {
             queue.replace(item, item.with(extras.withTies(ties)));
         }
         return null;
+    }
+
+    private @Nullable Result growthRefusal(QueueView queue, int moreBytes) {
+        return queues.follows(LevelRule.REPLACE_IGNORES_ITEM_LIMIT)
+                ? Capacity.bytesRefusal(queues, queue, moreBytes)
+                : Capacity.refusal(queues, queue, 0, moreBytes);
     }
 }

@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.queue.store.ItemStore;
@@ -116,6 +117,22 @@ public record ColdPart(
     /** Returns the bytes of heap that this reference takes. */
     public long heldBytes() {
         return HEAP_BYTES + moved.heldBytes() + groups.heldBytes() + ties.heldBytes();
+    }
+
+    /** Returns it with its items counted under other ties. Their records in the chunk stay as they are. */
+    public ColdPart countedAs(LongUnaryOperator change) {
+        return new ColdPart(
+                chunk,
+                first,
+                last,
+                size,
+                bytes,
+                packedBytes,
+                longestBytes,
+                sinceNanos,
+                moved,
+                groups,
+                ties.map(change));
     }
 
     public void writeTo(DataOutputStream out) throws IOException {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import org.ftqueue.api.Label;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.HeapSize;
@@ -45,6 +46,18 @@ public final class ColdTies {
                 counts.merge(new Kind(extras.ties(), Optional.ofNullable(extras.countedOrigin())), 1, Integer::sum);
             }
         }
+        return packed(counts);
+    }
+
+    /** Returns them with other ties, and with the kinds merged that become equal. */
+    ColdTies map(LongUnaryOperator change) {
+        Map<Kind, Integer> counts = new LinkedHashMap<>();
+        forEach((ties, origin, count) -> counts.merge(
+                new Kind(change.applyAsLong(ties), Optional.ofNullable(origin)), (int) count, Integer::sum));
+        return packed(counts);
+    }
+
+    private static ColdTies packed(Map<Kind, Integer> counts) {
         WireWriter out = new WireWriter();
         counts.forEach((kind, count) -> QueueFields.optionalLabel(out.varint(kind.ties()), kind.origin())
                 .varint(count));

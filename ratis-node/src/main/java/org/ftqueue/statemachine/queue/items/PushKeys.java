@@ -41,6 +41,7 @@ public final class PushKeys implements PushKeysView {
         return ends.size();
     }
 
+    @Override
     public long heldBytes() {
         return heldBytes;
     }

@@ -18,4 +18,7 @@ public interface PushKeysView {
     long lastEndNanos();
 
     void writeTo(DataOutputStream out) throws IOException;
+
+    /** Returns the bytes of heap that they take. */
+    long heldBytes();
 }

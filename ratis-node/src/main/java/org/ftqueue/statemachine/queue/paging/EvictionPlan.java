@@ -28,7 +28,10 @@ record EvictionPlan(Collection<QueueView> done, BatchTable batches, ItemStore st
     private Stream<Holder> holders(ToLongFunction<QueueView> size) {
         return Stream.concat(
                         done.stream().map(queue -> new Holder(queue.id(), queue.bytes(), size.applyAsLong(queue))),
-                        Stream.of(new Holder(0, batches.finishedCount(), batches.finishedBytes())))
+                        Stream.of(new Holder(
+                                0,
+                                batches.finishedCount(),
+                                batches.finishedBytes().total())))
                 .filter(holder -> holder.amount() > 0);
     }
 

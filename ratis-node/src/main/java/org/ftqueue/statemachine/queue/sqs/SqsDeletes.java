@@ -13,6 +13,7 @@ import org.ftqueue.api.Right;
 import org.ftqueue.api.SqsCommands.Handle;
 import org.ftqueue.api.SqsCommands.SqsDelete;
 import org.ftqueue.api.SqsReplies.Status;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.command.Handler;
 import org.ftqueue.statemachine.queue.command.Result;
 import org.ftqueue.statemachine.queue.items.ColdPart;
@@ -153,7 +154,7 @@ public final class SqsDeletes {
             StoredItem item = findMoved(queue, id);
             if (item != null && mayDeleteMoved(call, handle.lease(), queue, item)) {
                 Queue changed = queues.write(queue);
-                new DoneItems(queues).acknowledge(changed, item, Optional.empty(), call.stampNanos());
+                acknowledgeMoved(handle.lease(), changed, item, call.stampNanos());
                 changed.compact();
                 return Result.DONE;
             } else if (item != null || !partsWithMoved(queue, List.of(id)).isEmpty()) {
@@ -163,18 +164,38 @@ public final class SqsDeletes {
         return Result.DONE;
     }
 
+    private void acknowledgeMoved(Lease lease, Queue queue, StoredItem item, long stampNanos) {
+        DoneItems done = new DoneItems(queues);
+        StoredFailure failure = failureAtSource(lease, item);
+        if (failure != null
+                && queue.id() != lease.queueId()
+                && queues.follows(LevelRule.SQS_LATE_DELETE_COUNTS_AT_SOURCE)) {
+            done.acknowledgeDead(queue, item, queues.write(lease.queueId()), failure.deliveries(), stampNanos);
+        } else {
+            done.acknowledge(queue, item, Optional.empty(), stampNanos);
+        }
+    }
+
+    /** Returns the failure by which a delivered item became a dead letter of the lease's queue; null if it is no such dead letter. */
+    private @Nullable StoredFailure failureAtSource(Lease lease, StoredItem item) {
+        StoredFailure failure = item.extras().failure();
+        Label source = queues.existing(QueueRef.of(lease.queueId())).label();
+        return failure != null
+                        && failure.dead()
+                        && failure.deliveries() > 0
+                        && failure.queue().equals(source)
+                ? failure
+                : null;
+    }
+
     private boolean mayDeleteMoved(Handler.Call call, Lease lease, QueueView queue, StoredItem item) {
         boolean grouped = item.extras().group() != null;
-        StoredFailure failure = item.extras().failure();
+        StoredFailure failure = failureAtSource(lease, item);
         if (queue.id() == lease.queueId()) {
             return !grouped;
         } else if (item.deliveries() > 0) {
             return false;
-        } else if (failure != null
-                && failure.dead()
-                && failure.deliveries() > 0
-                && failure.queue()
-                        .equals(queues.existing(QueueRef.of(lease.queueId())).label())) {
+        } else if (failure != null) {
             return !grouped || lease.delivery() >= failure.deliveries();
         }
         return !grouped && call.caller().has(Right.TAKE, queue.label());

@@ -33,8 +33,8 @@ public final class BatchTable {
     private TreePSet<Turn> finished = TreePSet.empty();
     private long lastId;
     private int blocked;
-    private long heldBytes;
-    private long finishedBytes;
+    private BytesByQueue unfinishedBytes = BytesByQueue.NONE;
+    private BytesByQueue finishedBytes = BytesByQueue.NONE;
     private long nextNanos = Deadline.NEVER;
 
     /** Creates a table without batches, in which ids up to this one were given. */
@@ -49,7 +49,7 @@ public final class BatchTable {
         finished = other.finished;
         lastId = other.lastId;
         blocked = other.blocked;
-        heldBytes = other.heldBytes;
+        unfinishedBytes = other.unfinishedBytes;
         finishedBytes = other.finishedBytes;
         nextNanos = other.nextNanos;
     }
@@ -112,11 +112,16 @@ public final class BatchTable {
 
     /** Returns the bytes of heap that they take, with what time can add. */
     public long heldBytes() {
-        return heldBytes;
+        return unfinishedBytes.total() + finishedBytes.total();
     }
 
-    /** Returns the part of {@link #heldBytes} that finished batches take. */
-    public long finishedBytes() {
+    /** Returns the part of {@link #heldBytes} that unfinished batches take, by the queues of their follow-ups. */
+    public BytesByQueue unfinishedBytes() {
+        return unfinishedBytes;
+    }
+
+    /** Returns the same for the finished batches. */
+    public BytesByQueue finishedBytes() {
         return finishedBytes;
     }
 
@@ -175,12 +180,12 @@ public final class BatchTable {
         Turn turn = Turn.of(batch);
         if (batch.state() == BatchInfo.State.FINISHED) {
             finished = sign > 0 ? finished.plus(turn) : finished.minus(turn);
-            finishedBytes += sign * batch.heldBytes();
+            finishedBytes = finishedBytes.plus(batch.queue(), sign * batch.heldBytes());
         } else {
             unfinished = sign > 0 ? unfinished.plus(turn) : unfinished.minus(turn);
+            unfinishedBytes = unfinishedBytes.plus(batch.queue(), sign * batch.heldBytes());
         }
         blocked += batch.state() == BatchInfo.State.BLOCKED ? sign : 0;
-        heldBytes += sign * batch.heldBytes();
         nextNanos = Math.min(firstNanos(unfinished), firstNanos(finished));
     }
 }

@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.QueueSettings;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.Deadline;
 import org.ftqueue.statemachine.queue.items.FreshItemsView;
@@ -43,6 +44,17 @@ public record DoneItems(QueueTable queues) {
     /** Removes an item that its worker has finished, and returns whether it is kept. */
     public boolean acknowledge(Queue queue, StoredItem item, Optional<byte[]> result, long stampNanos) {
         queue.remove(item, Departure.ACKNOWLEDGED);
+        return keep(queue, item, item.counted(), result, stampNanos);
+    }
+
+    /** Removes a dead letter that a worker of its source has finished after all, in one of so many deliveries. */
+    public void acknowledgeDead(Queue deadLetters, StoredItem item, Queue source, int deliveries, long stampNanos) {
+        deadLetters.remove(item, Departure.ACKNOWLEDGED);
+        deadLetters.ledger().creditAcknowledgement(item.extras(), source.ledger());
+        keep(source, item, deliveries, Optional.empty(), stampNanos);
+    }
+
+    private boolean keep(Queue queue, StoredItem item, int deliveries, Optional<byte[]> result, long stampNanos) {
         if (queue.settings().keepDoneMillis() == 0) {
             return false;
         }
@@ -54,7 +66,7 @@ public record DoneItems(QueueTable queues) {
                 apart,
                 TimeUnit.NANOSECONDS.toMillis(stampNanos),
                 queues.timeOfDay().millis(),
-                item.counted(),
+                deliveries,
                 Optional.ofNullable(item.extras().group()),
                 result);
         Body stored = store.add(note.after(apart ? null : item.body(), store));
@@ -81,7 +93,11 @@ public record DoneItems(QueueTable queues) {
     }
 
     /** Removes an item that its worker has finished, and for whose result there is no space. */
-    public void acknowledgeUnkept(Queue queue, StoredItem item) {
+    public void acknowledgeUnkept(Queue queue, StoredItem item, long stampNanos) {
+        if (queues.follows(LevelRule.DONE_ITEM_KEPT_WITHOUT_RESULT)) {
+            acknowledge(queue, item, Optional.empty(), stampNanos);
+            return;
+        }
         queue.remove(item, Departure.ACKNOWLEDGED);
         queue.ledger().evicted(queue.settings().keepDoneMillis() == 0 ? 0 : 1);
     }

@@ -87,7 +87,7 @@ public final class Ledger {
 
     /** Counts an item from another queue, whose batch knows it already. */
     void arrived(ItemExtras extras) {
-        tally(extras.ties(), extras.countedOrigin(), 1);
+        tally(EndedBatches.countedTies(context, extras.ties()), extras.countedOrigin(), 1);
     }
 
     /** Counts a waiting item for another batch. The one that it had must have ended. */
@@ -113,7 +113,7 @@ public final class Ledger {
         releaseKey(item);
     }
 
-    private void releaseKey(StoredItem item) {
+    void releaseKey(StoredItem item) {
         if (item.extras().has(Ties.UNIQUE)) {
             uniqueKeys = uniqueKeys.minus(item.number());
         }
@@ -174,7 +174,7 @@ public final class Ledger {
         if (ties == 0) {
             return;
         }
-        tally(ties, origin, -count);
+        tally(EndedBatches.countedTies(context, ties), origin, -count);
         long pending = (ties & Ties.DEAD_LETTER) == 0 ? count : 0;
         long dead = count - pending;
         long id = Ties.batchOf(ties);
@@ -184,6 +184,26 @@ public final class Ledger {
             case DEAD_LETTERED, DELETED, EXPIRED, LOST, PURGED, DESTROYED ->
                 context.batches.plus(id, -pending, 0, pending);
         };
+    }
+
+    /** Moves the count of these ties to where {@link EndedBatches} has it now. */
+    void recount(long ties) {
+        long count = countOf(ties);
+        tally(ties, null, -count);
+        tally(EndedBatches.countedTies(context, ties), null, count);
+    }
+
+    void recountAll() {
+        tied.keySet().forEach(this::recount);
+    }
+
+    /** Counts the acknowledgement of a dead letter, which has just left this queue, for its batch and for the queue that delivered it. */
+    void creditAcknowledgement(ItemExtras extras, Ledger source) {
+        acknowledged--;
+        source.acknowledged++;
+        if (extras.has(Ties.DEAD_LETTER)) {
+            context.batches = context.batches.plus(extras.batchId(), 0, 1, -1);
+        }
     }
 
     private void tally(long ties, @Nullable Label origin, long count) {

@@ -204,6 +204,11 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         ledger.totals().noteLength(after.body().length());
     }
 
+    /** Lets a later push store another item with the unique key of this one. */
+    public void releaseUniqueKey(StoredItem item) {
+        ledger.releaseKey(item);
+    }
+
     private void addTracked(StoredItem item, boolean ready) {
         fresh.tail().skip(pushed);
         if (ready) {

@@ -93,9 +93,14 @@ public final class Spills {
             if (pack.entries().isEmpty()) {
                 return;
             }
-            list.addCold(ColdPart.of(add(pack.parts()), pack.entries()));
+            list.addCold(store(pack));
             leftBytes -= pack.length();
         }
+    }
+
+    private ColdPart store(ItemPack pack) {
+        return ColdPart.of(add(pack.parts()), pack.entries())
+                .countedAs(ties -> EndedBatches.countedTies(queues.context(), ties));
     }
 
     /** Removes neighbouring items from the heap, as many as one chunk takes. */
@@ -133,7 +138,7 @@ public final class Spills {
 
     private void replace(TrackedItems tracked, ItemPack pack) {
         if (!pack.entries().isEmpty()) {
-            tracked.addPart(ColdPart.of(add(pack.parts()), pack.entries()));
+            tracked.addPart(store(pack));
             pack.entries().forEach(entry -> tracked.remove(entry.item()));
         }
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.ItemId;
@@ -33,6 +34,7 @@ public final class Claims {
     private static final int RECORD_BYTES = 300;
 
     private final QueueTable queues;
+    private final ScheduledPushes schedules;
     private final long nowNanos;
     private final List<Growth> operations;
     private final List<Claim> claims = new ArrayList<>();
@@ -49,11 +51,25 @@ public final class Claims {
     /** The operations other than acknowledgements. Each can change which items a later one gets. */
     private int changes;
 
-    private Claims(QueueTable queues, long nowNanos, List<QueueCommand> steps, int commandBytes) {
+    private Claims(
+            QueueTable queues, ScheduledPushes schedules, long nowNanos, List<QueueCommand> steps, int commandBytes) {
         this.queues = queues;
+        this.schedules = schedules;
         this.nowNanos = nowNanos;
-        this.operations = steps.stream().map(QueueOps::growth).toList();
+        this.operations = steps.stream()
+                .filter(step -> !exists(step))
+                .map(QueueOps::growth)
+                .toList();
         this.requestBytes = commandBytes;
+    }
+
+    /** A redelivered job opens its batch again, and a restarted application adds its schedules again. That takes no space. */
+    private boolean exists(QueueCommand step) {
+        if (step instanceof QueueCommand.AddSchedule add) {
+            return schedules.definitionOf(add.schedule().name()).equals(Optional.of(add.schedule()));
+        }
+        return step instanceof QueueCommand.OpenBatch open
+                && queues.batches().get(open.batch().name()) != null;
     }
 
     /** Returns the claims of a command or a step of a schedule; none for any other request. For the thread that may read the queues. */
@@ -66,13 +82,19 @@ public final class Claims {
                         .map(schedule -> {
                             QueueCommand push = new QueueCommand.Push(
                                     QueueRef.of(schedule.queue()), List.of(schedule.item()), schedule.options());
-                            return new Claims(queues, nowNanos, List.of(push), schedule.item().length).all();
+                            return new Claims(queues, schedules, nowNanos, List.of(push), schedule.item().length).all();
                         })
                         .orElse(List.of());
             } else if (request.kind() != Envelope.Kind.COMMAND) {
                 return List.of();
             } else if (request.machine() == Machine.QUEUE) {
-                return new Claims(queues, nowNanos, QueueOps.steps(QueueOps.decodeCommand(bytes)), bytes.length).all();
+                return new Claims(
+                                queues,
+                                schedules,
+                                nowNanos,
+                                QueueOps.steps(QueueOps.decodeCommand(bytes)),
+                                bytes.length)
+                        .all();
             }
             return request.machine() == Machine.CHAT && ChatCodec.adds(bytes)
                     ? List.of(Claim.withoutQueue(Purpose.DATA))
@@ -192,10 +214,13 @@ public final class Claims {
         return DeadLetters.of(queue, label -> queues.read(QueueRef.of(label)));
     }
 
-    /** Dead letters count, or a queue whose jobs all fail would stay small while it fills the cluster. */
+    /** Dead letters count, or a queue whose jobs all fail would stay small while it fills the cluster. What can be evicted does not. */
     private void charge(Purpose purpose, QueueView queue, int items) {
         QueueView dead = deadLettersOf(queue);
-        long bytes = requestBytes + (long) items * RECORD_BYTES;
+        long bytes = requestBytes
+                + (long) items * RECORD_BYTES
+                + queues.batches().unfinishedBytes().of(queue.label())
+                + schedules.heldBytes().of(queue.label());
         claims.add(new Claim(
                 purpose,
                 queue.id(),

@@ -2,53 +2,53 @@ package org.ftqueue.statemachine.queue.view;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.PriorityQueue;
-import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.ftqueue.api.LargestQueues;
 import org.ftqueue.api.QueueSpace;
-import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.ordering.SpaceOwner;
+import org.jspecify.annotations.Nullable;
 
-/** Finds the queues that hold most space. Passes over all queues, and over no items. */
+/** Finds the owners that hold most of the heap, or of the disk. */
 public final class SpaceRanking {
-    private static final int MOST = 5;
+    private static final int MOST_QUEUES = 5;
 
-    private SpaceRanking() {}
+    private final boolean heap;
+    private final Comparator<QueueSpace> order;
+    private final PriorityQueue<QueueSpace> queues;
+    private @Nullable SpaceOwner largest;
 
-    /** Ranks frozen queues with their done items, on any thread. */
-    public static LargestQueues of(NavigableMap<Integer, QueueView> queues) {
-        Largest byHeap = new Largest(QueueSpace::heapBytes);
-        Largest byDisk = new Largest(QueueSpace::diskBytes);
-        for (QueueView queue : queues.tailMap(0).values()) {
-            QueueView done = queues.get(-queue.id());
-            QueueSpace space = new QueueSpace(
-                    queue.label(),
-                    queue.heldBytes() + (done == null ? 0 : done.heldBytes()),
-                    queue.diskBytes() + (done == null ? 0 : done.diskBytes()));
-            byHeap.offer(space);
-            byDisk.offer(space);
-        }
-        return new LargestQueues(byHeap.toList(), byDisk.toList());
+    private SpaceRanking(boolean heap) {
+        this.heap = heap;
+        this.order = Comparator.comparingLong(heap ? QueueSpace::heapBytes : QueueSpace::diskBytes)
+                .thenComparing(QueueSpace::label, Comparator.reverseOrder());
+        this.queues = new PriorityQueue<>(order);
     }
 
-    private static final class Largest {
-        private final Comparator<QueueSpace> order;
-        private final PriorityQueue<QueueSpace> kept;
+    /** Ranks at least one owner, on any thread. */
+    public static SpaceOwner.Largest of(Stream<SpaceOwner> owners) {
+        SpaceRanking byHeap = new SpaceRanking(true);
+        SpaceRanking byDisk = new SpaceRanking(false);
+        owners.forEach(owner -> {
+            byHeap.offer(owner);
+            byDisk.offer(owner);
+        });
+        return new SpaceOwner.Largest(
+                Objects.requireNonNull(byHeap.largest),
+                Objects.requireNonNull(byDisk.largest),
+                new LargestQueues(byHeap.largestQueues(), byDisk.largestQueues()));
+    }
 
-        Largest(ToLongFunction<QueueSpace> bytes) {
-            order = Comparator.comparingLong(bytes).thenComparing(QueueSpace::label, Comparator.reverseOrder());
-            kept = new PriorityQueue<>(order);
+    private void offer(SpaceOwner owner) {
+        largest = largest == null || owner.bytes(heap) > largest.bytes(heap) ? owner : largest;
+        owner.queue().ifPresent(label -> queues.add(new QueueSpace(label, owner.bytes(true), owner.bytes(false))));
+        if (queues.size() > MOST_QUEUES) {
+            queues.remove();
         }
+    }
 
-        void offer(QueueSpace queue) {
-            kept.add(queue);
-            if (kept.size() > MOST) {
-                kept.remove();
-            }
-        }
-
-        List<QueueSpace> toList() {
-            return kept.stream().sorted(order.reversed()).toList();
-        }
+    private List<QueueSpace> largestQueues() {
+        return queues.stream().sorted(order.reversed()).toList();
     }
 }

@@ -88,8 +88,9 @@ record SpaceCheck(Supplier<Map<String, NodeSpace>> nodes) implements Check {
         String about = resource + " of " + node.getKey();
         String found = (use.usedBytes() >> 20) + " of " + (use.limitBytes() >> 20) + " MiB are used"
                 + (queues.isEmpty() ? "" : LARGEST + queues);
-        String remedy = "consume or purge the largest queues, or enlarge the " + resource
-                + "; at the limit, large queues accept no pushes";
+        String remedy =
+                "consume or purge the largest queues, remove their unused batches and schedules, or enlarge the "
+                        + resource + "; at the limit, large queues accept no pushes";
         return use.isNearlyFull()
                 ? warning(about, (use.isFull() ? "full: " : "nearly full: ") + found, remedy)
                 : ok(about, found);
