@@ -173,6 +173,33 @@ class SpaceOwnersTest {
     }
 
     @Test
+    void workersWhoseBatchesPileUpLeaveSpaceToLeaseOtherJobs() {
+        Client client = clientOfSmallHeap();
+        QueueRef jobs = QueueRef.of(Label.of("jobs"));
+        client.insist(new QueueCommand.Create(Label.of("jobs")));
+        for (int n = 0; n < 400; n++) {
+            client.insist(new QueueCommand.Push(jobs, List.of(new byte[6_000])));
+        }
+
+        for (int n = 0; client.getsSpaceFor(new QueueCommand.Take(List.of(jobs), 1, 3_600_000)); n++) {
+            Lease lease = QueueOps.TAKE
+                    .decodeReply(((Outcome.Applied) client.lastOutcome()).reply())
+                    .get(0)
+                    .lease();
+            if (!client.getsSpaceFor(new QueueCommand.Transaction(
+                    List.of(new QueueCommand.Acknowledge(lease), open("b" + n, REPORTS, 4_000))))) {
+                break;
+            }
+        }
+        Outcome refusal = client.lastOutcome();
+
+        assertThat(client.getsSpaceFor(new QueueCommand.Take(List.of(QueueRef.of(SMALL)), 1, 3_600_000)))
+                .as("a take from a small queue, which got %s", refusal)
+                .isTrue();
+        assertThat(((Outcome.Rejected) refusal).hint()).contains("further batches; queue 'reports' holds most");
+    }
+
+    @Test
     void theSimulationTriesEverySettlement() {
         assertThat(WaysOut.SETTLEMENTS)
                 .<Class<?>>map(step -> step.apply(new Lease(1, 0, 1), REPORTS).getClass())

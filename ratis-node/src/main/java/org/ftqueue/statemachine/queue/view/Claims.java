@@ -33,9 +33,13 @@ public final class Claims {
     /** About the heap of the record of an item or a key. */
     private static final int RECORD_BYTES = 300;
 
+    /** While the unfinished batches of a queue take less heap, a worker that pays for another with its job claims nothing. */
+    private static final int FEW_BATCHES_BYTES = 64 << 10;
+
     private final QueueTable queues;
     private final ScheduledPushes schedules;
     private final long nowNanos;
+    private final List<QueueCommand> steps;
     private final List<Growth> operations;
     private final List<Claim> claims = new ArrayList<>();
 
@@ -56,10 +60,8 @@ public final class Claims {
         this.queues = queues;
         this.schedules = schedules;
         this.nowNanos = nowNanos;
-        this.operations = steps.stream()
-                .filter(step -> !exists(step))
-                .map(QueueOps::growth)
-                .toList();
+        this.steps = steps.stream().filter(step -> !exists(step)).toList();
+        this.operations = this.steps.stream().map(QueueOps::growth).toList();
         this.requestBytes = commandBytes;
     }
 
@@ -110,7 +112,18 @@ public final class Claims {
             return List.of(Claim.withoutQueue(Purpose.LOST_LEASE));
         }
         operations.forEach(this::claim);
+        steps.forEach(this::claimBatch);
         return claims;
+    }
+
+    /** A batch never goes to disk. Workers could otherwise turn a backlog into batches, until the heap has no space to lease their members. */
+    private void claimBatch(QueueCommand step) {
+        if (step instanceof QueueCommand.OpenBatch open) {
+            QueueView queue = queues.read(QueueRef.of(open.batch().queue()));
+            if (queue != null && queues.batches().unfinishedBytes().of(queue.label()) >= FEW_BATCHES_BYTES) {
+                charge(Purpose.RESULT_RECORDS, queue, 0);
+            }
+        }
     }
 
     private void count(Growth growth) {
