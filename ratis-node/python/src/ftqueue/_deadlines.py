@@ -4,6 +4,7 @@ The caller keeps these deadlines itself. It counts checks and not time, since a 
 """
 
 import asyncio
+import threading
 import time
 from collections.abc import Callable
 from concurrent import futures
@@ -43,7 +44,7 @@ class Deadline:
 
     def result(self, future: "futures.Future[T]") -> T:
         """Waits for the future, and returns or raises its outcome."""
-        seconds = self.at - time.monotonic()
+        seconds = min(self.at - time.monotonic(), threading.TIMEOUT_MAX)
         while True:
             try:
                 return future.result(seconds)

@@ -1,6 +1,7 @@
 """No call outlasts its timeout, whatever has become of the client's thread."""
 
 import asyncio
+import math
 import random
 import threading
 from concurrent.futures import ThreadPoolExecutor
@@ -45,6 +46,11 @@ class EngineFailuresTest(WithEndlessQueue):
 
     def await_commands(self, count):
         eventually(lambda: len({each.number for each in self.fake.commands()}) >= count)
+
+    def test_a_client_may_have_no_timeout(self):
+        client = self.connect(*self.fake.nodes, timeout=math.inf)
+        client.push("q", "a")
+        self.assertEqual(len(client.take("q")), 1)
 
     def test_an_engine_that_dies_fails_its_callers_and_is_replaced(self):
         for kill in (lambda engine: engine.post(raise_exit), lambda engine: engine.post(lambda: 1 / 0)):
