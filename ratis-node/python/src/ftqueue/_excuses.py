@@ -12,14 +12,15 @@ def uncounted_deliveries(item: Item) -> int:
 
 
 class Excuses:
-    """A failure counts once the worker has finished a job that it took no earlier than the item's first excused delivery.
+    """A failure counts once the worker has finished a job that it took after the item's first excused failure.
 
-    A worker that has never finished a job excuses everything, so a broken deployment makes no dead letters. An excuse by
-    another worker, or before a restart, is known from the times in the item's record. Takes are numbered from 1.
+    An earlier job proves nothing, since the worker may have broken after it. A worker that has never finished a job excuses
+    everything, so a broken deployment makes no dead letters. An excuse by another worker, or before a restart, is known from
+    the times in the item's record. Takes are numbered from 1.
     """
 
     def __init__(self) -> None:
-        #: For each item, the take of its first excused delivery; 0 if that was elsewhere. The longest ago is first.
+        #: For each item, the newest take at its first excused failure; 0 if that was elsewhere. The longest ago is first.
         self._first_excused: dict[str, int] = {}
         #: The newest take of which a job was finished, as its number and by the cluster's clock.
         self._last_success = self._last_success_millis = 0
@@ -30,14 +31,15 @@ class Excuses:
         self._last_success_millis = max(self._last_success_millis, item._taken_millis)
         self._first_excused.pop(item.id, None)
 
-    def excuse(self, item: Item, take: int) -> bool:
+    def excuse(self, item: Item, newest_take: int) -> bool:
         """Notes a failure that may be the worker's. Returns False if it must use up a delivery."""
         first = self._first_excused.pop(item.id, None)
-        if uncounted_deliveries(item) and 0 < item._failed_take_millis <= self._last_success_millis:
+        failed_at = item.failure.at if item.failure and uncounted_deliveries(item) else None
+        if failed_at and round(failed_at.timestamp() * 1000) <= self._last_success_millis:
             first = 0
-        self._first_excused[item.id] = take if first is None else first
+        self._first_excused[item.id] = newest_take if first is None else first
         if len(self._first_excused) > _MOST_REMEMBERED:
             del self._first_excused[next(iter(self._first_excused))]
         if not self._last_success:
             return True
-        return (first is None or self._last_success < first) and uncounted_deliveries(item) < MOST_FOR_AN_ITEM
+        return (first is None or self._last_success <= first) and uncounted_deliveries(item) < MOST_FOR_AN_ITEM

@@ -93,10 +93,10 @@ def _taken_item(reader: Reader) -> Item:
     attribute_bytes, body_bytes = reader.fields(_ATTRIBUTES_BODY)
     attributes = _attributes(Reader(reader.take(attribute_bytes))) if attribute_bytes else {}
     pushed_at = _time(tags.get(_PUSHED_AT, b""))
-    failure, failed_take = _failure_and_take(Reader(tags[_FAILURE])) if _FAILURE in tags else (None, 0)
+    failure = _failure(Reader(tags[_FAILURE])) if _FAILURE in tags else None
     group, batch = _text(tags, _GROUP), _text(tags, _BATCH)
     item = Item(reader.take(body_bytes), lease, item_id, queue, deliveries, attributes, pushed_at, failure, group, batch=batch)
-    item._taken_millis, item._failed_take_millis = int.from_bytes(tags.get(_HOLDER, b"")[:8], "big"), failed_take
+    item._taken_millis = int.from_bytes(tags.get(_HOLDER, b"")[:8], "big")
     return item
 
 
@@ -109,16 +109,10 @@ def _attributes(reader: Reader) -> dict[str, str]:
 
 
 def _failure(reader: Reader) -> Failure:
-    return _failure_and_take(reader)[0]
-
-
-def _failure_and_take(reader: Reader) -> tuple[Failure, int]:
-    """Also returns when the failed delivery began, in milliseconds; 0 if no worker had the item."""
-    since = 0
     at, queue, _deliveries, reason, worker = _time(reader.take(8)), reader.text(), reader.take(4), reader.text(2), ""
     if reader.has_more():
-        since, _identity, worker = reader.number(8), reader.text(), reader.text()
-    return Failure(reason, at, queue, worker), since
+        _since, _identity, worker = reader.take(8), reader.text(), reader.text()
+    return Failure(reason, at, queue, worker)
 
 
 def _item_id(queue_id: int, position: int, era: int = 0) -> str:

@@ -87,9 +87,8 @@ class Item:
     group: str | None = None
     #: The batch of which it is a member, until that batch has ended.
     batch: str | None = field(default=None, kw_only=True)
-    #: When this delivery and that of `failure` began, by the cluster's clock; 0 if unknown.
+    #: When this delivery began, by the cluster's clock; 0 if unknown.
     _taken_millis: int = field(default=0, kw_only=True, repr=False, compare=False)
-    _failed_take_millis: int = field(default=0, kw_only=True, repr=False, compare=False)
 
     @property
     def text(self) -> str:

@@ -470,7 +470,7 @@ class Worker:
                 log.warning("item %s goes back uncounted: %s", _name(item), reason)
             await self._return_uncounted(item, raised if stored else None, delayed=False)
         elif isinstance(raised, WorkerFaultError):
-            if self._excuses.excuse(item, held.take):
+            if self._excuses.excuse(item, self._last_take):
                 await self._return_uncounted(item, raised, await self._suspect(held, raised))
             else:
                 await self._count(held, raised)
@@ -485,7 +485,7 @@ class Worker:
 
     async def _postpone_or_count(self, held: _Held, raised: BaseException, shortest: float = 0) -> None:
         """Gives the item back with a backoff. The worker goes on, since other items may not meet this fault."""
-        if self._excuses.excuse(held.item, held.take):
+        if self._excuses.excuse(held.item, self._last_take):
             await self._return_uncounted(held.item, raised, delayed=True, shortest=shortest)
         else:
             await self._count(held, raised, shortest)

@@ -14,7 +14,7 @@ import ftqueue
 from ftqueue import WorkerFaultError, _replies, testing
 from ftqueue._excuses import Excuses
 from tests import LIMIT, eventually, start_python
-from tests.unit.test_worker import ACK, GIVE_BACK, TRANSACTION, WithEndlessQueue
+from tests.unit.test_worker import ACK, GIVE_BACK, TAKE, TRANSACTION, WithEndlessQueue
 
 PUSH, PUSH_WITH_OPTIONS, OPEN_BATCH, CLOSE_BATCH, COUNTED, UNCOUNTED = 0x03, 0x10, 0x22, 0x23, 1, 2
 MODES = ("threads", "tasks", "processes")
@@ -129,6 +129,22 @@ class JobEndsTest(WithEndlessQueue):
         self.assertEqual(self.work("threads", handler, stop=stop, grace=LIMIT), [ACK])
         self.assertRaisesRegex(ValueError, "grace must be", self.work, "threads", id, grace=-1)
 
+    def test_the_jobs_that_were_done_before_a_long_job_met_a_fault_prove_nothing(self):
+        def long_job_comes_back(command):
+            if command[0] == TAKE and self.taken >= 4:
+                self.taken = 0
+            return self.reply_to(command)
+
+        def handler(item):
+            if item.body == b"\0":
+                runs.append(item)
+                eventually(lambda: len(runs) == 2 and (item is runs[0] or self.executed(GIVE_BACK)))
+                raise ImportError
+
+        runs = []
+        self.fake.reply_to = long_job_comes_back
+        self.assertEqual(self.work("threads", handler, parallel=2, count=5), [ACK] * 3 + [UNCOUNTED] * 2)
+
     def test_a_returned_text_is_reported_once(self):
         for mode, returned in zip(MODES, ("4", b"4", "4"), strict=True):
             with self.assertLogs("ftqueue") as logged:
@@ -182,9 +198,10 @@ class JobEndsTest(WithEndlessQueue):
             self.assertEqual((set(self.settlements()), len(self.settlements()) >= 3), ({UNCOUNTED}, True))
 
 
-def item(number, uncounted=0, taken=0, failed_take=0):
+def item(number, uncounted=0, taken=0, failed=0):
     lease = ftqueue.Lease(1, number, 1 + uncounted)
-    return ftqueue.Item(b"", lease, f"1-{number}", "q", 1, {}, None, None, _taken_millis=taken, _failed_take_millis=failed_take)
+    failure = ftqueue.Failure("fault", _replies._time(failed.to_bytes(8, "big")), "q", "")
+    return ftqueue.Item(b"", lease, f"1-{number}", "q", 1, {}, None, failure, _taken_millis=taken)
 
 
 class ExcusesTest(unittest.TestCase):
@@ -197,9 +214,11 @@ class ExcusesTest(unittest.TestCase):
     def test_only_a_success_since_the_first_excuse_counts(self):
         self.excuses.succeeded(item(9, taken=100), 1)
         self.assertTrue(self.excuses.excuse(item(1, taken=200), 2))
-        self.assertTrue(self.excuses.excuse(item(1, 1, 300, 200), 3))
+        self.assertTrue(self.excuses.excuse(item(1, 1, 300, 250), 3))
         self.excuses.succeeded(item(8, taken=200), 2)
-        self.assertFalse(self.excuses.excuse(item(1, 2, 400, 300), 4))
+        self.assertTrue(self.excuses.excuse(item(1, 2, 400, 350), 4))
+        self.excuses.succeeded(item(7, taken=300), 3)
+        self.assertFalse(self.excuses.excuse(item(1, 3, 500, 450), 5))
 
     def test_the_record_tells_of_an_excuse_by_another_worker(self):
         self.excuses.succeeded(item(9, taken=100), 1)

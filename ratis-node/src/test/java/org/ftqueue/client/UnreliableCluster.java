@@ -149,7 +149,13 @@ final class UnreliableCluster implements EventThread {
 
     /** Tells the state a time of day, without which it keeps no done items. */
     void tellTimeOfDay() {
-        Rig.deliver(replica, new OrderedEntry(++index, events.nowNanos(), 1_800_000_000_000L, List.of(), 0));
+        tellTimeOfDay(0);
+    }
+
+    /** The time of day stands still between these calls. */
+    void tellTimeOfDay(long laterMillis) {
+        long millis = 1_800_000_000_000L + laterMillis;
+        Rig.deliver(replica, new OrderedEntry(++index, events.nowNanos(), millis, List.of(), 0));
     }
 
     Replica replica() {

@@ -82,6 +82,34 @@ class WorkerDeploymentTest extends WorkerFixture {
         assertThat(heard).endsWith("dead bad in jobs.dead");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"fault", "class"})
+    void aJobThatWasTakenBeforeTheFaultProvesNothing(String how) {
+        allowDeliveries(1);
+        push("good", "bad");
+        work(JOBS.withParallel(2), 0, item -> failAtBad(how, item));
+        cluster.pass(5 * SECOND);
+        assertThat(runsOfBad()).isGreaterThan(1);
+        assertThat(items()).singleElement().matches(item -> item.state() != ItemState.DEAD);
+    }
+
+    @Test
+    void aLongJobThatMeetsAnOutageIsExcusedByOtherWorkersToo() {
+        cluster.tellTimeOfDay();
+        allowDeliveries(1);
+        push("bad");
+        work(JOBS.withCount(1), 10 * SECOND, item -> failAtBad("fault", item));
+        cluster.pass(SECOND);
+        cluster.tellTimeOfDay(SECOND);
+        push("good");
+        work(JOBS, 0, item -> failAtBad("fault", item));
+        cluster.pass(SECOND);
+        cluster.tellTimeOfDay(2 * SECOND);
+        cluster.pass(13 * SECOND);
+        assertThat(handled).startsWith("good", "bad", "bad");
+        assertThat(items()).singleElement().matches(item -> item.state() != ItemState.DEAD);
+    }
+
     @Test
     void anExcuseIsNotGivenAgainByTheNextWorker() {
         cluster.tellTimeOfDay();

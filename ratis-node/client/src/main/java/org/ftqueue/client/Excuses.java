@@ -8,9 +8,9 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.QueuedItem;
 
 /**
- * Decides whether a failure that may be the worker's uses up a delivery. It does once the worker has finished a job that it took no
- * earlier than the item's first excused delivery: then the worker works, and the item is the cause. A worker that has never finished a
- * job excuses everything, so a broken deployment makes no dead letters.
+ * Decides whether a failure that may be the worker's uses up a delivery. It does once the worker has finished a job that it took
+ * after the item's first excused failure: then the worker works, and the item is the cause. An earlier job proves nothing, since the
+ * worker may have broken after it. A worker that has never finished a job excuses everything, so a broken deployment makes no dead letters.
  *
  * <p>An excuse by another worker, or before a restart, is known from the times in the item's record. Confined to the client's thread.
  */
@@ -22,7 +22,7 @@ final class Excuses {
 
     private static final long NO_TAKE = -1;
 
-    /** For each item, the number of the take in which it first failed so; 0 if that was elsewhere. The longest ago is first. */
+    /** For each item, the number of the newest take when it first failed so; 0 if that was elsewhere. The longest ago is first. */
     private final Map<ItemId, Long> firstExcused = new LinkedHashMap<>();
 
     /** The newest take of which a job was finished, as its number and by the cluster's clock. */
@@ -41,17 +41,21 @@ final class Excuses {
         firstExcused.remove(item.id());
     }
 
-    /** Notes a failure that may be the worker's; returns false if it must use up a delivery. */
-    boolean excuse(WorkItem item, long take) {
+    /**
+     * Notes a failure that may be the worker's; returns false if it must use up a delivery.
+     *
+     * @param newestTake the number of the worker's last take so far
+     */
+    boolean excuse(WorkItem item, long newestTake) {
         Optional<Long> earlier = Optional.ofNullable(firstExcused.remove(item.id()));
-        if (inRecord(item).filter(began -> !lastSuccessAt.isBefore(began)).isPresent()) {
+        if (inRecord(item).filter(failed -> !lastSuccessAt.isBefore(failed)).isPresent()) {
             earlier = Optional.of(0L);
         }
-        firstExcused.put(item.id(), earlier.orElse(take));
+        firstExcused.put(item.id(), earlier.orElse(newestTake));
         if (firstExcused.size() > MOST_REMEMBERED) {
             firstExcused.remove(firstExcused.keySet().iterator().next());
         }
-        return earlier.map(first -> lastSuccess < first).orElse(true) && hasExcusesLeft(item);
+        return earlier.map(first -> lastSuccess <= first).orElse(true) && hasExcusesLeft(item);
     }
 
     /** Returns whether a failure that is known to be the worker's still uses up no delivery. */
@@ -59,11 +63,8 @@ final class Excuses {
         return lastSuccess == NO_TAKE || item.uncountedDeliveries() < MOST_FOR_AN_ITEM;
     }
 
-    /** Returns when the item's last failed delivery began, if any of its deliveries was uncounted. */
+    /** Returns when the item last failed, if any of its deliveries was uncounted. */
     private static Optional<Instant> inRecord(WorkItem item) {
-        return item.failure()
-                .filter(failure -> item.uncountedDeliveries() > 0)
-                .flatMap(QueuedItem.Failure::worker)
-                .flatMap(QueuedItem.Holder::since);
+        return item.failure().filter(failure -> item.uncountedDeliveries() > 0).flatMap(QueuedItem.Failure::at);
     }
 }

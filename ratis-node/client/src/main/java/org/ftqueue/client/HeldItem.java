@@ -227,7 +227,7 @@ final class HeldItem {
             return;
         }
         Excuses excuses = loop.excuses();
-        if (!(fault.isIntermittent() ? excuses.hasExcusesLeft(item) : excuses.excuse(item, take))) {
+        if (!(fault.isIntermittent() ? excuses.hasExcusesLeft(item) : excuses.excuse(item, loop.newestTake()))) {
             count(How.RELEASE, fault, Duration.ZERO);
             return;
         }
@@ -253,7 +253,7 @@ final class HeldItem {
     }
 
     private void postponeOrCount(Throwable why, Duration shortest) {
-        if (loop.excuses().excuse(item, take)) {
+        if (loop.excuses().excuse(item, loop.newestTake())) {
             postpone(why, shortest);
         } else {
             count(How.RELEASE, why, shortest);

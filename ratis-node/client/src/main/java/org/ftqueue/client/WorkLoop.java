@@ -323,6 +323,10 @@ final class WorkLoop {
         return excuses;
     }
 
+    long newestTake() {
+        return takes;
+    }
+
     Duration delayAfter(int deliveries) {
         return options.delayAfter(deliveries, jitter);
     }
