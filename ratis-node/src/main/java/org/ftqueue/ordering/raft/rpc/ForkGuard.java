@@ -60,7 +60,7 @@ public final class ForkGuard {
         RaftRpcRequestProto header = request.getServerRequest();
         List<TermSpan> committed = TermsFile.decode(RequestHeader.terms(header));
         for (TermSpan span : committed) {
-            requireCompatible(division, header, span);
+            requireCompatible(division, header, request.getLeaderTerm(), span);
         }
         if (!committed.isEmpty() && request.getLeaderTerm() >= heard.term()) {
             heard = new LeaderTerms(request.getLeaderTerm(), committed);
@@ -80,7 +80,7 @@ public final class ForkGuard {
     /** Throws if the part of a snapshot must not reach Ratis. */
     void admit(RaftServer.Division division, InstallSnapshotRequestProto part) throws IOException {
         applied.open(division);
-        requireCompatible(division, part.getServerRequest(), end(part));
+        requireCompatible(division, part.getServerRequest(), part.getLeaderTerm(), end(part));
         if (halted || part.getLeaderTerm() == refusedTerm.get()) {
             throw refusal(division);
         }
@@ -102,10 +102,12 @@ public final class ForkGuard {
         return TermSpan.of(TermIndex.valueOf(part.getSnapshotChunk().getTermIndex()));
     }
 
-    private void requireCompatible(RaftServer.Division division, RaftRpcRequestProto header, TermSpan committed)
+    /** A deposed leader that contradicts this node has the forgotten entries itself. Ratis rejects its request, and then it halts. */
+    private void requireCompatible(
+            RaftServer.Division division, RaftRpcRequestProto header, long leaderTerm, TermSpan committed)
             throws IOException {
         Optional<TermSpan> own = applied.contradiction(committed);
-        if (own.isPresent()) {
+        if (own.isPresent() && leaderTerm >= division.getInfo().getCurrentTerm()) {
             throw halt(division, header, own.get());
         }
     }
