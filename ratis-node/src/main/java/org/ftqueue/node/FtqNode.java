@@ -29,6 +29,7 @@ import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.edge.StateCopies;
 import org.ftqueue.edge.binary.BinaryServer;
 import org.ftqueue.edge.binary.LeaderLinks;
+import org.ftqueue.edge.binary.SlowDiskKeepAlive;
 import org.ftqueue.edge.chat.ChatConnections;
 import org.ftqueue.edge.chat.PasswordThread;
 import org.ftqueue.edge.grpc.GrpcServer;
@@ -271,6 +272,9 @@ public final class FtqNode implements AutoCloseable {
         sockets.tls()
                 .ifPresent(tls -> metrics.showCertificate(() -> tls.identity().end(), tls::isRenewalRefused));
         engine.onLeadershipChange(this::leadershipChanged);
+        new SlowDiskKeepAlive(
+                        () -> view.disk().fsyncMillis(), () -> view.status().appliedIndex(), binary::keepAlive)
+                .start(timer);
         engine.onRemoval(new End()::removed);
     }
 

@@ -533,6 +533,15 @@ final class BinaryConnection implements Connection.Handler {
         });
     }
 
+    /** Repeats who leads if the client waits for an answer. Any thread. */
+    void keepAlive() {
+        connection.thread().execute(() -> {
+            if (outstanding > 0 && !connection.congested()) {
+                leadershipChanged();
+            }
+        });
+    }
+
     /** Whether somebody uses the node over it, and has not gone. Any thread. */
     boolean serves() {
         return serves;

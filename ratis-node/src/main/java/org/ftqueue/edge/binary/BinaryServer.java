@@ -50,6 +50,11 @@ public final class BinaryServer implements Listener {
         connections.forEach(BinaryConnection::leadershipChanged);
     }
 
+    /** Shows each client that waits for an answer that this node is alive. Any thread. */
+    public void keepAlive() {
+        connections.forEach(BinaryConnection::keepAlive);
+    }
+
     /** Says goodbye to each client that uses this node, once it has its answers. Any thread. */
     public void sendElsewhere() {
         connections.forEach(BinaryConnection::leaveSoon);

@@ -5,9 +5,11 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
@@ -263,6 +265,18 @@ public final class GroupChanges {
     /** Completes when the other node leads, or refused when it does not. */
     public CompletableFuture<Outcome> handOver(ClusterChange.HandOver change, Presence presence) {
         return handOver(change, node -> true, presence);
+    }
+
+    /** Starts a transfer that this node has decided on by itself. {@code failed} gets the cause, on any thread. */
+    void handOver(NodeId successor, Consumer<String> failed) {
+        Future<?> unused = handOver(
+                        new ClusterChange.HandOver(Optional.of(successor)),
+                        member -> CompletableFuture.completedFuture(true))
+                .thenAccept(outcome -> {
+                    if (outcome instanceof Outcome.Rejected refusal) {
+                        failed.accept(refusal.hint());
+                    }
+                });
     }
 
     private CompletableFuture<Outcome> handOver(

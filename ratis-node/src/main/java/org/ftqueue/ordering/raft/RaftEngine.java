@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -30,7 +29,6 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Leadership;
 import org.ftqueue.api.Member;
@@ -413,8 +411,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     }
 
     private void handOverTo(NodeId successor) {
-        Future<?> unused = changes.handOver(
-                new ClusterChange.HandOver(Optional.of(successor)), member -> CompletableFuture.completedFuture(true));
+        changes.handOver(successor, why -> events.warning("node " + self + " could not hand over: " + why));
     }
 
     private void requireOpen(DivisionInfo division) {
