@@ -411,7 +411,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     }
 
     private void handOverTo(NodeId successor) {
-        changes.handOver(successor, why -> events.warning("node " + self + " could not hand over: " + why));
+        changes.handOver(successor, why -> events.warning("the leader could not hand over: " + why));
     }
 
     private void requireOpen(DivisionInfo division) {

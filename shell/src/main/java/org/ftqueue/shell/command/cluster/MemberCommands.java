@@ -46,8 +46,8 @@ final class MemberCommands {
             description = {
                 "Remove a running or dead node from the cluster.",
                 "A leader transfers leadership first. The removed node's process exits.",
-                "Fails if too few of the remaining nodes store new entries for a quorum. With --force it proceeds, and",
-                "the cluster is unavailable until they do."
+                "Fails if too few of the remaining nodes store new entries for a quorum. With --force it proceeds,",
+                "and the cluster is unavailable until they do."
             },
             footer = {"", "Examples:", "  ftq cluster remove 4", "  ftq cluster remove n4 --yes"})
     static final class Remove extends ShellCommand {
