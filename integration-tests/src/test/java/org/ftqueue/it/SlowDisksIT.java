@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.NodeAddress;
@@ -46,6 +47,7 @@ class SlowDisksIT {
         NodeAddress[] others = roles.followers().stream().map(cluster::address).toArray(NodeAddress[]::new);
         Ending created = SCENARIO.recordingClient(SCENARIO.options(others).withDeadline(TIMEOUT))
                 .perform(new Operation.Create("jobs"))
+                .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join();
 
         assertThat(created).isInstanceOf(Ending.Answered.class);
