@@ -132,6 +132,7 @@
                   <arg file="../ratis-node/python"/>
                 </java>
                 <!-- The README and the manual, with the paths that they have in the distribution. -->
+                <delete dir="${project.build.directory}/packaging/manual"/>
                 <copy file="../README.md" todir="${project.build.directory}/packaging/manual" overwrite="true" encoding="UTF-8">
                   <filterchain>
                     <replacestring from="ratis-node/docs/" to="docs/"/>
@@ -292,11 +293,24 @@
                 <data>
                   <type>directory</type>
                   <src>${project.basedir}/../ratis-node/docs</src>
-                  <includes>**/*.md,*.png,*.svg</includes>
+                  <includes>**/*.md,**/*.png,**/*.svg</includes>
                   <mapper>
                     <type>perm</type>
                     <prefix>/usr/share/doc/ftqueue</prefix>
                   </mapper>
+                </data>
+                <!-- Messages and unit files of 0.2.0 to 0.4.0 name these two paths. -->
+                <data>
+                  <type>link</type>
+                  <linkName>/usr/share/doc/ftqueue/installing.md</linkName>
+                  <linkTarget>operating/installing.md</linkTarget>
+                  <symlink>true</symlink>
+                </data>
+                <data>
+                  <type>link</type>
+                  <linkName>/usr/share/doc/ftqueue/upgrading.md</linkName>
+                  <linkTarget>operating/upgrading.md</linkTarget>
+                  <symlink>true</symlink>
                 </data>
                 <data>
                   <type>file</type>

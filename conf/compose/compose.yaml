@@ -1,4 +1,4 @@
-# Three nodes with certificates on one machine, from the image that docs/containers.md makes.
+# Three nodes with certificates on one machine, from the image that docs/operating/containers.md makes.
 #   docker compose up --detach
 #   docker compose exec n1 ftq queue create jobs
 #   docker compose exec n1 ftq queue push jobs hello

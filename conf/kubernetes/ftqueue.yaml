@@ -1,4 +1,4 @@
-# Three nodes with certificates, for Kubernetes 1.28 or newer. docs/containers.md says what to create before, how to update, and what to
+# Three nodes with certificates, for Kubernetes 1.28 or newer. docs/operating/containers.md says what to create before, how to update, and what to
 # do with a lost volume.
 #
 # Each node is a StatefulSet of one pod, because all pods of a StatefulSet mount the same secret, and a node must get no key but its

@@ -163,7 +163,7 @@ tests:
           - exp_labels: {job: 'ftqueue', severity: 'critical'}
             exp_annotations:
               summary: 'Queues of cluster ftqueue wait for a chunk that no node has'
-              description: 'Start the nodes that are down, or give one of them a copy of the chunk file as full-cluster.md says; /readyz?verbose names the queues. If no copy is left anywhere, ''ftq queue skip-lost LABEL'' deletes the items of the chunk.'
+              description: 'Start the nodes that are down, or give one of them a copy of the chunk file as operating/full-cluster.md says; /readyz?verbose names the queues. If no copy is left anywhere, ''ftq queue skip-lost LABEL'' deletes the items of the chunk.'
       - {eval_time: 20m, alertname: FtqueueQueuesStalled, exp_alerts: []}
   - interval: 1m
     input_series:
@@ -188,7 +188,7 @@ tests:
           - exp_labels: {job: 'ftqueue', instance: 'n1:7301', resource: 'heap', severity: 'warning'}
             exp_annotations:
               summary: 'Node n1:7301 has used 80 % of its heap limit'
-              description: 'Run ftq doctor to see the largest queues; consume or purge them, or add space, as full-cluster.md says.'
+              description: 'Run ftq doctor to see the largest queues; consume or purge them, or add space, as operating/full-cluster.md says.'
       - {eval_time: 15m, alertname: FtqueueNearLimit, exp_alerts: []}
   - interval: 1m
     input_series:

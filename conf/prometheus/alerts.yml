@@ -98,7 +98,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Node {{ $labels.instance }} has used 80 % of its {{ $labels.resource }} limit
-          description: Run ftq doctor to see the largest queues; consume or purge them, or add space, as full-cluster.md says.
+          description: Run ftq doctor to see the largest queues; consume or purge them, or add space, as operating/full-cluster.md says.
 
       - alert: FtqueueDiskFills
         expr: ftqueue_disk_free_bytes / ftqueue_disk_size_bytes < 0.1
@@ -150,7 +150,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Queues of cluster {{ $labels.job }} wait for a chunk that no node has
-          description: Start the nodes that are down, or give one of them a copy of the chunk file as full-cluster.md says; /readyz?verbose names the queues. If no copy is left anywhere, 'ftq queue skip-lost LABEL' deletes the items of the chunk.
+          description: Start the nodes that are down, or give one of them a copy of the chunk file as operating/full-cluster.md says; /readyz?verbose names the queues. If no copy is left anywhere, 'ftq queue skip-lost LABEL' deletes the items of the chunk.
 
   - name: ftqueue-queues
     rules:

@@ -1,4 +1,4 @@
-"""Pushes exactly one result for each item of the queue 'jobs', until SIGTERM or Ctrl-C. See python.md in the manual."""
+"""Pushes exactly one result for each item of the queue 'jobs', until SIGTERM or Ctrl-C. See clients/python.md in the manual."""
 
 import ftqueue
 

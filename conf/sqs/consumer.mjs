@@ -1,4 +1,4 @@
-// An ordinary sqs-consumer program. Set QUEUE_URL and the AWS variables of docs/sqs.md.
+// An ordinary sqs-consumer program. Set QUEUE_URL and the AWS variables of docs/clients/sqs.md.
 //   npm install sqs-consumer
 //   node consumer.mjs
 import { Consumer } from "sqs-consumer";

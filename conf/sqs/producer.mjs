@@ -1,4 +1,4 @@
-// Sends each line of its input as a message. Set QUEUE_URL and the AWS variables of docs/sqs.md.
+// Sends each line of its input as a message. Set QUEUE_URL and the AWS variables of docs/clients/sqs.md.
 //   npm install @aws-sdk/client-sqs
 //   seq 100 | node producer.mjs
 import { createInterface } from "node:readline";

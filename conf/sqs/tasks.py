@@ -1,4 +1,4 @@
-"""An ordinary Celery application. Set CELERY_BROKER_URL=sqs://HOST:PORT and the AWS variables of docs/sqs.md.
+"""An ordinary Celery application. Set CELERY_BROKER_URL=sqs://HOST:PORT and the AWS variables of docs/clients/sqs.md.
 
 Worker:   celery -A tasks worker
 Producer: seq 100 | python3 tasks.py

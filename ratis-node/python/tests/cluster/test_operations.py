@@ -143,7 +143,7 @@ class OperationTest(WithNodes):
         self.assertEqual(asyncio.run(main()), [b"A"])
 
     def test_the_examples_of_the_manual_run(self):
-        page = (REPOSITORY / "ratis-node/docs/python.md").read_text(encoding="utf-8")
+        page = (REPOSITORY / "ratis-node/docs/clients/python.md").read_text(encoding="utf-8")
         examples = [block for block in re.findall(r"(?s)```python\n(.*?)```", page) if "  client.work(" not in block]
         self.assertGreater(len(examples), 2)
         with start_python("\n".join(examples)) as process:
@@ -153,7 +153,7 @@ class OperationTest(WithNodes):
             ftq("queue", "destroy", label, "--force")
 
     def test_the_workers_of_the_manual_run(self):
-        page = (REPOSITORY / "ratis-node/docs/python.md").read_text(encoding="utf-8")
+        page = (REPOSITORY / "ratis-node/docs/clients/python.md").read_text(encoding="utf-8")
         examples = [block for block in re.findall(r"(?s)```python\n(.*?)```", page) if "  client.work(" in block]
         self.assertEqual(len(examples), 2)
         for example in examples:

@@ -151,7 +151,7 @@ class GoldenTest(unittest.TestCase):
         self.assertEqual(item.failure, Failure("boom", MORNING + timedelta(seconds=2), "jobs", "h:7"))
 
     def test_reasons_have_the_codes_of_the_protocol(self):
-        page = (REPOSITORY / "ratis-node/docs/protocol.md").read_text(encoding="utf-8")
+        page = (REPOSITORY / "ratis-node/docs/reference/protocol.md").read_text(encoding="utf-8")
         rows = re.findall(r"(?m)^\| ([A-Z_]+) \| (\d+) \| (yes|no) \|", page)
         of_queues = {(name, int(code), retry == "yes") for name, code, retry in rows if not 60 <= int(code) < 90}
         ours = {(reason.name, reason.value, reason.retryable) for reason in Reason}

@@ -84,7 +84,7 @@ class CeleryPageIT {
     }
 
     private static String command(int block, int line) throws IOException {
-        return PageBlocks.of("celery.md", "text")
+        return PageBlocks.of("clients/celery.md", "text")
                 .get(block)
                 .lines()
                 .toList()
@@ -108,7 +108,7 @@ class CeleryPageIT {
     }
 
     private void writeApplication(String more) throws IOException {
-        String page = PageBlocks.of("celery.md", "python").get(0);
+        String page = PageBlocks.of("clients/celery.md", "python").get(0);
         Files.writeString(
                 directory.resolve("tasks.py"), page.replace("127.0.0.1:9324", ENDPOINT.getAuthority()) + more);
     }
@@ -148,7 +148,7 @@ class CeleryPageIT {
         assertThat(count(worker, "raised unexpected")).isEqualTo(2);
         programs.set("FTQ_CERTIFICATE", node.adminCertificate());
         String[] deadLetter = programs.start(
-                        "bash", "-c", PageBlocks.of("celery.md", "sh").get(0))
+                        "bash", "-c", PageBlocks.of("clients/celery.md", "sh").get(0))
                 .finish()
                 .strip()
                 .split(" ");

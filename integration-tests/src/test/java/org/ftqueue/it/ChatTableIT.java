@@ -23,10 +23,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** {@code docs/chat.md} has the answer to every operation in every state; every server gives it. */
+/** {@code docs/labs/chat.md} has the answer to every operation in every state; every server gives it. */
 @Timeout(300)
 class ChatTableIT {
-    private static final Path DOCUMENT = Path.of(System.getProperty("ftq.repository"), "ratis-node", "docs", "chat.md");
+    private static final Path DOCUMENT =
+            Path.of(System.getProperty("ftq.repository"), "ratis-node", "docs", "labs/chat.md");
 
     /** What a server does not let anybody say, and what is said then instead, if anything. */
     private static final Map<ChatServers, Set<String>> UNSAID = Map.of(

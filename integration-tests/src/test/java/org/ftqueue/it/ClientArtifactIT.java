@@ -26,7 +26,7 @@ class ClientArtifactIT {
 
     private static final Path SOURCES =
             Path.of(System.getProperty("ftq.repository")).toAbsolutePath().normalize();
-    private static final String PAGE = "client.md";
+    private static final String PAGE = "clients/java.md";
     private static final String INSTALLED = "file:///usr/share/ftqueue/";
 
     /** The project, and a local repository that has what the build has downloaded, but nothing of FTQueue. */

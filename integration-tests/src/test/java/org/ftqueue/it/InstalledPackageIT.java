@@ -96,7 +96,7 @@ class InstalledPackageIT {
                 SCRIPTS.resolve("new-machines.sh").toString(),
                 directory.toString(),
                 debianPackage().toString(),
-                PageBlocks.of("operating.md", "yaml").get(0),
+                PageBlocks.of("operating/operating.md", "yaml").get(0),
                 commands("sh") + AFTERWARDS + ON_ALL + commands("bash") + ALERT);
 
         assertThatThePageIsRight(output);
@@ -129,7 +129,7 @@ class InstalledPackageIT {
     }
 
     private static String commands(String language) throws IOException {
-        return String.join("", PageBlocks.of("installing.md", language));
+        return String.join("", PageBlocks.of("operating/installing.md", language));
     }
 
     private static Path debianPackage() throws IOException {

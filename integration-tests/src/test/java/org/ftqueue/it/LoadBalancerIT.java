@@ -369,7 +369,7 @@ class LoadBalancerIT {
                 .until(() -> hasLogged(1, " is at level ")
                         && hasLogged(2, " is at level ")
                         && hasLogged(3, " is at level "));
-        String config = PageBlocks.of("load-balancers.md", "haproxy")
+        String config = PageBlocks.of("operating/load-balancers.md", "haproxy")
                 .get(0)
                 .replace("192.168.1.", "127.0.0.")
                 .replace(":7201", ":" + binaryPort)

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReadmeIT {
     private static final int SECONDS_A_BLOCK = 180;
     private static final List<String> PAGES =
-            Tier.sized(List.of("README.md"), List.of("README.md", "ratis-node/docs/guide.md"));
+            Tier.sized(List.of("README.md"), List.of("README.md", "ratis-node/docs/labs/tour.md"));
 
     private final Path repository =
             Path.of(System.getProperty("ftq.repository")).toAbsolutePath().normalize();

@@ -27,7 +27,7 @@ import org.ftqueue.observe.NodeState;
 import org.ftqueue.text.ShellWord;
 
 /**
- * What the console shows of a node, in the JSON of {@code docs/metrics.md}. Names are those of {@code ftq -o json}. No items:
+ * What the console shows of a node, in the JSON of {@code docs/reference/metrics.md}. Names are those of {@code ftq -o json}. No items:
  * everybody may read this.
  */
 final class ConsoleJson {

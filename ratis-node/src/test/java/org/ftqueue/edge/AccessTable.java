@@ -15,9 +15,9 @@ import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 
-/** The table of {@code docs/access.md}: which right each operation needs. */
+/** The table of {@code docs/operating/access.md}: which right each operation needs. */
 public final class AccessTable {
-    private static final Path DOCUMENT = Path.of("docs/access.md");
+    private static final Path DOCUMENT = Path.of("docs/operating/access.md");
     private static final Pattern RIGHT = Pattern.compile("`([a-z]+)`");
 
     private final Map<String, Needed> operations = new TreeMap<>();

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The steps of {@code docs/security.md} from the CA of {@code ftq cert} to a company's, while clients push and pop. */
+/** The steps of {@code docs/operating/security.md} from the CA of {@code ftq cert} to a company's, while clients push and pop. */
 @Timeout(240)
 @Slow
 class AuthorityChangeTest {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The session in {@code docs/line-protocol.md} is what happens. */
+/** The session in {@code docs/labs/line-protocol.md} is what happens. */
 @Timeout(120)
 @Slow
 class LineProtocolDocumentTest {
@@ -27,7 +27,7 @@ class LineProtocolDocumentTest {
 
     @Test
     void theSessionIsWhatHappens() throws Exception {
-        Matcher session = SESSION.matcher(Files.readString(Path.of("docs/line-protocol.md")));
+        Matcher session = SESSION.matcher(Files.readString(Path.of("docs/labs/line-protocol.md")));
         assertThat(session.find()).isTrue();
         Map<String, LineTalk> talks = new TreeMap<>();
         try (LineNode node = new LineNode(data)) {

@@ -25,11 +25,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code docs/metrics.md} names what nodes show, with type and labels, and nothing else. */
+/** {@code docs/reference/metrics.md} names what nodes show, with type and labels, and nothing else. */
 @Timeout(120)
 @Slow
 class MetricsDocumentTest {
-    private static final Path DOCUMENT = Path.of("docs/metrics.md");
+    private static final Path DOCUMENT = Path.of("docs/reference/metrics.md");
     private static final Pattern ROW = Pattern.compile("\\| `([a-z0-9_]+)` \\| ([a-z]+) \\| ([^|]*)\\| (.*)\\|");
     private static final Pattern TYPE = Pattern.compile("# TYPE (\\S+) (\\S+)");
     private static final Pattern SAMPLE = Pattern.compile("([a-z0-9_]+)\\{([^}]*)\\} .*");

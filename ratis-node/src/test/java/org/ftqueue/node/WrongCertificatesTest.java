@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each row of the table of wrong certificates in {@code docs/security.md}, at a node under a company's intermediate CA. */
+/** Each row of the table of wrong certificates in {@code docs/operating/security.md}, at a node under a company's intermediate CA. */
 @Timeout(120)
 @Slow
 class WrongCertificatesTest {
@@ -114,7 +114,7 @@ class WrongCertificatesTest {
     }
 
     static Stream<Arguments> rows() throws IOException {
-        String page = Files.readString(Path.of("docs/security.md"));
+        String page = Files.readString(Path.of("docs/operating/security.md"));
         return page.substring(page.indexOf("| the caller has | it is told |"))
                 .lines()
                 .takeWhile(line -> line.startsWith("|"))

@@ -27,7 +27,7 @@ class WatchingFilesTest {
     private static final Pattern RULE = Pattern.compile("(?s)- alert: (\\w+)(.*?)(?=- alert:|\\z)");
 
     private static Set<String> documented() throws IOException {
-        return ROW.matcher(Files.readString(Path.of("docs/metrics.md")))
+        return ROW.matcher(Files.readString(Path.of("docs/reference/metrics.md")))
                 .results()
                 .map(row -> row.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));

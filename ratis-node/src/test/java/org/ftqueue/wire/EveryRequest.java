@@ -29,7 +29,7 @@ public record EveryRequest(Machine machine, boolean isQuery, byte[] bytes) {
         return GoldenFramesTest.clientFrames().values();
     }
 
-    /** As {@code docs/protocol.md} writes it: {@code ASK_STATUS}. */
+    /** As {@code docs/reference/protocol.md} writes it: {@code ASK_STATUS}. */
     public static String name(ClientFrame frame) {
         return frame.getClass()
                 .getSimpleName()

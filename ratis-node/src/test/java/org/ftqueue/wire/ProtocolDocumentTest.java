@@ -14,9 +14,9 @@ import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/protocol.md} says what the code does. */
+/** {@code docs/reference/protocol.md} says what the code does. */
 class ProtocolDocumentTest {
-    private static final Path DOCUMENT = Path.of("docs/protocol.md");
+    private static final Path DOCUMENT = Path.of("docs/reference/protocol.md");
     private static final List<String> PACKAGES = List.of(
             "api.",
             "api.QueueCommand$",

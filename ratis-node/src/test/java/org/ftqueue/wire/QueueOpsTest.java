@@ -64,7 +64,7 @@ class QueueOpsTest {
 
     @Test
     void everyRowIsInTheTableOfRights() throws IOException {
-        List<String> names = Files.readAllLines(Path.of("docs/access.md")).stream()
+        List<String> names = Files.readAllLines(Path.of("docs/operating/access.md")).stream()
                 .dropWhile(line -> !line.equals("## Who needs what"))
                 .dropWhile(line -> !line.startsWith("|"))
                 .takeWhile(line -> line.startsWith("|"))
@@ -72,7 +72,7 @@ class QueueOpsTest {
                 .map(String::strip)
                 .toList();
         assertThat(names)
-                .as("operations in docs/access.md")
+                .as("operations in docs/operating/access.md")
                 .containsAll(QueueOps.all().stream().map(Op::name).toList());
     }
 

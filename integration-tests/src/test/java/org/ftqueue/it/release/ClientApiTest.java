@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What was written against the Java client of a release runs with this one, and compiles. */
 class ClientApiTest {
     private static final String JAR = "client-api.jar";
-    private static final Path PAGE = Path.of("..", "ratis-node", "docs", "client.md");
+    private static final Path PAGE = Path.of("..", "ratis-node", "docs", "clients/java.md");
     private static final ClassLoader CLASSES = ClientApiTest.class.getClassLoader();
 
     @Test

@@ -69,7 +69,7 @@ class ReleasedNamesTest {
     @Test
     void metrics() throws IOException {
         SortedMap<String, String> now = new TreeMap<>();
-        for (String line : Files.readAllLines(DOCS.resolve("metrics.md"))) {
+        for (String line : Files.readAllLines(DOCS.resolve("reference/metrics.md"))) {
             Matcher row = ROW.matcher(line);
             if (row.matches()) {
                 now.put(
@@ -90,7 +90,7 @@ class ReleasedNamesTest {
     void configurationKeys() throws IOException {
         SortedMap<String, String> now = new TreeMap<>();
         String file = "";
-        for (String line : Files.readAllLines(DOCS.resolve("configuration.md"))) {
+        for (String line : Files.readAllLines(DOCS.resolve("reference/configuration.md"))) {
             Matcher begin = FILE.matcher(line);
             Matcher row = ROW.matcher(line);
             if (begin.matches()) {

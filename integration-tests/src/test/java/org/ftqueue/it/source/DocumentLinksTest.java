@@ -25,7 +25,8 @@ class DocumentLinksTest {
     @Test
     void everyLinkLeadsSomewhere() throws IOException {
         List<Path> pages = pages();
-        assertThat(pages).contains(REPOSITORY.resolve("README.md"), REPOSITORY.resolve("ratis-node/docs/protocol.md"));
+        assertThat(pages)
+                .contains(REPOSITORY.resolve("README.md"), REPOSITORY.resolve("ratis-node/docs/reference/protocol.md"));
         List<String> broken = new ArrayList<>();
         for (Path page : pages) {
             Matcher link = LINK.matcher(CODE.matcher(text(page)).replaceAll("code"));

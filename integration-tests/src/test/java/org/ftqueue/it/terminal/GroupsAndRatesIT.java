@@ -24,7 +24,7 @@ class GroupsAndRatesIT {
     static final Desk DESK = new Desk();
 
     private static final Path PAGE =
-            Path.of(System.getProperty("ftq.repository"), "ratis-node/docs/groups-and-rates.md");
+            Path.of(System.getProperty("ftq.repository"), "ratis-node/docs/jobs/groups-and-rates.md");
 
     private static String done(String line) {
         return DESK.inProcess().done(line.split(" "));

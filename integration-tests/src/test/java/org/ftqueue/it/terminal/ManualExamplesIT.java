@@ -60,7 +60,7 @@ class ManualExamplesIT {
 
     @Test
     void photosAreResizedAndADeadLetterIsRetriedAndDeleted() throws IOException {
-        List<String> blocks = PageBlocks.of("work-queues.md", "sh");
+        List<String> blocks = PageBlocks.of("jobs/work-queues.md", "sh");
         assertThat(blocks).hasSize(4);
         Files.writeString(DESK.home().resolve("names.txt"), "a.jpg\nb c.jpg\n");
         program("resize.sh", blocks.get(1));
@@ -87,19 +87,19 @@ class ManualExamplesIT {
         DESK.inProcess().done("queue", "push", "pages", "one", "two more");
         program("add.sh", "#!/bin/sh\nprintf %s $(($(cat) + 10))\n");
 
-        run(PageBlocks.of("work-queues.md", "sh").get(3) + "wait\n");
+        run(PageBlocks.of("jobs/work-queues.md", "sh").get(3) + "wait\n");
 
         assertThat(done("queue pop totals --count 3").lines()).containsExactly("11", "12");
     }
 
     @Test
     void theShellAndJavaAddTheSameSchedule() throws IOException {
-        run(PageBlocks.of("schedules.md", "text").get(0).replaceAll("(?m)^\\$ ", ""));
+        run(PageBlocks.of("jobs/schedules.md", "text").get(0).replaceAll("(?m)^\\$ ", ""));
         assertThat(done("schedule list")).contains("report").doesNotContain("cleanup");
 
         // A schedule with this name that differs would be rejected.
         run(java("try (var client = FtqClient.connect(ClientOptions.of(NodeAddress.parseList(\"127.0.0.1:7201\")))) {\n"
-                + PageBlocks.of("schedules.md", "java").get(0) + "}"));
+                + PageBlocks.of("jobs/schedules.md", "java").get(0) + "}"));
 
         done("schedule remove report");
         done("queue destroy jobs --force");

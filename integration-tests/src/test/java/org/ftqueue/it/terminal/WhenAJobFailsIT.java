@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the commands of the page "When a job fails" on a new cluster. Each prints what the page shows, apart from times. */
 class WhenAJobFailsIT {
     private static final Path PAGE =
-            Path.of(System.getProperty("ftq.repository"), "ratis-node/docs/when-a-job-fails.md");
+            Path.of(System.getProperty("ftq.repository"), "ratis-node/docs/jobs/when-a-job-fails.md");
 
     @Test
     void everyCommandPrintsWhatThePageShows(@TempDir Path home) throws IOException {

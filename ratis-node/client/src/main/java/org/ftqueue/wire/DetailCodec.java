@@ -3,7 +3,7 @@ package org.ftqueue.wire;
 import org.ftqueue.api.CopyProgress;
 import org.ftqueue.api.RejectionDetail;
 
-/** The bytes of a {@link RejectionDetail}: its kind, and then its fields. Specified in {@code docs/protocol.md}. */
+/** The bytes of a {@link RejectionDetail}: its kind, and then its fields. Specified in {@code docs/reference/protocol.md}. */
 final class DetailCodec {
     private static final int QUEUE_FULL = 16;
     private static final int COPY_PROGRESS = 17;

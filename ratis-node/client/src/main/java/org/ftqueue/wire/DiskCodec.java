@@ -2,7 +2,7 @@ package org.ftqueue.wire;
 
 import org.ftqueue.api.NodeDisk;
 
-/** The reply to {@link ClientFrame.AskDisk}; {@code docs/protocol.md} has its bytes. */
+/** The reply to {@link ClientFrame.AskDisk}; {@code docs/reference/protocol.md} has its bytes. */
 public final class DiskCodec {
     private DiskCodec() {}
 

@@ -15,7 +15,7 @@ import org.ftqueue.api.SessionId;
 
 /**
  * The binary client protocol: a frame is {@code length u32, crc32c u32, type u8, body}; the length counts what follows
- * it and the CRC32C covers type and body. Specified byte by byte in {@code docs/protocol.md}.
+ * it and the CRC32C covers type and body. Specified byte by byte in {@code docs/reference/protocol.md}.
  */
 public final class FrameCodec {
     /** Starts the body of a {@link ClientFrame.Hello}: "FTQ1". */

@@ -5,7 +5,7 @@ import org.ftqueue.api.LargestQueues;
 import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.QueueSpace;
 
-/** The reply to {@link ClientFrame.AskSpace}; {@code docs/protocol.md} has its bytes. */
+/** The reply to {@link ClientFrame.AskSpace}; {@code docs/reference/protocol.md} has its bytes. */
 public final class SpaceCodec {
     private SpaceCodec() {}
 

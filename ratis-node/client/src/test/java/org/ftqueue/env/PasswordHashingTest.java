@@ -9,7 +9,7 @@ import org.ftqueue.api.PasswordRecipe;
 import org.ftqueue.api.StoredPassword;
 import org.junit.jupiter.api.Test;
 
-/** The recipe of {@code docs/protocol.md}, which clients in other languages follow as well. */
+/** The recipe of {@code docs/reference/protocol.md}, which clients in other languages follow as well. */
 class PasswordHashingTest {
     private final PasswordHashing hashing = new PasswordHashing(Randomness.seeded(1), 1_000);
 

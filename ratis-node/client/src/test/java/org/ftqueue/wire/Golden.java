@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The golden bytes: commented hex files, made from {@code docs/protocol.md}, {@code docs/datagrams.md} and {@code docs/causal-wire.md} by
+ * The golden bytes: commented hex files, made from {@code docs/reference/protocol.md}, {@code docs/labs/datagrams.md} and {@code docs/labs/causal-wire.md} by
  * another encoder than the one they check. Clients in other languages are tested with them too. The first line of each says what it is;
  * everything after a {@code #} is comment.
  */

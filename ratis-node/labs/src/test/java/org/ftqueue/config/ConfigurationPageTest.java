@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The tables in {@code docs/configuration.md} are those of the declaration, and the examples there and elsewhere are good. */
+/** The tables in {@code docs/reference/configuration.md} are those of the declaration, and the examples there and elsewhere are good. */
 class ConfigurationPageTest {
-    private static final Path PAGE = Path.of("../docs/configuration.md");
+    private static final Path PAGE = Path.of("../docs/reference/configuration.md");
     private static final String BEGIN = "<!-- %s: written by ConfigurationPageTest -->\n";
     private static final String END = "<!-- end of %s -->\n";
     private static final Pattern YAML = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
@@ -51,7 +51,7 @@ class ConfigurationPageTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"../docs/configuration.md", "../docs/operating.md"})
+    @ValueSource(strings = {"../docs/reference/configuration.md", "../docs/operating/operating.md"})
     void theExamplesOfAPageAreGood(Path page) throws Exception {
         Matcher example = YAML.matcher(Files.readString(page));
         int examples = 0;

@@ -1,2 +1,2 @@
-/** The line server: chat that a person can type into {@code nc}. {@code docs/line-protocol.md} is the specification. */
+/** The line server: chat that a person can type into {@code nc}. {@code docs/labs/line-protocol.md} is the specification. */
 package org.ftqueue.edge.line;

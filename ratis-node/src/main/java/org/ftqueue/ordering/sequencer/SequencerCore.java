@@ -15,7 +15,7 @@ import org.ftqueue.wire.datagram.Packet;
  * <p>Packets and actions are records and not views of pooled buffers, so that simulations and scenarios can compare, print and
  * keep them. That allocates about 1,400 bytes for a frame, nearly all of it the payload, which has to be kept anyhow.
  *
- * <p>{@code docs/sequencer.md} has the rules; methods name them.
+ * <p>{@code docs/labs/sequencer.md} has the rules; methods name them.
  */
 public final class SequencerCore {
     private static final int PROBE_FRAMES = 8;

@@ -34,7 +34,7 @@ import org.pcollections.TreePMap;
 
 /**
  * Accounts, logins and inboxes. Account ids are 1, 2, 3 … in order of creation and are never given twice, so the mail of
- * a deleted account cannot reach the next one of its name. {@code docs/chat.md} has the answer to every operation in
+ * a deleted account cannot reach the next one of its name. {@code docs/labs/chat.md} has the answer to every operation in
  * every state.
  */
 public final class ChatStateMachine implements StateMachine {

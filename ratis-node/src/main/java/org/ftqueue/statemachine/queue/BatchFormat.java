@@ -16,7 +16,7 @@ import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
 import org.ftqueue.wire.queue.BatchCodec;
 
-/** Batches in a snapshot of level 4. {@code docs/protocol.md} has the layout. */
+/** Batches in a snapshot of level 4. {@code docs/reference/protocol.md} has the layout. */
 final class BatchFormat {
     private BatchFormat() {}
 

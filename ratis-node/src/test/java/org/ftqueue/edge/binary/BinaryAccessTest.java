@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every operation, by clients with every set of rights: {@code docs/access.md} says what must come of it. Half of them have a
+ * Every operation, by clients with every set of rights: {@code docs/operating/access.md} says what must come of it. Half of them have a
  * certificate, and half an access key.
  */
 @Slow

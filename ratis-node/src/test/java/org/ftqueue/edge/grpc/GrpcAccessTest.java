@@ -51,7 +51,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Every call of a client with a certificate, and of one with an access key, under different rights: {@code docs/access.md} says what
+ * Every call of a client with a certificate, and of one with an access key, under different rights: {@code docs/operating/access.md} says what
  * must come of it.
  */
 @Timeout(120)

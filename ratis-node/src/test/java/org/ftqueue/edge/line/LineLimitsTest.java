@@ -10,7 +10,7 @@ import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Reason;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/line-protocol.md} names the limits and the codes of the code. */
+/** {@code docs/labs/line-protocol.md} names the limits and the codes of the code. */
 class LineLimitsTest {
     /** What a line cannot bring about: they are about queues, request ids (a line has none), members and rights. */
     private static final List<Reason> OTHERS = List.of(
@@ -44,7 +44,7 @@ class LineLimitsTest {
 
     @Test
     void thePageIsRight() throws Exception {
-        String page = Files.readString(Path.of("docs/line-protocol.md"));
+        String page = Files.readString(Path.of("docs/labs/line-protocol.md"));
         assertThat(page)
                 .contains("at most " + grouped(LineConnection.MAX_LINE_BYTES) + " bytes")
                 .contains("a message above " + grouped(ChatCommand.MAX_MESSAGE_BYTES) + " bytes")

@@ -16,7 +16,7 @@ import org.ftqueue.wire.datagram.Packet;
 import org.ftqueue.wire.datagram.ReplyAddress;
 import org.junit.jupiter.api.Test;
 
-/** Rule 1 of {@code docs/sequencer.md}: what becomes of a frame, a sentence each. */
+/** Rule 1 of {@code docs/labs/sequencer.md}: what becomes of a frame, a sentence each. */
 class FrameRulesTest {
 
     @Test

@@ -16,7 +16,7 @@ import org.ftqueue.wire.datagram.Packet;
 import org.ftqueue.wire.datagram.ReplyAddress;
 import org.junit.jupiter.api.Test;
 
-/** Rules 2, 3, 4, 9 and 10 of {@code docs/sequencer.md}, a sentence each. */
+/** Rules 2, 3, 4, 9 and 10 of {@code docs/labs/sequencer.md}, a sentence each. */
 class OrderingRulesTest {
 
     @Test

@@ -13,7 +13,7 @@ import java.util.List;
 import org.ftqueue.wire.datagram.Packet;
 import org.junit.jupiter.api.Test;
 
-/** Rules 5 to 8 of {@code docs/sequencer.md}, a sentence each. */
+/** Rules 5 to 8 of {@code docs/labs/sequencer.md}, a sentence each. */
 class RepairRulesTest {
     private static final long FIRST_NACK = SequencerTimers.SHIPPED.firstNack();
 

@@ -35,7 +35,7 @@ class ScenarioTest {
 
     @Test
     void thePageShowsOneOfThem() throws IOException {
-        assertThat(Files.readString(Path.of("docs/sequencer.md")))
+        assertThat(Files.readString(Path.of("docs/labs/sequencer.md")))
                 .contains(Files.readString(DIRECTORY.resolve("lost-order-then-another.scenario")));
     }
 

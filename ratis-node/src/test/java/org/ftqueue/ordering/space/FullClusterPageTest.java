@@ -11,9 +11,9 @@ import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.Claim.Purpose;
 import org.junit.jupiter.api.Test;
 
-/** The rules in {@code docs/full-cluster.md} are those of {@link Threshold} and {@link Reserve}. */
+/** The rules in {@code docs/operating/full-cluster.md} are those of {@link Threshold} and {@link Reserve}. */
 class FullClusterPageTest {
-    private static final Path PAGE = Path.of("docs/full-cluster.md");
+    private static final Path PAGE = Path.of("docs/operating/full-cluster.md");
     private static final String BEGIN = "<!-- %s: written by FullClusterPageTest -->\n";
     private static final String END = "<!-- end of %s -->\n";
     private static final String REWRITE = "mvn -pl ratis-node -am test -Dtest=FullClusterPageTest -Dftq.write=true";
@@ -30,11 +30,11 @@ class FullClusterPageTest {
     private static String reserveTable() {
         List<Rule> rules = List.of(
                 probed("pushes, new batches and schedules, and the runs of schedules", Purpose.DATA),
-                probed("storing failure reasons, worker names and [results](results.md)", Purpose.TEXT),
+                probed("storing failure reasons, worker names and [results](../jobs/results.md)", Purpose.TEXT),
                 probed("new queues", Purpose.NEW_QUEUE),
                 everywhere("leases beyond [the window](#failing-workers)", Threshold.UNPACED_LEASES),
                 new Rule(
-                        "[searches behind blocked groups](decisions/0020-groups-and-pace.md#drawbacks)",
+                        "[searches behind blocked groups](../internals/decisions/0020-groups-and-pace.md#drawbacks)",
                         "when no spill fits",
                         fraction(Threshold.SEARCHES)),
                 probed("moves and retries; a worker's pushes that are longer than its job", Purpose.REWRITE),

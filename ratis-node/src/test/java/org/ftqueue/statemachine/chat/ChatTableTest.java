@@ -28,10 +28,10 @@ import org.ftqueue.api.UserName;
 import org.ftqueue.wire.ChatCodec;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/chat.md} has the answer to every operation in every state; the machine gives it. */
+/** {@code docs/labs/chat.md} has the answer to every operation in every state; the machine gives it. */
 @Slow
 class ChatTableTest {
-    private static final Path DOCUMENT = Path.of("docs/chat.md");
+    private static final Path DOCUMENT = Path.of("docs/labs/chat.md");
     private static final int PASSWORD = 5;
     private static final int WRONG = 6;
 

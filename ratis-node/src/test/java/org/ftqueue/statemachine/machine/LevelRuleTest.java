@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** The table of rules is the one place that says what a level changes. */
 class LevelRuleTest {
-    private static final Path UPGRADING = Path.of("docs/upgrading.md");
+    private static final Path UPGRADING = Path.of("docs/operating/upgrading.md");
 
     private static final Set<String> COMPARISONS =
             Set.of("isAbove", "isAtLeast", "orLower", "number", "since", "equals");

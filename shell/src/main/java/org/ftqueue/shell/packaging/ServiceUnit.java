@@ -15,7 +15,7 @@ final class ServiceUnit {
         return replaced(
                 settings,
                 "\n[Service]\n",
-                "Documentation=man:ftq(1) file:/usr/share/doc/ftqueue/installing.md\n\n[Service]\n");
+                "Documentation=man:ftq(1) file:/usr/share/doc/ftqueue/operating/installing.md\n\n[Service]\n");
     }
 
     private static String replaced(String text, String old, String now) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.ParseResult;
 class SystemdUnitTest {
     private static final Path UNIT = Path.of("../conf/systemd/ftq@.service");
 
-    private static final Path SECURITY = Path.of("../ratis-node/docs/security.md");
+    private static final Path SECURITY = Path.of("../ratis-node/docs/operating/security.md");
 
     private static List<String> lines;
 

@@ -50,7 +50,7 @@ public final class WireComparison {
         tables.append("### Code\n\n").append(code);
         System.out.print(tables);
         if (numbers.size() < args.length) {
-            write(repository.resolve("ratis-node/docs/wire-comparison.md"), tables.toString());
+            write(repository.resolve("ratis-node/docs/reference/wire-comparison.md"), tables.toString());
         }
         System.exit(0);
     }

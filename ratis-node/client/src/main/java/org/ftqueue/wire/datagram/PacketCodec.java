@@ -7,7 +7,7 @@ import org.ftqueue.wire.WireWriter;
 
 /**
  * A datagram as bytes: {@code magic u16, version u8, type u8, group u32, epoch u64, sender u16, next delivered u64},
- * body, CRC32C of everything before. Specified byte by byte in {@code docs/datagrams.md}.
+ * body, CRC32C of everything before. Specified byte by byte in {@code docs/labs/datagrams.md}.
  */
 public final class PacketCodec {
     /** "FQ". */

@@ -9,7 +9,7 @@ import org.ftqueue.wire.Documented;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/datagrams.md} says what the code does. */
+/** {@code docs/labs/datagrams.md} says what the code does. */
 class DatagramsDocumentTest {
     private static final int USUAL_DATAGRAM_BYTES = 1400;
 
@@ -17,7 +17,7 @@ class DatagramsDocumentTest {
 
     @BeforeAll
     static void read() throws Exception {
-        lines = Files.readAllLines(Path.of("../docs/datagrams.md"));
+        lines = Files.readAllLines(Path.of("../docs/labs/datagrams.md"));
     }
 
     @Test

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Another implementation of {@code docs/datagrams.md} wrote these bytes; this one reads and writes the same. */
+/** Another implementation of {@code docs/labs/datagrams.md} wrote these bytes; this one reads and writes the same. */
 class GoldenDatagramsTest {
     private static final int GROUP = Header.groupOf("demo");
     private static final long EPOCH = 0x1122334455667788L;

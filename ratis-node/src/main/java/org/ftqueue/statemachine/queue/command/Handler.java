@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Handler<C>(Op<C, ?> op, Rule<C> rule, Effect<C> effect) {
 
-    /** The rights of an operation: its row in {@code docs/access.md}. Not asked while access control is off. */
+    /** The rights of an operation: its row in {@code docs/operating/access.md}. Not asked while access control is off. */
     @FunctionalInterface
     public interface Rule<C> {
         /** Returns what the caller lacks, as {@link QueueAccess} words it, or null if it may do this. Changes nothing. */

@@ -22,7 +22,7 @@ import org.ftqueue.wire.WireWriter;
 
 /**
  * Writes {@link FreshItems} with their records as the bytes of one chunk, and reads them. All records come first, and each has only
- * what differs from the one before; then come the bodies. {@code docs/storage.md} has the layout. For one thread.
+ * what differs from the one before; then come the bodies. {@code docs/internals/storage.md} has the layout. For one thread.
  */
 public final class ItemPack {
 

@@ -17,7 +17,7 @@ import org.ftqueue.wire.WireWriter;
 
 /**
  * What is sent to a data centre, as bytes. Frames are those of the binary client protocol ({@link FrameCodec}); their types
- * and bodies are specified in {@code docs/causal-wire.md}.
+ * and bodies are specified in {@code docs/labs/causal-wire.md}.
  */
 public final class CausalCodec {
     /** Starts the body of every hello: "FTQC". */

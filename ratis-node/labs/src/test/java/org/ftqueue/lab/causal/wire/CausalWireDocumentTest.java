@@ -11,9 +11,9 @@ import org.ftqueue.wire.Documented;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/causal-wire.md} says what the code does. */
+/** {@code docs/labs/causal-wire.md} says what the code does. */
 class CausalWireDocumentTest {
-    private static final Path DOCUMENT = Path.of("../docs/causal-wire.md");
+    private static final Path DOCUMENT = Path.of("../docs/labs/causal-wire.md");
     private static final List<String> PACKAGES =
             List.of("wire.", "lab.causal.", "lab.causal.wire.", "lab.causal.node.");
 
