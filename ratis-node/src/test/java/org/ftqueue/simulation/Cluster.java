@@ -53,6 +53,7 @@ final class Cluster {
     private long term;
     private long entriesWithRequests;
     private long readBytes;
+    private long slowNanos;
 
     Cluster(World world, Referee referee) {
         this.world = world;
@@ -201,7 +202,8 @@ final class Cluster {
                 long inTerm = term;
                 inFlight.add(batch);
                 world.afterNanos(
-                        roundTripNanos() + 1_000_000 + world.dice.below(2_000_000), () -> commit(node, inTerm));
+                        roundTripNanos() + slowNanos + 1_000_000 + world.dice.below(2_000_000),
+                        () -> commit(node, inTerm));
             }
 
             @Override
@@ -292,6 +294,11 @@ final class Cluster {
         } else {
             leader.request(envelope, client);
         }
+    }
+
+    /** Adds the time of a slow fsync to each later entry. */
+    void slowDownEntries(int millis) {
+        slowNanos = TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
     boolean hasEntryInFlight() {

@@ -87,7 +87,9 @@ public final class EntryBatcher {
     /** Calls of {@link #sendSoon} that were not looked into yet; the one that finds 0 starts the submitter. */
     private final AtomicInteger sendRequests = new AtomicInteger();
 
+    /** Entries with requests. On a slow disk an empty one may always be on the way, and must not keep requests out. */
     private final AtomicInteger inFlight = new AtomicInteger();
+
     private final AtomicLong inFlightBytes = new AtomicLong();
     private final AtomicLong lastCallId = new AtomicLong();
     private final Map<Long, InFlight> batches = new ConcurrentHashMap<>();
@@ -173,6 +175,13 @@ public final class EntryBatcher {
         sendSoon();
     }
 
+    /** Has the next entry take all requests that are parked by then, behind the leader's own commands. Any thread. */
+    void resumeParked() {
+        if (parked.resumeIfAny(!urgent.isEmpty())) {
+            sendSoon();
+        }
+    }
+
     /** Appends an entry without envelopes, however many are on the way; never on the caller's thread, since Ratis may block. */
     public void addEmpty() {
         if (sendRequests.compareAndSet(0, 1)) {
@@ -186,7 +195,7 @@ public final class EntryBatcher {
 
     /** Whether anything that was accepted is not yet answered. */
     public boolean busy() {
-        return inFlight.get() > 0 || waitingCount.get() > 0;
+        return !batches.isEmpty() || waitingCount.get() > 0;
     }
 
     public int pending() {
@@ -222,7 +231,7 @@ public final class EntryBatcher {
     private void sendWhileRoom() {
         int seen = sendRequests.get();
         do {
-            while (!(deferred == null && urgent.isEmpty() && waiting.isEmpty() && reads.isEmpty()) && hasRoom()) {
+            while (hasWork() && hasRoom()) {
                 if (!accepting.getAsBoolean()) {
                     turnAway();
                     break;
@@ -236,6 +245,17 @@ public final class EntryBatcher {
             }
             seen = sendRequests.addAndGet(-seen);
         } while (seen != 0);
+    }
+
+    private boolean hasWork() {
+        return !(deferred == null && urgent.isEmpty() && waiting.isEmpty() && reads.isEmpty()) || parked.isResumed();
+    }
+
+    private Waiting pollUrgent() {
+        if (urgent.isEmpty() && parked.isResumed()) {
+            parked.release(this::addUrgent);
+        }
+        return urgent.poll();
     }
 
     /** Waits until a paced entry is due, or until the entry may go at once. */
@@ -286,7 +306,7 @@ public final class EntryBatcher {
             next.answer().accept(ReadTurns.TOO_MUCH);
         }
         while (!builder.full() && !cost.fillsEntry(answers.size())) {
-            Waiting first = urgent.poll();
+            Waiting first = pollUrgent();
             next = first == null ? next() : first;
             if (next == null) {
                 break;
@@ -353,7 +373,7 @@ public final class EntryBatcher {
      * @param finished run once when the entry was applied or has failed
      */
     private void submit(List<Consumer<Outcome>> answers, Runnable finished) {
-        inFlight.incrementAndGet();
+        inFlight.addAndGet(answers.isEmpty() ? 0 : 1);
         Batch batch =
                 new Batch(lastCallId.incrementAndGet(), builder.finish(), answers, reads::roomBytes, shedder.clock());
         inFlightBytes.addAndGet(batch.bytes().length);
@@ -384,9 +404,9 @@ public final class EntryBatcher {
             int requests = batch.size() + waitingCount.get();
             expected = requests - requests / 8;
             inFlightBytes.addAndGet(-batch.bytes().length);
-            inFlight.decrementAndGet();
+            inFlight.addAndGet(batch.size() == 0 ? 0 : -1);
             // Whoever adds a request after this look sees the room.
-            if (waitingCount.get() > 0) {
+            if (waitingCount.get() > 0 || parked.isResumed()) {
                 sendSoon();
             }
         }
@@ -400,7 +420,7 @@ public final class EntryBatcher {
     private void turnAway() {
         Outcome outcome = Outcome.rejected(Reason.NO_LEADER, "this node does not lead");
         Waiting next;
-        while ((next = urgent.poll()) != null || (next = reads.poll()) != null || (next = pollWaiting()) != null) {
+        while ((next = pollUrgent()) != null || (next = reads.poll()) != null || (next = pollWaiting()) != null) {
             waitingCount.decrementAndGet();
             waitingBytes.addAndGet(-next.envelope().command().length);
             next.answer().accept(outcome);

@@ -27,6 +27,7 @@ public final class EntryPace {
     private volatile int paced = 1;
     private volatile long gapNanos;
     private volatile long lastSentNanos;
+    private volatile long latestNanos;
 
     /**
      * @param configured entries that may always be in flight, without gaps between them
@@ -53,6 +54,11 @@ public final class EntryPace {
         return gapNanos - (clock.monotonicNanos() - lastSentNanos);
     }
 
+    /** Returns how long the entry took that was applied last. */
+    long latestNanos() {
+        return latestNanos;
+    }
+
     /** Records that an entry is sent now. Returns the time to pass to {@link #applied}. */
     long sent() {
         long now = clock.monotonicNanos();
@@ -62,13 +68,14 @@ public final class EntryPace {
 
     /** Learns from an entry that was applied just now. Apply thread only. */
     void applied(long sentNanos) {
+        latestNanos = clock.monotonicNanos() - sentNanos;
         long roundTrip = roundTripNanos.getAsLong();
         if (roundTrip < FAR_NANOS) {
             paced = 1;
             return;
         }
         // Capped, so that one pause of a node does not stop the pipeline for long.
-        long work = Math.max(0, Math.min(clock.monotonicNanos() - sentNanos - roundTrip, 2 * roundTrip));
+        long work = Math.max(0, Math.min(latestNanos - roundTrip, 2 * roundTrip));
         workNanos += (work - workNanos) / 8;
         int entries = 1 + (int) Math.min(MOST_PER_ROUND_TRIP, roundTrip / Math.max(1, workNanos));
         gapNanos = (roundTrip + workNanos) / entries;

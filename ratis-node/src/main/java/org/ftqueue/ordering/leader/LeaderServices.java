@@ -69,7 +69,6 @@ public final class LeaderServices {
             LeaderRuntime runtime,
             EventLog events) {
         Clock clock = runtime.clock();
-        ParkedRequests parked = new ParkedRequests(clock);
         this.state = state;
         this.events = events;
         ItemMemory items = new ItemMemory(1024L * config.itemMemoryKibibytes(), heap);
@@ -77,10 +76,11 @@ public final class LeaderServices {
         this.admission = new AdmissionControl(self, this::measure, state, clock);
         this.engine = engine;
         this.stamps = new EntryClock(clock, config.electionTimeoutMaxMillis());
-        this.stalls = new StallDetector(config.electionTimeoutMaxMillis());
+        EntryPace pace = new EntryPace(config.entriesInFlight(), log::roundTripNanos, clock);
+        this.stalls = new StallDetector(config.electionTimeoutMaxMillis(), pace::latestNanos);
         this.scans = new ScanPacer(runtime.background(), runtime.afterNanos(), clock);
         this.batcher = new EntryBatcher(
-                new EntryPace(config.entriesInFlight(), log::roundTripNanos, clock),
+                pace,
                 runtime.submitter(),
                 runtime.parkNanos(),
                 scans,
@@ -90,13 +90,13 @@ public final class LeaderServices {
                 () -> latest != null && BulkEntries.fit(latest),
                 new ReadTurns(output, clock, task -> runtime.afterNanos().accept(task, READ_LOOK_NANOS)),
                 new LoadShedder(clock),
-                parked,
+                new ParkedRequests(clock),
                 log::submit);
         this.pager = new Pager(
                 state.backlog(),
                 gauge,
                 () -> engine.accepting() && state.takesTimeOfDay(),
-                () -> parked.release(batcher::addUrgent),
+                batcher::resumeParked,
                 new PagerThread(
                         runtime.pager(),
                         clock,

@@ -24,11 +24,15 @@ final class ParkedRequests {
     /** Well before a client takes the node for silent, it hears BUSY and asks again by itself. */
     static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
 
+    /** On a slow disk, one attempt can use up that time. A request is then still there when its load comes. */
+    private static final int LEAST_ATTEMPTS = 3;
+
     private static final int MOST_REQUESTS = 10_000;
     private static final long MOST_BYTES = 4 << 20;
 
     /** Stands in for the client's callback from then on, so that the time of the first attempt is kept. */
-    private record Parked(Envelope envelope, Consumer<Outcome> client, long sinceNanos) implements Recipient {
+    private record Parked(Envelope envelope, Consumer<Outcome> client, long sinceNanos, int attempts)
+            implements Recipient {
         @Override
         public boolean waits() {
             return Recipient.waits(client);
@@ -46,6 +50,7 @@ final class ParkedRequests {
     private List<Parked> parked = new ArrayList<>();
     private final Set<SessionId> sessions = new HashSet<>();
     private long bytes;
+    private volatile boolean resumed;
 
     ParkedRequests(Clock clock) {
         this.clock = clock;
@@ -62,11 +67,13 @@ final class ParkedRequests {
 
     private synchronized boolean park(Envelope envelope, Consumer<Outcome> answer, boolean notLoaded) {
         long nowNanos = clock.monotonicNanos();
-        Parked request = answer instanceof Parked again ? again : new Parked(envelope, answer, nowNanos);
+        Parked request = answer instanceof Parked again
+                ? new Parked(envelope, again.client(), again.sinceNanos(), again.attempts() + 1)
+                : new Parked(envelope, answer, nowNanos, 1);
         // Those that only follow another one leave room for the requests of other sessions.
         int share = notLoaded ? 1 : 2;
         if (!(notLoaded || sessions.contains(envelope.session()))
-                || nowNanos - request.sinceNanos() >= PATIENCE_NANOS
+                || (nowNanos - request.sinceNanos() >= PATIENCE_NANOS && request.attempts() > LEAST_ATTEMPTS)
                 || parked.size() >= MOST_REQUESTS / share
                 || bytes >= MOST_BYTES / share) {
             return false;
@@ -76,18 +83,30 @@ final class ParkedRequests {
         return parked.add(request);
     }
 
-    /** Passes all parked requests on, in their order. One that comes back after its time is not parked again. */
+    /**
+     * Asks for a {@link #release}, and returns whether one is needed. It comes as late as possible, so that those which the entry in
+     * flight parks are behind the next load too, and none is passed over.
+     */
+    synchronized boolean resumeIfAny(boolean loadWaits) {
+        resumed |= loadWaits || !parked.isEmpty();
+        return resumed;
+    }
+
+    boolean isResumed() {
+        return resumed;
+    }
+
+    /** Passes all parked requests on, the oldest first. One that comes back after its time is not parked again. */
     void release(BiConsumer<Envelope, Consumer<Outcome>> submission) {
         List<Parked> released;
         synchronized (this) {
-            if (parked.isEmpty()) {
-                return;
-            }
+            resumed = false;
             released = parked;
             parked = new ArrayList<>();
             sessions.clear();
             bytes = 0;
         }
+        released.sort((one, other) -> Long.signum(one.sinceNanos() - other.sinceNanos()));
         released.forEach(request -> submission.accept(request.envelope(), request));
     }
 }

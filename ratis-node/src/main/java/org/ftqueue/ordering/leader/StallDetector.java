@@ -1,5 +1,8 @@
 package org.ftqueue.ordering.leader;
 
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
 /**
  * Says what a leader has to do about a log that stands still. To be looked at every {@link #LOOK_MILLIS}, by one thread.
  *
@@ -11,9 +14,11 @@ final class StallDetector {
 
     private static final int LOOKS_FOR_TIME = 10;
     private static final int LOOKS_FOR_AN_ANSWER = 3;
+    private static final int MOST_LOOKS_FOR_AN_ANSWER = 30;
     private static final int LOOKS_UNTIL_ELECTION = 30;
 
     private final int looksBetweenEntries;
+    private final LongSupplier entryNanos;
     private long index;
     private int looks;
     private boolean helped;
@@ -25,8 +30,10 @@ final class StallDetector {
     /**
      * @param electionTimeoutMillis the longest. Ratis looks whether a leader still has a majority only when nothing has happened
      *                              for as long, so what is added to a log that stands still must leave it such pauses
+     * @param entryNanos            how long the latest entry took. On a slow disk, a needless entry delays the next request by an fsync
      */
-    StallDetector(int electionTimeoutMillis) {
+    StallDetector(int electionTimeoutMillis, LongSupplier entryNanos) {
+        this.entryNanos = entryNanos;
         this.looksBetweenEntries = (int) (2 * electionTimeoutMillis / LOOK_MILLIS);
     }
 
@@ -66,7 +73,9 @@ final class StallDetector {
             return remedy;
         }
         if (awaited) {
-            return after(helped ? looksBetweenEntries : LOOKS_FOR_AN_ANSWER, Remedy.ENTRY);
+            long usual = Math.min(
+                    2 * TimeUnit.NANOSECONDS.toMillis(entryNanos.getAsLong()) / LOOK_MILLIS, MOST_LOOKS_FOR_AN_ANSWER);
+            return after(Math.max((int) usual, helped ? looksBetweenEntries : LOOKS_FOR_AN_ANSWER), Remedy.ENTRY);
         }
         return needsTime ? after(LOOKS_FOR_TIME, Remedy.ENTRY) : Remedy.NONE;
     }

@@ -172,7 +172,7 @@ class EntryBatcherTest extends BatcherRig {
     }
 
     @Test
-    void anEmptyEntryGoesBesideWhatIsOnTheWayAndTakesNothingAlong() {
+    void anEmptyEntryGoesBesideWhatIsOnTheWayAndKeepsNoRequestOut() {
         add(request(1, 1, 10));
         Batch first = take();
         add(request(1, 2, 10));
@@ -181,9 +181,12 @@ class EntryBatcherTest extends BatcherRig {
         assertThat(tick.entry().envelopes()).isEmpty();
         assertThat(submitted).isEmpty();
         finish(first);
-        assertThat(submitted).as("the empty entry is on the way").isEmpty();
+        Batch second = take();
+        assertThat(second.entry().envelopes()).hasSize(1);
+        finish(second);
+        assertThat(batcher.busy()).as("the empty entry is on the way").isTrue();
         finish(tick);
-        assertThat(take().entry().envelopes()).hasSize(1);
+        assertThat(batcher.busy()).isFalse();
     }
 
     @Test

@@ -8,7 +8,8 @@ import org.ftqueue.ordering.leader.StallDetector.Remedy;
 import org.junit.jupiter.api.Test;
 
 class StallDetectorTest {
-    private final StallDetector stallDetector = new StallDetector(600);
+    private long entryNanos;
+    private final StallDetector stallDetector = new StallDetector(600, () -> entryNanos);
 
     /** What a hundred looks at a log that stands still say, but for those that say nothing, each with its number. */
     private List<String> looks(boolean needsTime, boolean awaited, boolean begins) {
@@ -22,6 +23,15 @@ class StallDetectorTest {
     @Test
     void whoeverWaitsIsHelpedSoonAndThenWithPausesOfTwoElections() {
         assertThat(looks(true, true, false)).startsWith("3 ENTRY", "15 ENTRY", "27 ENTRY");
+    }
+
+    @Test
+    void afterASlowEntryTheNextHasTwiceItsTimeButAtMostThreeSeconds() {
+        entryNanos = 500_000_000;
+        assertThat(looks(true, true, false)).startsWith("10 ENTRY", "22 ENTRY");
+        entryNanos = 60_000_000_000L;
+        stallDetector.look(8, false, false, false);
+        assertThat(looks(true, true, false)).startsWith("30 ENTRY", "60 ENTRY");
     }
 
     @Test

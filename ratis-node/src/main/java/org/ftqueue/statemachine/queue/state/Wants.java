@@ -13,6 +13,7 @@ public final class Wants {
 
     private static final int MOST_QUEUES = 4_096;
     private static final int MOST_LISTS_OF_IDS = 16;
+    private static final int MOST_TOGETHER = 4_096;
 
     /** By queue id, how many of the first ready items are missed; 0 if the queue was only used. */
     private final TreeMap<Integer, Integer> heads = new TreeMap<>();
@@ -25,8 +26,15 @@ public final class Wants {
     /** Asks for so many of the first ready items, or for {@link Backlog.Want#OF_TASK}; 0 only says that the queue is in use. */
     public void noteFirst(QueueView queue, int count) {
         if (heads.size() < MOST_QUEUES) {
-            heads.merge(queue.id(), count, Math::max);
+            heads.merge(queue.id(), count, Wants::together);
         }
+    }
+
+    /** One load must bring the items of all requests that wait, or they would take turns, and some would be passed over for long. */
+    private static int together(int one, int other) {
+        return one > 0 && other > 0
+                ? Math.max(Math.max(one, other), Math.min(one + other, MOST_TOGETHER))
+                : Math.max(one, other);
     }
 
     /** Adds the number of the awaited item to {@link #noteFirst}. */
