@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a leader move items between the heap and {@link Chunks}. It writes the commands that do so, for envelopes of the kind BACKLOG;
@@ -24,6 +25,12 @@ public interface Backlog {
 
     /** More than any heap holds, and small enough to be added up. */
     long UNBOUNDED_BYTES = 1L << 40;
+
+    /** The number of neighbouring queues in a {@linkplain View#window window}. */
+    int WINDOW_QUEUES = 2_048;
+
+    /** The id at which a pass over all queues begins. */
+    int FIRST_WINDOW = Integer.MIN_VALUE;
 
     /**
      * Describes the heap after one entry.
@@ -108,11 +115,20 @@ public interface Backlog {
     /** Returns the queues as they are now, in constant time. A view keeps items in the heap, so it must be dropped soon. */
     View view();
 
-    /** Returns the done items and finished batches as they are now; otherwise as {@link #view}. */
-    History history();
+    /**
+     * A bounded part of the queues.
+     *
+     * @param view   passes over that part only
+     * @param nextId where the next window begins; {@link #FIRST_WINDOW} after the last
+     * @param count  of the windows in one pass over all queues
+     */
+    record Window(View view, int nextId, int count) {}
 
-    /** What the state keeps only to show it. Each method passes over the queues that keep done items. */
+    /** The sizes of the done items and finished batches, which the state keeps only to show them. Holds no part of the state. */
     interface History {
+        /** Returns whether all queues are counted. */
+        boolean isComplete();
+
         long heapBytes();
 
         long diskBytes();
@@ -124,8 +140,18 @@ public interface Backlog {
         List<byte[]> shrinkDisk(long mostBytes);
     }
 
-    /** Frozen queues. No method blocks; all but {@link #load} pass over all queues. */
+    /** Frozen queues. No method blocks; all but the first two and {@link #load} pass over all its queues. */
     interface View {
+
+        /** Returns at most {@link #WINDOW_QUEUES} queues from this id on, and a few hundred large ones that were written lately. */
+        Window window(int fromId);
+
+        /**
+         * Counts the next window of the queues that keep done items.
+         *
+         * @param begun the incomplete result of the last call, which must not be used again; null begins a pass
+         */
+        History history(@Nullable History begun);
 
         /**
          * Returns commands that move items to disk: first the ends of queues that have chunks already, then the largest.

@@ -31,11 +31,4 @@ record LockedBacklog(Backlog backlog, Object lock) implements Backlog {
             return backlog.view();
         }
     }
-
-    @Override
-    public History history() {
-        synchronized (lock) {
-            return backlog.history();
-        }
-    }
 }

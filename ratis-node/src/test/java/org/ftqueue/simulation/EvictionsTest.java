@@ -211,7 +211,7 @@ class EvictionsTest {
         }
 
         Backlog.History history() {
-            return cluster.foremost().replica.backlog().history();
+            return cluster.foremost().replica.backlog().view().history(null);
         }
 
         QueueOutcomes outcomes(QueueRef queue) {

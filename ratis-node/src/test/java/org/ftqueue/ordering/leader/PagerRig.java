@@ -18,6 +18,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.leader.paging.Pager;
@@ -64,9 +65,13 @@ abstract class PagerRig {
 
         /** Acknowledges no answer that may still be missing. */
         CompletableFuture<Outcome> send(QueueCommand command) {
+            return order(request(command));
+        }
+
+        Envelope request(QueueCommand command) {
             number++;
-            return order(Envelope.command(
-                    Machine.QUEUE, new RequestId(id, number), Math.max(0, number - 3), QueueOps.encode(command)));
+            return Envelope.command(
+                    Machine.QUEUE, new RequestId(id, number), Math.max(0, number - 3), QueueOps.encode(command));
         }
 
         byte[] reply(QueueCommand command) {
@@ -77,6 +82,10 @@ abstract class PagerRig {
     }
 
     Pager pager(long memoryBytes, long heapBytes) {
+        return pager(replica.backlog(), memoryBytes, heapBytes);
+    }
+
+    Pager pager(Backlog backlog, long memoryBytes, long heapBytes) {
         gauge = Gauges.of(
                 replica,
                 new ItemMemory(memoryBytes, new HeapBudget(heapBytes)),
@@ -89,7 +98,7 @@ abstract class PagerRig {
                 fault -> {
                     throw new AssertionError(fault);
                 });
-        return new Pager(replica.backlog(), gauge, () -> true, () -> parked.release(thread.submission()), thread);
+        return new Pager(backlog, gauge, () -> true, () -> parked.release(thread.submission()), thread);
     }
 
     @BeforeEach
@@ -112,7 +121,7 @@ abstract class PagerRig {
         for (int steps = 0; !tasks.isEmpty() || !submitted.isEmpty(); steps++) {
             assertThat(steps).as("steps without time going on").isLessThan(100_000);
             if (!tasks.isEmpty()) {
-                tasks.remove().run();
+                run(tasks.remove());
                 continue;
             }
             Submitted next = submitted.remove();
@@ -124,6 +133,11 @@ abstract class PagerRig {
             mostMovableBytes = Math.max(mostMovableBytes, movableBytes());
             pager.applied();
         }
+    }
+
+    /** Runs one task of the pager. */
+    void run(Runnable task) {
+        task.run();
     }
 
     void pass(int seconds) {

@@ -188,7 +188,7 @@ class DoneItemsTest extends JobScenario {
     void evictionTakesTheOldestAndCountsThem() {
         List<ItemId> ids = Stream.generate(() -> finish("r")).limit(100).toList();
         toDisk();
-        Backlog.History history = queue.machine.backlog().history();
+        Backlog.History history = queue.machine.backlog().view().history(null);
         queue.order(history.shrinkDisk(history.diskBytes() / 2 + 1));
         assertThat(items(JOBS, DONE)).map(QueuedItem::id).isEqualTo(ids.subList(50, 100));
         assertThat(details(JOBS).outcomes()).isEqualTo(new QueueOutcomes(100, 0, 0, 0, 50, 50));

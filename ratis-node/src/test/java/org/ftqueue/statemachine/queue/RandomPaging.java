@@ -69,7 +69,7 @@ final class RandomPaging {
         if (random.nextInt(60) > 0) {
             return List.of();
         }
-        Backlog.History history = machine.backlog().history();
+        Backlog.History history = machine.backlog().view().history(null);
         List<byte[]> commands = switch (random.nextInt(3)) {
             case 0 -> history.shrinkHeap(random.nextLong(history.heapBytes() + 1));
             case 1 -> history.shrinkDisk(random.nextLong(history.diskBytes() + 1));

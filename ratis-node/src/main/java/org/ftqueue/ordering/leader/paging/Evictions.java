@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.space.Pressure;
 import org.ftqueue.ordering.space.Threshold;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Orders that done items and finished batches go before a push is refused for their sake.
@@ -23,16 +24,38 @@ final class Evictions {
     private long loweredNanos;
     private long pushableWhenLowered;
 
+    /** Null between two passes over the queues. */
+    private Backlog.@Nullable History begun;
+
+    private boolean hurrying;
+
     Evictions(Backlog backlog, PagerThread thread) {
         this.backlog = backlog;
         this.thread = thread;
     }
 
     void look(Pressure pressure, long nowNanos) {
-        if (!inFlight.isEmpty()) {
-            return;
+        if (inFlight.isEmpty() && !hurrying) {
+            count(pressure, nowNanos);
         }
-        Backlog.History history = backlog.history();
+    }
+
+    /** Counts one window. The next follows with the next tick, or as a task of its own if space is nearly short. */
+    private void count(Pressure pressure, long nowNanos) {
+        Backlog.History history = backlog.view().history(begun);
+        begun = history.isComplete() ? null : history;
+        hurrying = begun != null
+                && (limitBytes < Long.MAX_VALUE
+                        || pressure.evictsFromHeap()
+                        || pressure.pushableDiskBytes() < pressure.disk().reserveBytes());
+        if (hurrying) {
+            thread.run(() -> count(pressure, nowNanos));
+        } else if (begun == null) {
+            evict(history, pressure, nowNanos);
+        }
+    }
+
+    private void evict(Backlog.History history, Pressure pressure, long nowNanos) {
         long diskBytes = history.diskBytes();
         if (diskBytes == 0) {
             limitBytes = Long.MAX_VALUE;

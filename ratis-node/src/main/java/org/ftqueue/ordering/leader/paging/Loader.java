@@ -1,6 +1,7 @@
 package org.ftqueue.ordering.leader.paging;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ final class Loader {
     }
 
     void note(Backlog.Want want, long nowNanos) {
-        workingSet.of(want.queueId(), nowNanos).usedNanos = nowNanos;
+        workingSet.use(want.queueId(), nowNanos);
         // A request that waits for ids is not pushed aside by consumers.
         wants.merge(
                 want.queueId(),
@@ -90,13 +91,16 @@ final class Loader {
         long ahead = pressure.items().aheadBytes(pressure.itemLimitBytes(), workingSet.size())
                 / (onlyForRequests ? AHEAD_SHARE_WHEN_SHORT : 1);
         Backlog.View view = backlog.view();
-        for (Backlog.Want want : List.copyOf(wants.values())) {
+        // Each load that starts adds to windowBytes, so the flights are summed only once.
+        long otherBytes = loadingBytes(nowNanos) - windowBytes;
+        for (Iterator<Backlog.Want> oldest = wants.values().iterator(); oldest.hasNext(); ) {
+            Backlog.Want want = oldest.next();
             // A crowded heap gets no more in a while than can go back to disk meanwhile.
-            if (loadingBytes(nowNanos) >= Math.min(MOST_LOADING_BYTES, loadsEndAtBytes - heldBytes)
+            if (otherBytes + windowBytes >= Math.min(MOST_LOADING_BYTES, loadsEndAtBytes - heldBytes)
                     || (pressure.isCrowded() && windowBytes >= MOST_LOADING_BYTES)) {
                 return;
             }
-            wants.remove(want.queueId());
+            oldest.remove();
             if (want.count() == Backlog.Want.OF_TASK && onlyForRequests) {
                 continue;
             }

@@ -41,7 +41,7 @@ public final class Pager {
         this.resumeParked = resumeParked;
         this.thread = thread;
         this.spiller = new Spiller(backlog, thread, workingSet, this::look);
-        this.loader = new Loader(backlog, thread, workingSet, resumeParked, this::look);
+        this.loader = new Loader(backlog, thread, workingSet, resumeParked, this::lookSoon);
         this.tidier = new Tidier(backlog, thread, workingSet, spiller, loader);
         this.evictions = new Evictions(backlog, thread);
     }
@@ -50,11 +50,16 @@ public final class Pager {
     public void applied() {
         if (leading.getAsBoolean()) {
             Backlog.Memory memory = backlog.memory();
-            if ((memory.anyWant() || spiller.isDue(memory))
-                    && gauge.items().isUsed(memory)
-                    && !lookPending.getAndSet(true)) {
-                thread.run(this::look);
+            if ((memory.anyWant() || spiller.isDue(memory)) && gauge.items().isUsed(memory)) {
+                lookSoon();
             }
+        }
+    }
+
+    /** The many loads of one entry share one look, since each look asks the file system for its free space. */
+    private void lookSoon() {
+        if (!lookPending.getAndSet(true)) {
+            thread.run(this::look);
         }
     }
 

@@ -5,7 +5,7 @@ import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.space.ItemMemory;
 import org.ftqueue.ordering.space.Pressure;
 
-/** Orders that items go to disk when they take too much heap, one round at a time. */
+/** Orders that items go to disk when they take too much heap, one round at a time. A round sees one window of the queues. */
 final class Spiller {
     /** One search that holds fewer items back does not fill the heap. Many can. */
     private static final int LONG_SEARCH_ITEMS = 10_000;
@@ -27,6 +27,12 @@ final class Spiller {
     private final WorkingSet workingSet;
     private final Runnable lookAgain;
     private volatile Round last = new Round(0, false, false, false);
+
+    /** Where the window of the next round begins. */
+    private int nextId = Backlog.FIRST_WINDOW;
+
+    /** How many windows in a row had nothing to spill although a spill was needed. */
+    private int emptyWindows;
 
     Spiller(Backlog backlog, PagerThread thread, WorkingSet workingSet, Runnable lookAgain) {
         this.backlog = backlog;
@@ -59,7 +65,23 @@ final class Spiller {
         // All or nothing: no snapshot fits such a disk either, and a part of the items would take the space that the
         // log needs to drain them.
         boolean fits = pressure.spareDiskBytes() >= movable;
-        List<byte[]> commands = due && fits ? plan(pressure, tight ? movable - limit * 3 / 4 : 0, nowNanos) : List.of();
+        List<byte[]> commands = List.of();
+        if (due) {
+            Backlog.Window window = backlog.view().window(nextId);
+            nextId = window.nextId();
+            if (fits) {
+                commands = plan(window.view(), pressure, tight ? movable - limit * 3 / 4 : 0, nowNanos);
+            }
+            if (memory.manyWait() || (tight && (pressure.lacksDiskForSpills(2) || pressure.stopsShortSearches()))) {
+                limitSearches(window.view(), pressure);
+            }
+            emptyWindows = fits && commands.isEmpty() && pressure.needsSpill() ? emptyWindows + 1 : 0;
+            if (emptyWindows > 0 && emptyWindows < window.count()) {
+                // As a task of its own, so that loads do not wait for the rest of the pass.
+                thread.run(lookAgain);
+                return;
+            }
+        }
         long next = movable + Math.max(2L * pressure.items().chunkBytes(), 1);
         if (!due) {
             next = memory.anyChunk() ? Math.min(last.nextAtBytes(), next) : limit;
@@ -67,9 +89,6 @@ final class Spiller {
         boolean none = commands.isEmpty();
         boolean exhausted = tight && none && (!fits || !workingSet.isAnyNeeded(nowNanos));
         last = new Round(tight ? next : Math.min(next, limit), !none, exhausted, none && memory.manyWait());
-        if (memory.manyWait() || (tight && (pressure.lacksDiskForSpills(2) || pressure.stopsShortSearches()))) {
-            limitSearches(pressure);
-        }
         if (!none) {
             thread.order(commands, applied -> {
                 // Until a round finds nothing: a tail that is left would keep the arrays of all that follows it.
@@ -81,19 +100,18 @@ final class Spiller {
         }
     }
 
-    private List<byte[]> plan(Pressure pressure, long freedBytes, long nowNanos) {
+    private List<byte[]> plan(Backlog.View window, Pressure pressure, long freedBytes, long nowNanos) {
         long ahead = pressure.items().aheadBytes(pressure.itemLimitBytes(), workingSet.size());
-        return backlog.view()
-                .spills(
-                        freedBytes,
-                        ItemMemory.ROUND_BYTES,
-                        pressure.items().chunkBytes(),
-                        queueId -> workingSet.keptBytes(queueId, ahead, nowNanos),
-                        queueId -> workingSet.keepsList(queueId, nowNanos));
+        return window.spills(
+                freedBytes,
+                ItemMemory.ROUND_BYTES,
+                pressure.items().chunkBytes(),
+                queueId -> workingSet.keptBytes(queueId, ahead, nowNanos),
+                queueId -> workingSet.keepsList(queueId, nowNanos));
     }
 
     /** A search adds index entries without a request, so admission cannot bound it. It stops while its items can still go back to disk. */
-    void limitSearches(Pressure pressure) {
+    void limitSearches(Backlog.View window, Pressure pressure) {
         long mostItems = Long.MAX_VALUE;
         long mostBytes = Long.MAX_VALUE;
         if (pressure.items().isUsed(pressure.usage().backlog())) {
@@ -101,6 +119,6 @@ final class Spiller {
             mostItems = pressure.stopsShortSearches() ? SHORT_SEARCH_ITEMS : mostItems;
             mostBytes = pressure.lacksDiskForSpills(2) ? pressure.itemLimitBytes() : mostBytes;
         }
-        thread.order(backlog.view().searchLimits(mostItems, mostBytes), applied -> {});
+        thread.order(window.searchLimits(mostItems, mostBytes), applied -> {});
     }
 }

@@ -8,7 +8,7 @@ import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.space.Pressure;
 import org.ftqueue.ordering.space.Threshold;
 
-/** Every few seconds, starts the {@linkplain Backlog.View#tidy loads that no request waits for}, and reviews the limits of searches. */
+/** Every few seconds, starts the {@linkplain Backlog.View#tidy loads that no request waits for}, and reviews the limits of searches. The windows of the queues are spread over that time. */
 final class Tidier {
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -25,6 +25,7 @@ final class Tidier {
     private final Loader loader;
     private final Queue<Backlog.Load> planned = new ArrayDeque<>();
     private int inFlight;
+    private int nextId = Backlog.FIRST_WINDOW;
     private long planAtNanos;
     private long planAfterSuccessAtNanos;
 
@@ -50,12 +51,19 @@ final class Tidier {
         if (planned.isEmpty() && inFlight == 0 && nowNanos - planAtNanos >= 0) {
             // A spill will soon make the space that this round lacks, also if requests need the items just now.
             boolean soon = pressure.spilling() && !spiller.isExhausted();
-            planAtNanos = nowNanos + (soon ? WorkingSet.NEEDED_NANOS : PERIOD_NANOS);
-            planned.addAll(pressure.usage().backlog().anyChunk() ? plan(pressure) : List.of());
+            Backlog.Window window = backlog.view().window(nextId);
+            nextId = window.nextId();
+            planAtNanos =
+                    nowNanos + Math.min(soon ? WorkingSet.NEEDED_NANOS : PERIOD_NANOS, PERIOD_NANOS / window.count());
+            planned.addAll(pressure.usage().backlog().anyChunk() ? plan(window.view(), pressure) : List.of());
             planAfterSuccessAtNanos = nowNanos + Math.min(PERIOD_NANOS, PAUSE_FACTOR * (thread.nowNanos() - nowNanos));
+            if (window.count() > 1 && planAfterSuccessAtNanos - planAtNanos > 0) {
+                // Large queues can be in every window.
+                planAtNanos = planAfterSuccessAtNanos;
+            }
             // Also without chunks: a disk that was full before the first spill can have left a limit, even under an
             // earlier leader.
-            spiller.limitSearches(pressure);
+            spiller.limitSearches(window.view(), pressure);
         }
         while (!planned.isEmpty()
                 && !pressure.isCrowded()
@@ -69,18 +77,17 @@ final class Tidier {
         }
     }
 
-    private List<Backlog.Load> plan(Pressure pressure) {
+    private List<Backlog.Load> plan(Backlog.View window, Pressure pressure) {
         long limit = pressure.itemLimitBytes();
         long spare = pressure.followers().reported() ? pressure.spareDiskBytes() : 0;
         long mostBytes = pressure.excessItemBytes() > 0 ? 0 : Math.min(Loader.MOST_LOADING_BYTES, limit / 4);
         // Tidying frees chunks only with the next snapshot, and writes its items twice before.
         mostBytes = Math.min(mostBytes, Math.max(0, spare - pressure.usage().heldBytes()) / 2);
-        return backlog.view()
-                .tidy(
-                        mostBytes,
-                        pressure.items().chunkBytes(),
-                        pressure.items().mostReferences(),
-                        id -> spare > ROOMY_DISK_IN_LIMITS * limit && workingSet.contains(id),
-                        !pressure.hasReached(Threshold.REWRITES) || pressure.stopsLongSearches());
+        return window.tidy(
+                mostBytes,
+                pressure.items().chunkBytes(),
+                pressure.items().mostReferences(),
+                id -> spare > ROOMY_DISK_IN_LIMITS * limit && workingSet.contains(id),
+                !pressure.hasReached(Threshold.REWRITES) || pressure.stopsLongSearches());
     }
 }

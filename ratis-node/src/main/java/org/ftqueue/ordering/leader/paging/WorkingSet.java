@@ -1,6 +1,7 @@
 package org.ftqueue.ordering.leader.paging;
 
-import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,7 @@ final class WorkingSet {
 
     /** What is known of one queue. */
     static final class Use {
-        long usedNanos;
+        private long usedNanos;
         long retryAtNanos;
         int loads;
 
@@ -33,6 +34,7 @@ final class WorkingSet {
         private long allNeededUntilNanos;
 
         private Use(long nowNanos) {
+            usedNanos = nowNanos;
             neededUntilNanos = nowNanos;
             allNeededUntilNanos = nowNanos;
             retryAtNanos = nowNanos;
@@ -49,7 +51,16 @@ final class WorkingSet {
         }
     }
 
-    private final Map<Integer, Use> uses = new HashMap<>();
+    /** The least recently used first. */
+    private final Map<Integer, Use> uses = new LinkedHashMap<>();
+
+    /** Notes that a request has used the queue. */
+    void use(int queueId, long nowNanos) {
+        Use use = uses.remove(queueId);
+        use = use == null ? new Use(nowNanos) : use;
+        use.usedNanos = nowNanos;
+        uses.put(queueId, use);
+    }
 
     Use of(int queueId, long nowNanos) {
         return uses.computeIfAbsent(queueId, id -> new Use(nowNanos));
@@ -93,6 +104,13 @@ final class WorkingSet {
     }
 
     void forgetIdle(long nowNanos) {
-        uses.values().removeIf(use -> !use.isNeeded(nowNanos) && nowNanos - use.usedNanos > USED_NANOS);
+        for (Iterator<Use> oldest = uses.values().iterator(); oldest.hasNext(); ) {
+            Use use = oldest.next();
+            if (nowNanos - use.usedNanos <= USED_NANOS) {
+                return;
+            } else if (!use.isNeeded(nowNanos)) {
+                oldest.remove();
+            }
+        }
     }
 }

@@ -2,7 +2,7 @@ package org.ftqueue.statemachine.queue.paging;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import org.ftqueue.api.Item;
@@ -17,13 +17,21 @@ import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
+import org.ftqueue.statemachine.queue.state.BatchTable;
 import org.ftqueue.statemachine.queue.state.ColdIds;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.jspecify.annotations.Nullable;
 
 /** Plans spills and loads from frozen queues. Any thread. */
-record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, Chunks chunks, long mostReferenceBytes)
+record BacklogView(
+        NavigableMap<Integer, QueueView> queues,
+        QueueWindow window,
+        Overall overall,
+        Moment now,
+        ItemStore store,
+        Chunks chunks)
         implements Backlog.View {
 
     /** Bounds the parts that one load reads. */
@@ -34,11 +42,29 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
     /** Of each item, a chunk has a record beside its body. */
     private static final int LEAST_RECORD_BYTES = 2;
 
+    /** What a plan knows of the queues outside its window. */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    record Overall(int[] recentIds, BatchTable batches, boolean manyWait, long mostReferenceBytes) {}
+
+    @Override
+    public Backlog.Window window(int fromId) {
+        QueueWindow part = QueueWindow.of(queues, fromId, overall.recentIds());
+        return new Backlog.Window(
+                new BacklogView(queues, part, overall, now, store, chunks), part.nextId(), part.count());
+    }
+
+    @Override
+    public Backlog.History history(Backlog.@Nullable History begun) {
+        EvictionPlan plan = begun == null ? new EvictionPlan(store) : (EvictionPlan) begun;
+        plan.countNext(queues.headMap(0, false), overall.batches());
+        return plan;
+    }
+
     @Override
     public List<byte[]> spills(
             long freedBytes, long mostBytes, int chunkBytes, IntToLongFunction keptBytes, IntPredicate keepsList) {
         return new SpillPlan(now, mostBytes, chunkBytes, keptBytes, keepsList)
-                .commands(queues.values(), freedBytes).stream()
+                .commands(window, overall.manyWait(), freedBytes).stream()
                         .map(command -> command.encode(store))
                         .toList();
     }
@@ -166,16 +192,21 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
     @Override
     public List<Backlog.Load> tidy(long mostBytes, int chunkBytes, long mostParts, IntPredicate busy, boolean mayGrow) {
         List<Backlog.Load> loads = new ArrayList<>();
-        queues.values().stream().filter(ReadyItems::isMissing).forEach(queue -> loads.addAll(first(queue)));
+        window.queues().stream().filter(ReadyItems::isMissing).forEach(queue -> loads.addAll(first(queue)));
+        // If all queues together exceed a limit, some window exceeds its share.
         loads.addAll(new TidyPlan(store, chunks, mostBytes, busy, mayGrow)
-                .loads(queues.values(), chunkBytes, mostParts, mostReferenceBytes));
+                .loads(
+                        window.queues(),
+                        chunkBytes,
+                        mostParts / window.count(),
+                        overall.mostReferenceBytes() / window.count()));
         return loads;
     }
 
     @Override
     public List<byte[]> searchLimits(long leastHeldBack, long mostHeapBytes) {
         List<byte[]> commands = new ArrayList<>();
-        for (QueueView queue : queues.values()) {
+        for (QueueView queue : window.queues()) {
             boolean limited = queue.mostHeldBack() > 0;
             boolean stops = Math.max(queue.mostHeldBack(), queue.heldBackCount()) >= leastHeldBack
                     || (queue.tracked().waitingCount() > 0 && queue.tracked().movableBytes(true) > mostHeapBytes);
@@ -189,7 +220,7 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
 
     @Override
     public long indexEntries() {
-        return queues.values().stream()
+        return window.queues().stream()
                 .mapToLong(queue -> queue.tracked().onDisk().size())
                 .sum();
     }
@@ -200,7 +231,7 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
         long bytes = 0;
         int stalledQueues = 0;
         List<String> stalled = new ArrayList<>();
-        for (QueueView queue : queues.values()) {
+        for (QueueView queue : window.queues()) {
             if (queue.holdsDone()) {
                 continue;
             }
@@ -215,6 +246,6 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
             }
         }
         return new Backlog.Figures(items, bytes, stalled, stalledQueues, (int)
-                queues.values().stream().filter(ReadyItems::isStopped).count());
+                window.queues().stream().filter(ReadyItems::isStopped).count());
     }
 }

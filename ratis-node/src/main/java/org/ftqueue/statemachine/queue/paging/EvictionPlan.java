@@ -1,19 +1,18 @@
 package org.ftqueue.statemachine.queue.paging;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.state.BatchTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 
-/** Chooses which done items and finished batches of a frozen state go before their time. Any thread. */
-record EvictionPlan(Collection<QueueView> done, BatchTable batches, ItemStore store) implements Backlog.History {
+/** Chooses which done items and finished batches go before their time, from sizes that it counts window by window. For one thread. */
+final class EvictionPlan implements Backlog.History {
     /** Bounds the commands of one round. */
     private static final int MOST_COMMANDS = 16;
 
@@ -21,18 +20,36 @@ record EvictionPlan(Collection<QueueView> done, BatchTable batches, ItemStore st
      * One queue of done items, or the finished batches.
      *
      * @param amount in the unit of {@link BacklogCommand.Evict#kept}
-     * @param bytes  of the space that is short
      */
-    private record Holder(int id, long amount, long bytes) {}
+    private record Holder(int id, long amount, long heapBytes, long diskBytes) {}
 
-    private Stream<Holder> holders(ToLongFunction<QueueView> size) {
-        return Stream.concat(
-                        done.stream().map(queue -> new Holder(queue.id(), queue.bytes(), size.applyAsLong(queue))),
-                        Stream.of(new Holder(
-                                0,
-                                batches.finishedCount(),
-                                batches.finishedBytes().total())))
-                .filter(holder -> holder.amount() > 0);
+    private final ItemStore store;
+    private final List<Holder> holders = new ArrayList<>();
+    private int nextId = Backlog.FIRST_WINDOW;
+    private long heapBytes;
+    private long diskBytes;
+
+    EvictionPlan(ItemStore store) {
+        this.store = store;
+    }
+
+    /** Counts the next window of these frozen queues, and after the last one the batches. */
+    void countNext(NavigableMap<Integer, QueueView> done, BatchTable batches) {
+        QueueWindow window = QueueWindow.of(done, nextId, new int[0]);
+        window.queues().forEach(queue -> add(new Holder(queue.id(), queue.bytes(), heapOf(queue), queue.diskBytes())));
+        nextId = window.nextId();
+        if (isComplete()) {
+            long bytes = batches.finishedBytes().total();
+            add(new Holder(0, batches.finishedCount(), bytes, bytes));
+        }
+    }
+
+    private void add(Holder holder) {
+        if (holder.amount() > 0) {
+            holders.add(holder);
+            heapBytes += holder.heapBytes();
+            diskBytes += holder.diskBytes();
+        }
     }
 
     /** The newest items will follow the others to disk. Evicting the oldest would not free their heap. */
@@ -41,38 +58,43 @@ record EvictionPlan(Collection<QueueView> done, BatchTable batches, ItemStore st
     }
 
     @Override
+    public boolean isComplete() {
+        return nextId == Backlog.FIRST_WINDOW;
+    }
+
+    @Override
     public long heapBytes() {
-        return holders(EvictionPlan::heapOf).mapToLong(Holder::bytes).sum();
+        return heapBytes;
     }
 
     @Override
     public long diskBytes() {
-        return holders(QueueView::diskBytes).mapToLong(Holder::bytes).sum();
+        return diskBytes;
     }
 
     @Override
     public List<byte[]> shrinkHeap(long mostBytes) {
-        return shrink(EvictionPlan::heapOf, mostBytes);
+        return shrink(Holder::heapBytes, mostBytes);
     }
 
     @Override
     public List<byte[]> shrinkDisk(long mostBytes) {
-        return shrink(QueueView::diskBytes, mostBytes);
+        return shrink(Holder::diskBytes, mostBytes);
     }
 
     /** Small holders keep all, and the others get equal shares of the rest. */
-    private List<byte[]> shrink(ToLongFunction<QueueView> size, long mostBytes) {
+    private List<byte[]> shrink(ToLongFunction<Holder> size, long mostBytes) {
         List<Holder> ascending =
-                holders(size).sorted(Comparator.comparingLong(Holder::bytes)).toList();
+                holders.stream().sorted(Comparator.comparingLong(size)).toList();
         List<byte[]> commands = new ArrayList<>();
         long leftBytes = mostBytes;
         int others = ascending.size();
         for (Holder holder : ascending) {
-            long share = Math.min(holder.bytes(), leftBytes / others--);
+            long bytes = size.applyAsLong(holder);
+            long share = Math.min(bytes, leftBytes / others--);
             leftBytes -= share;
-            if (share < holder.bytes() && others < MOST_COMMANDS) {
-                commands.add(new BacklogCommand.Evict(
-                                holder.id(), (long) ((double) holder.amount() * share / holder.bytes()))
+            if (share < bytes && others < MOST_COMMANDS) {
+                commands.add(new BacklogCommand.Evict(holder.id(), (long) ((double) holder.amount() * share / bytes))
                         .encode(store));
             }
         }

@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.queue.paging;
 
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.function.LongSupplier;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.Chunks;
@@ -8,6 +9,7 @@ import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.delivery.GroupSearch;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 
 /** Shows the queues to a leader that moves their items. Only the thread that may change the queues can call it. */
@@ -37,11 +39,9 @@ public record QueueBacklog(QueueTable queues, ItemStore store, Chunks chunks, Lo
     public View view() {
         Moment now = new Moment(
                 stampNanos.getAsLong(), queues.timeOfDay().nanos(), queues.follows(LevelRule.TRACKED_ITEMS_ON_DISK));
-        return new BacklogView(queues.freezeWithDone(), now, store, chunks, queues.mostReferenceBytes());
-    }
-
-    @Override
-    public History history() {
-        return new EvictionPlan(queues.freezeDone().values(), queues.batches(), store);
+        NavigableMap<Integer, QueueView> all = queues.freezeWithDone();
+        BacklogView.Overall overall = new BacklogView.Overall(
+                queues.recentIds(), queues.batches(), memory().manyWait(), queues.mostReferenceBytes());
+        return new BacklogView(all, QueueWindow.all(all), overall, now, store, chunks);
     }
 }

@@ -1,7 +1,6 @@
 package org.ftqueue.statemachine.queue.paging;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -53,12 +52,11 @@ final class SpillPlan {
         this.keepsList = keepsList;
     }
 
-    List<BacklogCommand> commands(Collection<QueueView> queues, long freedBytes) {
+    List<BacklogCommand> commands(QueueWindow window, boolean manyWait, long freedBytes) {
         List<Candidate> waiting = new ArrayList<>();
         List<Candidate> unleased = new ArrayList<>();
         List<Candidate> leased = new ArrayList<>();
-        long waitingItems = 0;
-        for (QueueView queue : queues) {
+        for (QueueView queue : window.queues()) {
             FreshItemsView tail = queue.fresh().tail();
             long tailBytes = tail.size() == 0 ? 0 : tail.heldBytes();
             // These items wait behind chunks anyway, and every snapshot would write them again.
@@ -69,7 +67,6 @@ final class SpillPlan {
                 addParts(queue, FreshList.TAIL_KEY, tailBytes);
             }
             if (queue.tracked().waitingCount() > 0) {
-                waitingItems += queue.tracked().waitingCount();
                 waiting.add(new Candidate(
                         (long) LEAST_BYTES * queue.tracked().waitingCount(),
                         () -> trackedOf(queue).addHeldBack()));
@@ -81,8 +78,8 @@ final class SpillPlan {
                 leased.add(new Candidate(trackedBytes, () -> trackedOf(queue).addLeased()));
             }
         }
-        queuesWithWaiting = waiting.size();
-        addLargest(waiting, waitingItems > GroupSearch.MANY_WAITING ? mostBytes : 0);
+        queuesWithWaiting = waiting.size() * window.count();
+        addLargest(waiting, manyWait ? mostBytes : 0);
         addLargest(unleased, freedBytes);
         // Most leases end soon, and one that fails on disk must be written again with its failure.
         addLargest(leased, freedBytes);

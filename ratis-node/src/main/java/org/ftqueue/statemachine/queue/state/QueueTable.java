@@ -44,6 +44,7 @@ public final class QueueTable {
     private boolean noteChanges;
 
     private final WrittenQueues written = new WrittenQueues();
+    private final RecentQueues recent = new RecentQueues();
 
     /** A state to return to. */
     private record Savepoint(
@@ -107,11 +108,17 @@ public final class QueueTable {
         Queue queue = queues.write(id);
         if (queue != null) {
             written.add(id);
+            recent.note(id);
             if (noteChanges) {
                 changed.add(id);
             }
         }
         return queue;
+    }
+
+    /** Returns the ids of a few hundred queues that were written lately. They may no longer exist. */
+    public int[] recentIds() {
+        return recent.ids();
     }
 
     WrittenQueues written() {
