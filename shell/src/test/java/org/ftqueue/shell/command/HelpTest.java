@@ -55,6 +55,13 @@ class HelpTest {
         assertThat(broken).isEmpty();
     }
 
+    /** A cluster that is too old for a command says so when the command runs. */
+    @Test
+    void noHelpNamesALevel() {
+        assertThat(all(TREE))
+                .allSatisfy(command -> assertThat(command.getUsageMessage()).doesNotContainPattern("(?i)level\\s+\\d"));
+    }
+
     @Test
     void theListOfCommandsNamesEachOnceUnderItsGroup() {
         String help = TREE.getUsageMessage();

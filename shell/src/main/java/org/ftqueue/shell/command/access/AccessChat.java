@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /** Shows or sets the switch for chat. */
 @Command(
         name = "chat",
-        description = "Switch chat on or off, or show its mode. Needs a cluster at level 3.",
+        description = "Switch chat on or off, or show its mode.",
         footer = {
             "",
             "Modes:",

@@ -24,8 +24,7 @@ import picocli.CommandLine.Command;
         description = {
             "Manage access control: rights, access keys and revoked certificates.",
             "Access control is off in a new cluster: every client that can connect may do everything.",
-            "A client is identified by the name in its certificate, or the name of its access key.",
-            "Needs a cluster at level 2 ('ftq cluster upgrade')."
+            "A client is identified by the name in its certificate, or the name of its access key."
         },
         footer = {
             "",
@@ -35,7 +34,7 @@ import picocli.CommandLine.Command;
             "  take     pop, lease and count items",
             "  manage   create, set, purge and destroy queues",
             "For the whole cluster:",
-            "  chat     use chat (needs level 3)",
+            "  chat     use chat",
             "  admin    all rights on every queue; manage members, backups, limits and rights",
             "",
             "To begin:",

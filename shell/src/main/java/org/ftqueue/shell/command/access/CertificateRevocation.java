@@ -46,7 +46,7 @@ final class CertificateRevocation {
             name = "revoke-certificate",
             description = {
                 "Revoke the certificate of a client or node. Its open connections are closed.",
-                "Other certificates with the same name stay valid. Needs level 3 ('ftq cluster upgrade').",
+                "Other certificates with the same name stay valid.",
                 "Refused if a member uses it and the other members have no quorum, unless --force is given."
             },
             footer = {

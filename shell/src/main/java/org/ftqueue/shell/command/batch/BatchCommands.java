@@ -9,8 +9,7 @@ import picocli.CommandLine.Command;
         name = "batch",
         description = {
             "Push a follow-up item when all items of a batch have finished.",
-            "The cluster pushes it once, with the attributes batch, done and failed, even when nodes fail.",
-            "Needs a cluster at level 4 ('ftq cluster upgrade')."
+            "The cluster pushes it once, with the attributes batch, done and failed, even when nodes fail."
         },
         footer = {
             "",

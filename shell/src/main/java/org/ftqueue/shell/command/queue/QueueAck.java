@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
             "Acknowledge leased items as done, which removes them from the queue.",
             "A lease can be used once. An expired lease stays valid until the item is redelivered.",
             "Exit code 1 if a lease was lost; the other items are still acknowledged.",
-            "--result needs level 4. If a result is not kept, the item is acknowledged with a warning."
+            "If a result is not kept, the item is acknowledged with a warning."
         },
         footer = {
             "",

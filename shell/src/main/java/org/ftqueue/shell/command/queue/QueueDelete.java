@@ -17,8 +17,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "Delete items or dead letters of a queue by id. Prints how many were deleted.",
             "A worker that holds a deleted item loses its lease. Done items stay until '--keep-done' ends.",
-            "Exit code 1 if an id is not found; the other items are still deleted.",
-            "Needs a cluster at level 3 ('ftq cluster upgrade')."
+            "Exit code 1 if an id is not found; the other items are still deleted."
         },
         footer = {
             "",

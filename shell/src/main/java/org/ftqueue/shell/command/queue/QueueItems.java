@@ -42,8 +42,7 @@ import picocli.CommandLine.Option;
             "list the items of all queues. A table ends after 100 items; the other formats list all.",
             "Plain output has seven columns, separated by tabs: id, state, queue, deliveries, holder, failure,",
             "item; with --state done, the result is the eighth. Listing changes nothing.",
-            "Done items ('ftq queue set --keep-done') are listed only with --state done.",
-            "Needs a cluster at level 3 ('ftq cluster upgrade'); level 4 for retrying and done."
+            "Done items ('ftq queue set --keep-done') are listed only with --state done."
         },
         footer = {
             "",

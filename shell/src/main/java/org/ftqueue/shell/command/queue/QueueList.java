@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "List queues in order of their ids.",
             "Ready items ('size' in JSON and CSV) can be taken now. Workers hold leased items, delayed items",
-            "become ready later, dead items are in the dead-letter queue; level 1 has only ready items.",
+            "become ready later, dead items are in the dead-letter queue.",
             "'Waiting' counts the consumers that wait at the answering node, usually the leader.",
             "Rates are averages over the last 10 to 20 seconds.",
             "JSON and CSV have the outcomes of 'ftq queue show'; a table has failures and drops, if any.",

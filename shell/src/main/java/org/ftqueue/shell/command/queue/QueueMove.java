@@ -19,8 +19,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Move the items of one queue to the end of another, in their order. Prints how many were moved.",
             "Moves the items that are present when the command starts, in atomic batches of up to 10,000 items",
-            "or 1 MiB. An item is always in exactly one of the two queues.",
-            "Needs a cluster at level 2 ('ftq cluster upgrade')."
+            "or 1 MiB. An item is always in exactly one of the two queues."
         },
         footer = {"", "Examples:", "  ftq queue move failed jobs", "  ftq queue move failed jobs --count 1"})
 final class QueueMove extends ShellCommand implements DashedWords {

@@ -15,8 +15,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "Stop the deliveries of a queue, until 'ftq queue resume'.",
             "The queue still accepts pushes. Workers finish the items that they hold, and then wait.",
-            "Delays and times to live keep running.",
-            "Needs a cluster at level 3 ('ftq cluster upgrade')."
+            "Delays and times to live keep running."
         },
         footer = {"", "Examples:", "  ftq queue pause jobs", "  ftq queue pause --id 1"})
 final class QueuePause extends ShellCommand implements DashedWords {

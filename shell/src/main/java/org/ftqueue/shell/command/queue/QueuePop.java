@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
             "Remove items from the head of a queue and print them, one per line; exit code 3 if there are none.",
             "Delivery is at-most-once; use 'ftq queue take' to have items redelivered after a crash.",
             "With --count, fewer items are returned if the queue has no more, or if they would exceed 1 MiB.",
-            "With several queues, pops from the first that has an item; this needs a cluster at level 2."
+            "With several queues, pops from the first that has an item."
         },
         footer = {
             "",

@@ -41,9 +41,7 @@ import picocli.CommandLine.Parameters;
             "With --file, each line is an item. A byte-order mark and trailing carriage returns are removed, and",
             "UTF-16 is converted to UTF-8. Binary input is rejected; --raw pushes the bytes between line feeds",
             "unchanged. An empty line is pushed too, with a warning.",
-            "--attr, --at, --group, --ttl and the ids of the items ('ids' in JSON) need a cluster at level 3.",
-            "--unique takes one item. A duplicate exits with code 0, and 'ids' has the id of the waiting item.",
-            "--unique, --replace and --batch need level 4."
+            "--unique takes one item. A duplicate exits with code 0, and 'ids' has the id of the waiting item."
         },
         footer = {
             "",

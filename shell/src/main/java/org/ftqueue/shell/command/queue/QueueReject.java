@@ -25,7 +25,7 @@ final class QueueReject extends LeaseCommand {
     @Option(
             names = "--reason",
             paramLabel = "TEXT",
-            description = "Why the work failed, for 'ftq queue items'; truncated to 1,024 bytes. Needs level 3.")
+            description = "Why the work failed, for 'ftq queue items'; truncated to 1,024 bytes.")
     private String reason = "";
 
     QueueReject() {

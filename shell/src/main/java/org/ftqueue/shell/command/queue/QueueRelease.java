@@ -38,13 +38,13 @@ final class QueueRelease extends LeaseCommand {
     @Option(
             names = "--reason",
             paramLabel = "TEXT",
-            description = "Why the work failed, for 'ftq queue items'; truncated to 1,024 bytes. Needs level 3.")
+            description = "Why the work failed, for 'ftq queue items'; truncated to 1,024 bytes.")
     private String reason = "";
 
     @Option(
             names = "--uncounted",
             description = "Do not count this delivery towards the delivery limit: the items were not tried. The "
-                    + "'delivery' of the next take still rises. Needs level 3.")
+                    + "'delivery' of the next take still rises.")
     private boolean uncounted;
 
     QueueRelease() {

@@ -12,8 +12,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "resume",
-        description = {"Resume the deliveries of a paused queue.", "Needs a cluster at level 3 ('ftq cluster upgrade')."
-        },
+        description = {"Resume the deliveries of a paused queue."},
         footer = {"", "Examples:", "  ftq queue resume jobs", "  ftq queue resume --id 1"})
 final class QueueResume extends ShellCommand implements DashedWords {
     @Mixin

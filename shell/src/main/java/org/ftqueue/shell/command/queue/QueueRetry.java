@@ -34,8 +34,7 @@ import picocli.CommandLine.Option;
             "Return dead letters to the queue that they failed in, or make delayed items ready now.",
             "Prints the number of retried items. A dead letter goes to the tail of its original queue, with its",
             "delivery count reset. LABEL is the original queue or the dead-letter queue.",
-            "Exit code 1 if an id is not found; the other items are still retried.",
-            "Needs a cluster at level 3 ('ftq cluster upgrade')."
+            "Exit code 1 if an id is not found; the other items are still retried."
         },
         footer = {
             "",

@@ -30,8 +30,7 @@ import picocli.CommandLine.Option;
         description = {
             "Set a queue's delivery limit, dead-letter queue, size and rate limits, and retention of done items.",
             "After its last delivery, an item moves to the dead-letter queue, which is created on demand.",
-            "Needs a cluster at level 3 ('ftq cluster upgrade'); level 2 for --max-deliveries and --dead-letters.",
-            "--keep-done needs a Raft cluster at level 4."
+            "--keep-done needs a Raft cluster."
         },
         footer = {
             "",

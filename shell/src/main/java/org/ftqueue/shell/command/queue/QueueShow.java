@@ -27,11 +27,10 @@ import picocli.CommandLine.Mixin;
             "dead-letter queue. 'Waiting' counts the consumers that wait at the answering node, usually the",
             "leader. Push and pop rates are averages over the last 10 to 20 seconds.",
             "A table shows a pause, limits and the visibility timeout for SQS only if they were set.",
-            "Outcomes are counted from level 4 on: items acknowledged, failed attempts, items dead-lettered and",
+            "The outcomes count acknowledged items, failed attempts, and items that were dead-lettered or",
             "dropped. 'done' items are kept now ('queue set --keep-done'); 'doneEvicted' ones were deleted",
             "early, because space was short. A table leaves the outcomes out while all are 0.",
-            "Plain output has the first seven columns, separated by tabs.",
-            "Needs a cluster at level 2 ('ftq cluster upgrade')."
+            "Plain output has the first seven columns, separated by tabs."
         },
         footer = {"", "Examples:", "  ftq queue show jobs", "  ftq queue show jobs -o json"})
 final class QueueShow extends ShellCommand implements DashedWords {

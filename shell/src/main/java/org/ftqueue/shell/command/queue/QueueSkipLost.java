@@ -17,8 +17,7 @@ import picocli.CommandLine.Mixin;
             "All members first look for the chunk again. The command is refused while one of them is down",
             "or may still have a copy.",
             "Items of that chunk in other queues are deleted too.",
-            "Prints how many items were deleted; 0 if the queue is not stalled.",
-            "Needs a cluster at level 3 ('ftq cluster upgrade')."
+            "Prints how many items were deleted; 0 if the queue is not stalled."
         },
         footer = {"", "Examples:", "  ftq queue skip-lost jobs", "  ftq queue skip-lost --id 1 --yes"})
 final class QueueSkipLost extends ShellCommand implements DashedWords {

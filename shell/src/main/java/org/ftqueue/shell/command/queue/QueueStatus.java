@@ -28,8 +28,7 @@ import picocli.CommandLine.Mixin;
             "A queue knows its done items only with 'ftq queue set --keep-done'.",
             "--wait returns when the item is done or dead; at the timeout it shows the item, with exit code 3.",
             "Exit code 1 if the id was never given (NO_SUCH_ITEM), or the item is no longer kept (ITEM_GONE).",
-            "Plain output has three columns, separated by tabs: id, state, result.",
-            "Needs a cluster at level 4 ('ftq cluster upgrade')."
+            "Plain output has three columns, separated by tabs: id, state, result."
         },
         footer = {
             "",

@@ -34,8 +34,7 @@ import picocli.CommandLine.Option;
             "A take gets at most one item of each group.",
             "Plain output has three columns, separated by tabs: lease, delivery, item.",
             "'delivery' counts every lease of the item, also those that ended with 'release --uncounted'.",
-            "The delivery limit, 'ftq queue items' and FTQ_DELIVERY of 'ftq work' leave those out.",
-            "Needs a cluster at level 2 ('ftq cluster upgrade'); ids, attributes and the holder need level 3."
+            "The delivery limit, 'ftq queue items' and FTQ_DELIVERY of 'ftq work' leave those out."
         },
         footer = {
             "",

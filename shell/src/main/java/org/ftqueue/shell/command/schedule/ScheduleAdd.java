@@ -32,8 +32,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Add a schedule, which pushes one item to a queue at each due time.",
             "After an outage it pushes once, not once for each missed time.",
-            "Adding the same schedule again changes nothing.",
-            "--unique, --ttl, --group and --attr need a cluster at level 4."
+            "Adding the same schedule again changes nothing."
         },
         footer = {
             "",

@@ -9,8 +9,7 @@ import picocli.CommandLine.Command;
         name = "schedule",
         description = {
             "Push an item periodically, by a cron expression or at an interval.",
-            "The cluster pushes it once for each due time, even when nodes fail.",
-            "Needs a cluster at level 3 ('ftq cluster upgrade')."
+            "The cluster pushes it once for each due time, even when nodes fail."
         },
         footer = {
             "",

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
         description = {
             "List and close the sessions of clients.",
             "A session caches the responses to a client, so that a retry is not executed twice.",
-            "Needs the right 'admin' and a cluster at level 3 ('ftq cluster upgrade')."
+            "Needs the right 'admin'."
         },
         footer = {"", "To begin:", "  ftq session list", "  ftq session close --idle 1h"})
 @Subcommands({SessionList.class, SessionClose.class})

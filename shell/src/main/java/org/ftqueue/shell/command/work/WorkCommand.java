@@ -77,7 +77,11 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
     @Parameters(arity = "0..*", paramLabel = "LABEL", description = "Queues; after --, the program and its arguments.")
     private List<String> words = List.of();
 
-    @Option(names = "--parallel", paramLabel = "N", defaultValue = "1", description = "How many run at once; 1.")
+    @Option(
+            names = "--parallel",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "How many programs run at once (default: 1).")
     private int parallel;
 
     @Option(
@@ -103,7 +107,7 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
                     + "Needs 'ftq queue set --keep-done'.")
     private boolean keepOutput;
 
-    @Option(names = "--count", paramLabel = "N", description = "End after so many items.")
+    @Option(names = "--count", paramLabel = "N", description = "End after so many runs; a retry is a run too.")
     private Long count;
 
     @Option(
@@ -114,7 +118,7 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
     @Option(
             names = "--lease",
             paramLabel = "DURATION",
-            description = "How soon others get the items of a worker that died; 30s.")
+            description = "How soon others get the items of a worker that died (default: 30s).")
     private Duration lease;
 
     @Option(
