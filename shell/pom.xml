@@ -136,14 +136,12 @@
                 <copy file="../README.md" todir="${project.build.directory}/packaging/manual" overwrite="true" encoding="UTF-8">
                   <filterchain>
                     <replacestring from="ratis-node/docs/" to="docs/"/>
-                    <replacestring from="shell/docs/" to="docs/"/>
                     <replacestring from="./ratis-node/python" to="python/ftqueue-*.whl"/>
                     <replacestring from="shell/ftq" to="bin/ftq"/>
                   </filterchain>
                 </copy>
                 <copy todir="${project.build.directory}/packaging/manual/docs" overwrite="true">
                   <fileset dir="../ratis-node/docs"/>
-                  <fileset dir="docs"/>
                 </copy>
                 <!-- The libraries as Maven gets them from a repository. The demo's build has only the client. -->
                 <macrodef name="library">

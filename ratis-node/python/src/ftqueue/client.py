@@ -163,7 +163,7 @@ def _blocking_work(check: Callable[P, WorkOptions]) -> Callable[Concatenate[Clie
         An item is acknowledged when its handler returns, and retried after a backoff when it raises. The call returns after
         SIGTERM or Ctrl-C, or instead when the event `stop` is set; after `count` items; or with `until_empty` when none is
         ready. Handlers that still run `grace` seconds after a signal or `stop` are interrupted, and their items go back
-        uncounted. It raises if the worker cannot go on. python.md has the other options.
+        uncounted. It raises if the worker cannot go on. reference/python.md has the other options.
         """
         options, engine = check(*args, **kwargs), client._engine_to_wait_for()
         ended, callback = client._future()

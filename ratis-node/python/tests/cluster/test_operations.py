@@ -13,6 +13,12 @@ from tests import LIMIT, REPOSITORY, eventually, start_python
 from tests.cluster.nodes import WithNodes, ftq, listed
 
 
+def examples_of_the_manual():
+    pages = ("clients/python.md", "reference/python.md", "clients/testing.md")
+    text = "".join((REPOSITORY / "ratis-node/docs" / page).read_text(encoding="utf-8") for page in pages)
+    return re.findall(r"(?s)```python\n(.*?)```", text)
+
+
 class OperationTest(WithNodes):
     def setUp(self):
         self.client = self.connect()
@@ -143,8 +149,7 @@ class OperationTest(WithNodes):
         self.assertEqual(asyncio.run(main()), [b"A"])
 
     def test_the_examples_of_the_manual_run(self):
-        page = (REPOSITORY / "ratis-node/docs/clients/python.md").read_text(encoding="utf-8")
-        examples = [block for block in re.findall(r"(?s)```python\n(.*?)```", page) if "  client.work(" not in block]
+        examples = [block for block in examples_of_the_manual() if "  client.work(" not in block]
         self.assertGreater(len(examples), 2)
         with start_python("\n".join(examples)) as process:
             errors = process.communicate(timeout=LIMIT)[1]
@@ -153,8 +158,7 @@ class OperationTest(WithNodes):
             ftq("queue", "destroy", label, "--force")
 
     def test_the_workers_of_the_manual_run(self):
-        page = (REPOSITORY / "ratis-node/docs/clients/python.md").read_text(encoding="utf-8")
-        examples = [block for block in re.findall(r"(?s)```python\n(.*?)```", page) if "  client.work(" in block]
+        examples = [block for block in examples_of_the_manual() if "  client.work(" in block]
         self.assertEqual(len(examples), 2)
         for example in examples:
             self.client.create("jobs")

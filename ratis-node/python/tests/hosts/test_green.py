@@ -49,7 +49,7 @@ class GreenTest(WithEndlessQueue):
         self.assertIn("would copy all greenlets of gevent", self.run_python("-c", program).stderr)
 
     def test_the_django_examples_of_the_manual_run(self):
-        ended = self.run_python(HERE / "django_manual.py", REPOSITORY / "ratis-node/docs/clients/python.md")
+        ended = self.run_python(HERE / "django_manual.py", REPOSITORY / "ratis-node/docs/reference/python.md")
         self.assertEqual((ended.stdout, ended.stderr), ("shipped to ann\n", ""))
         self.assertEqual([b'{"order": 1}' in each for each in self.pushes_to(b"orders")], [True])
 

@@ -106,13 +106,14 @@ class ClientArtifactIT {
         String output = run(
                 project,
                 List.of(
+                        "env",
+                        "FTQ_CONNECT=" + nodes,
                         Distribution.javaExecutable().toString(),
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         classPath,
-                        "Jobs",
-                        nodes));
-        assertThat(output.lines()).last().isEqualTo("42");
+                        "Jobs"));
+        assertThat(output.lines()).last().isEqualTo("sending to ann@example.com");
     }
 
     /** That which this build uses, since no other may be there without a network. */

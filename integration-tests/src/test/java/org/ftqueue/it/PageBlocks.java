@@ -12,10 +12,15 @@ public final class PageBlocks {
 
     private PageBlocks() {}
 
+    /** Returns a whole page, by its path in the manual. */
+    public static String text(String page) throws IOException {
+        return Files.readString(PAGES.resolve(page));
+    }
+
     /** Those that are marked as being in this language, in their order. */
     public static List<String> of(String page, String language) throws IOException {
         return Pattern.compile("(?s)```" + language + "\n(.*?)```")
-                .matcher(Files.readString(PAGES.resolve(page)))
+                .matcher(text(page))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

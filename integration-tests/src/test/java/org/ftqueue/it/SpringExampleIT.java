@@ -196,7 +196,7 @@ class SpringExampleIT {
                 .with("FTQ_CERTIFICATE", certificate().toString()));
         admin.done("access", "grant", "tester", "admin");
         admin.done("access", "enable");
-        PageBlocks.of("clients/spring.md", "text").stream()
+        PageBlocks.of("reference/spring.md", "text").stream()
                 .flatMap(String::lines)
                 .filter(line -> line.startsWith("$ ftq access "))
                 .forEach(line ->

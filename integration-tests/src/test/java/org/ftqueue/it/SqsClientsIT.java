@@ -13,6 +13,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueRef;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,6 +47,22 @@ class SqsClientsIT {
         assertThat(programs.start(SqsPrograms.PYTHON, SqsPrograms.SOURCES.resolve("boto3_actions.py"))
                         .finish())
                 .contains("23 actions in the form encoding");
+    }
+
+    @Test
+    void theAwsCommandsOfThePageSendAMessage() throws Exception {
+        String script = PageBlocks.of("clients/sqs.md", "text")
+                .get(0)
+                .replace("http://127.0.0.1:9324", endpoint.toString())
+                .replaceAll("(?m)^(?!\\$ (export|aws) ).*", "")
+                .replace("$ aws ", "/usr/bin/aws ")
+                .replace("$ export ", "export ");
+
+        programs.start("bash", "-ec", script).finish();
+
+        assertThat(SCENARIO.client().pop(QueueRef.of(Label.of("jobs")), 2).join())
+                .map(Item::text)
+                .containsExactly("hello");
     }
 
     @Test

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** What was written against the Java client of a release runs with this one, and compiles. */
 class ClientApiTest {
     private static final String JAR = "client-api.jar";
-    private static final Path PAGE = Path.of("..", "ratis-node", "docs", "clients/java.md");
+    private static final Path MANUAL = Path.of("..", "ratis-node", "docs");
     private static final ClassLoader CLASSES = ClientApiTest.class.getClassLoader();
 
     @Test
     void nothingThatAReleaseHadIsMissing() throws IOException {
         ClientApi api = new ClientApi(CLASSES);
-        api.addNamedIn(Files.readString(PAGE));
+        api.addNamedIn(pages());
         List<Path> releases = Releases.files(JAR);
         for (Path release : releases) {
             try (JarFile jar = new JarFile(release.toFile())) {
@@ -82,6 +82,11 @@ class ClientApiTest {
         }
     }
 
+    private static String pages() throws IOException {
+        return Files.readString(MANUAL.resolve("clients/java.md"))
+                + Files.readString(MANUAL.resolve("reference/java.md"));
+    }
+
     private static List<String> broken(Path before, Path now, ClassLoader classes) {
         return ApiComparison.broken(before, now, name -> {
             try {
@@ -114,7 +119,7 @@ class ClientApiTest {
 
     @Test
     void thePageImportsEveryTypeOfItsExamples() throws IOException {
-        String page = Files.readString(PAGE);
+        String page = pages();
         List<String> types = Pattern.compile("(?s)```java(.*?)```")
                 .matcher(page)
                 .results()

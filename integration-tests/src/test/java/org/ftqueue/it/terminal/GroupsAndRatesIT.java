@@ -2,9 +2,6 @@ package org.ftqueue.it.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,15 +13,11 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.Worker;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Groups and limits on deliveries, as the shell and workers meet them. Each test has queues of its own. */
 class GroupsAndRatesIT {
     @RegisterExtension
     static final Desk DESK = new Desk();
-
-    private static final Path PAGE =
-            Path.of(System.getProperty("ftq.repository"), "ratis-node/docs/jobs/groups-and-rates.md");
 
     private static String done(String line) {
         return DESK.inProcess().done(line.split(" "));
@@ -32,11 +25,6 @@ class GroupsAndRatesIT {
 
     private static String lease(String take) {
         return done(take).split("\t")[0];
-    }
-
-    @Test
-    void everyCommandPrintsWhatThePageShows(@TempDir Path home) throws IOException {
-        ConsoleBlocks.assertPrinted(ConsoleBlocks.of(Files.readString(PAGE)), home);
     }
 
     @Test

@@ -13,7 +13,7 @@ import org.ftqueue.it.process.Distribution;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Runs the examples of the pages about work queues and schedules, and the Java worker of the README, as they are written. */
+/** Runs the reference's examples of a pipeline and of a schedule, as they are written. */
 class ManualExamplesIT {
     @RegisterExtension
     static final Desk DESK = new Desk();
@@ -59,47 +59,24 @@ class ManualExamplesIT {
     }
 
     @Test
-    void photosAreResizedAndADeadLetterIsRetriedAndDeleted() throws IOException {
-        List<String> blocks = PageBlocks.of("jobs/work-queues.md", "sh");
-        assertThat(blocks).hasSize(4);
-        Files.writeString(DESK.home().resolve("names.txt"), "a.jpg\nb c.jpg\n");
-        program("resize.sh", blocks.get(1));
-        program("convert", "#!/bin/sh\necho \"$1 -> $4\" >> converted.txt\n");
-
-        run(blocks.get(0));
-
-        assertThat(Files.readAllLines(DESK.home().resolve("converted.txt")))
-                .containsExactlyInAnyOrder("a.jpg -> small/a.jpg", "b c.jpg -> small/b c.jpg");
-
-        done("queue push photos broken.jpg");
-        String lease = done("queue take photos").split("\t")[0];
-        done("queue reject photos " + lease + " --reason unreadable");
-
-        String listed = run(blocks.get(2).replace("3-1042", lease.substring(0, lease.lastIndexOf('-'))));
-
-        assertThat(listed).contains("broken.jpg", "unreadable");
-        assertThat(done("queue items photos")).doesNotContain("broken.jpg");
-    }
-
-    @Test
     void eachInputOfThePipelineHasOneResult() throws IOException {
         List.of("pages", "words", "totals").forEach(queue -> done("queue create " + queue));
         DESK.inProcess().done("queue", "push", "pages", "one", "two more");
         program("add.sh", "#!/bin/sh\nprintf %s $(($(cat) + 10))\n");
 
-        run(PageBlocks.of("jobs/work-queues.md", "sh").get(3) + "wait\n");
+        run(PageBlocks.of("reference/ftq-work.md", "sh").get(0) + "wait\n");
 
         assertThat(done("queue pop totals --count 3").lines()).containsExactly("11", "12");
     }
 
     @Test
     void theShellAndJavaAddTheSameSchedule() throws IOException {
-        run(PageBlocks.of("jobs/schedules.md", "text").get(0).replaceAll("(?m)^\\$ ", ""));
+        run(PageBlocks.of("jobs/schedules.md", "console").get(0).replaceAll("(?m)^\\$ ", ""));
         assertThat(done("schedule list")).contains("report").doesNotContain("cleanup");
 
         // A schedule with this name that differs would be rejected.
         run(java("try (var client = FtqClient.connect(ClientOptions.of(NodeAddress.parseList(\"127.0.0.1:7201\")))) {\n"
-                + PageBlocks.of("jobs/schedules.md", "java").get(0) + "}"));
+                + PageBlocks.of("reference/schedules.md", "java").get(0) + "}"));
 
         done("schedule remove report");
         done("queue destroy jobs --force");

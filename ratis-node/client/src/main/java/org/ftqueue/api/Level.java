@@ -20,13 +20,13 @@ public record Level(int number, String since) {
     /** Adds work queues and access control. */
     public static final Level SECOND = new Level(2, "0.2.0");
 
-    /** The level of FTQueue 0.3.0; {@code upgrading.md} lists what it changes. */
+    /** The level of FTQueue 0.3.0; {@code changes.md} lists what it changes. */
     public static final Level THIRD = new Level(3, "0.3.0");
 
-    /** The level of FTQueue 0.4.0; {@code upgrading.md} lists what it changes. */
+    /** The level of FTQueue 0.4.0; {@code changes.md} lists what it changes. */
     public static final Level FOURTH = new Level(4, "0.4.0");
 
-    /** The level of FTQueue 0.5.0; {@code upgrading.md} lists what it changes. */
+    /** The level of FTQueue 0.5.0; {@code changes.md} lists what it changes. */
     public static final Level FIFTH = new Level(5, "0.5.0");
 
     /** What this version can do. */

@@ -24,7 +24,7 @@ class MetadataTest {
                         each.get("name").asText(),
                         each.get("type").asText() + " "
                                 + each.path("defaultValue").asText()));
-        assertThat(Files.readString(Path.of("../docs/clients/spring.md"))).contains(described.keySet());
+        assertThat(Files.readString(Path.of("../docs/reference/spring.md"))).contains(described.keySet());
         described.remove("management.health.ftqueue.enabled");
         assertThat(described).isEqualTo(properties("ftqueue", FtqProperties.class));
     }

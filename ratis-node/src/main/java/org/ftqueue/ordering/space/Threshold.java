@@ -1,6 +1,6 @@
 package org.ftqueue.ordering.space;
 
-/** The table of all fractions at which a node acts on a shortage. A test writes the rules of {@code docs/operating/full-cluster.md} from it. */
+/** The table of all fractions at which a node acts on a shortage. A test writes the rules of {@code docs/reference/reserves.md} from it. */
 public enum Threshold {
     // Parts of a reserve. When so much is used, large queues lose this service.
     PUSHES(0, 1),

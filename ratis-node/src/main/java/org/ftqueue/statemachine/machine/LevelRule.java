@@ -111,7 +111,7 @@ public enum LevelRule {
         return firstLevel;
     }
 
-    /** Returns how the rule's row begins in the table "Changes at level N" of {@code upgrading.md}; empty if it has no row. */
+    /** Returns how the rule's row begins in the table "Changes at level N" of {@code changes.md}; empty if it has no row. */
     Optional<String> upgradeNote() {
         return Optional.ofNullable(upgradeNote);
     }

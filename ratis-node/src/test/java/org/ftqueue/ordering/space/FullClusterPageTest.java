@@ -11,9 +11,9 @@ import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.Claim.Purpose;
 import org.junit.jupiter.api.Test;
 
-/** The rules in {@code docs/operating/full-cluster.md} are those of {@link Threshold} and {@link Reserve}. */
+/** The rules in {@code docs/reference/reserves.md} are those of {@link Threshold} and {@link Reserve}. */
 class FullClusterPageTest {
-    private static final Path PAGE = Path.of("docs/operating/full-cluster.md");
+    private static final Path PAGE = Path.of("docs/reference/reserves.md");
     private static final String BEGIN = "<!-- %s: written by FullClusterPageTest -->\n";
     private static final String END = "<!-- end of %s -->\n";
     private static final String REWRITE = "mvn -pl ratis-node -am test -Dtest=FullClusterPageTest -Dftq.write=true";
@@ -104,7 +104,7 @@ class FullClusterPageTest {
     @Test
     void theRulesFitOnOneScreen() throws IOException {
         String page = Files.readString(PAGE);
-        int begin = page.indexOf("## Limits and reserves\n");
+        int begin = page.indexOf("# Limits and reserves\n");
         String rules = page.substring(begin, page.indexOf("\n#", begin));
 
         assertThat(rules.lines().filter(line -> !line.startsWith("<!--"))).hasSizeLessThanOrEqualTo(SCREEN_LINES);

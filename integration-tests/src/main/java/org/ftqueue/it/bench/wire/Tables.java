@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** What was measured, as Markdown: a column for each kind of client. Rows and columns are in the order in which they came first. */
+/** What was measured, as Markdown. Rows and columns are in the order in which they came first. */
 final class Tables {
     private Tables() {}
 
@@ -16,7 +16,6 @@ final class Tables {
         List<List<Bytes>> operations = groups(all, Bytes::operation);
         StringBuilder text = head(
                 "bytes to and from the node",
-                0,
                 operations.get(0).stream().map(Bytes::client).toList());
         text.append("| connecting |");
         operations
@@ -30,35 +29,41 @@ final class Tables {
         return text.append('\n').toString();
     }
 
-    /** Medians over the repetitions; the first kind of client is what the others are compared with. */
+    /** Medians over the repetitions. Throughput is relative to the first kind of client, whose range shows how much runs differ. */
     static String ofSpeed(List<Run> runs) {
-        List<String> kinds = runs.stream().map(Run::client).distinct().toList();
-        StringBuilder text = head("operation | clients | a second (least to most)", 2, kinds);
+        StringBuilder text = new StringBuilder("""
+                | operation | clients | protocol | relative throughput | p50 ms | p99 ms | client CPU µs | leader CPU µs |
+                |---|--:|---|--:|--:|--:|--:|--:|
+                """);
         for (List<Run> ofLoad : groups(runs, run -> List.of(run.operation(), run.clients()))) {
             List<List<Run>> ofKinds = groups(ofLoad, Run::client);
             double[] rates = sorted(ofKinds.get(0), Run::operationsPerSecond);
             double base = median(ofKinds.get(0), Run::operationsPerSecond);
-            text.append('|');
-            cell(text, "%s | %d", ofLoad.get(0).operation(), ofLoad.get(0).clients());
-            cell(text, "%,.0f (%,.0f to %,.0f)", base, rates[0], rates[rates.length - 1]);
             for (List<Run> repetitions : ofKinds) {
+                Run first = repetitions.get(0);
+                text.append('|');
+                cell(text, "%s | %d | %s", first.operation(), first.clients(), first.client());
+                if (repetitions.equals(ofKinds.get(0))) {
+                    cell(text, "1.00 (%.2f to %.2f)", rates[0] / base, rates[rates.length - 1] / base);
+                } else {
+                    cell(text, "%.2f", median(repetitions, Run::operationsPerSecond) / base);
+                }
                 cell(
                         text,
-                        "%.2f; %.1f, %.1f; %.0f, %.0f",
-                        median(repetitions, Run::operationsPerSecond) / base,
+                        "%.1f | %.1f | %.0f | %.0f",
                         median(repetitions, Run::p50Millis),
                         median(repetitions, Run::p99Millis),
                         median(repetitions, Run::clientMicros),
                         median(repetitions, Run::leaderMicros));
+                text.append('\n');
             }
-            text.append('\n');
         }
         return text.toString();
     }
 
-    private static StringBuilder head(String first, int figuresInFirst, List<String> kinds) {
-        return new StringBuilder("| " + first + " | " + String.join(" | ", kinds) + " |\n|---|"
-                + "--:|".repeat(figuresInFirst + kinds.size()) + "\n");
+    private static StringBuilder head(String first, List<String> kinds) {
+        return new StringBuilder(
+                "| " + first + " | " + String.join(" | ", kinds) + " |\n|---|" + "--:|".repeat(kinds.size()) + "\n");
     }
 
     private static void cell(StringBuilder text, String format, Object... figures) {

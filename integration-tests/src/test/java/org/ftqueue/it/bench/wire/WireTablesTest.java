@@ -30,10 +30,12 @@ class WireTablesTest {
                 push("binary", 1, 3000, 3),
                 push("binary", 1, 2000, 2)));
         assertThat(text).isEqualTo("""
-                        | operation | clients | a second (least to most) | binary | gRPC |
-                        |---|--:|--:|--:|--:|
-                        | push | 1 | 2,000 (1,000 to 3,000) | 1.00; 2.0, 4.0; 100, 200 | 0.75; 2.5, 4.0; 100, 200 |
-                        | push | 64 | 8,000 (8,000 to 8,000) | 1.00; 8.0, 4.0; 100, 200 | 0.25; 9.0, 4.0; 100, 200 |
+                        | operation | clients | protocol | relative throughput | p50 ms | p99 ms | client CPU µs | leader CPU µs |
+                        |---|--:|---|--:|--:|--:|--:|--:|
+                        | push | 1 | binary | 1.00 (0.50 to 1.50) | 2.0 | 4.0 | 100 | 200 |
+                        | push | 1 | gRPC | 0.75 | 2.5 | 4.0 | 100 | 200 |
+                        | push | 64 | binary | 1.00 (1.00 to 1.00) | 8.0 | 4.0 | 100 | 200 |
+                        | push | 64 | gRPC | 0.25 | 9.0 | 4.0 | 100 | 200 |
                         """);
     }
 

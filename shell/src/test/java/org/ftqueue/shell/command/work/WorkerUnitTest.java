@@ -19,7 +19,7 @@ class WorkerUnitTest {
 
     @BeforeEach
     void read() throws IOException {
-        lines = Files.readAllLines(Path.of("../ratis-node/docs/jobs/work-queues.md")).stream()
+        lines = Files.readAllLines(Path.of("../ratis-node/docs/reference/ftq-work.md")).stream()
                 .dropWhile(line -> !line.equals("[Unit]"))
                 .takeWhile(line -> !line.equals("```"))
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
