@@ -15,9 +15,9 @@
     <module>ratis-node/client</module>
     <module>ratis-node</module>
     <module>ratis-node/labs</module>
-    <!-- Before the shell, which packages these three if they are built. It does not depend on them, so the demo needs no Spring. -->
     <module>ratis-node/testing</module>
     <module>ratis-node/outbox</module>
+    <!-- Before the shell, which packages it if it is built. The shell does not depend on it, so the demo needs no Spring. -->
     <module>ratis-node/spring</module>
     <module>shell</module>
     <module>integration-tests</module>
@@ -57,7 +57,10 @@
     <!-- For the tests of the outbox. -->
     <hibernate.version>6.6.53.Final</hibernate.version>
     <h2.version>2.3.232</h2.version>
+    <mysql-connector.version>9.7.0</mysql-connector.version>
+    <!-- The JDBC drivers of 'ftq outbox'. MariaDB's also serves MySQL, whose own driver is under the GPL. -->
     <postgresql.version>42.7.13</postgresql.version>
+    <mariadb.version>3.5.11</mariadb.version>
     <!-- Beside ours in benchmarks; no part of the product. -->
     <jgroups.version>5.5.2.Final</jgroups.version>
     <zookeeper.version>3.9.5</zookeeper.version>

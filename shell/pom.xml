@@ -27,6 +27,35 @@
       <artifactId>ftqueue-labs</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.ftqueue</groupId>
+      <artifactId>ftqueue-outbox</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <version>${postgresql.version}</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.mariadb.jdbc</groupId>
+      <artifactId>mariadb-java-client</artifactId>
+      <version>${mariadb.version}</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -128,7 +157,7 @@
                   <arg value="${project.build.outputTimestamp}"/>
                   <arg file="${settings.localRepository}"/>
                   <arg file="src/assembly/licences"/>
-                  <arg file="../conf/systemd/ftq@.service"/>
+                  <arg file="../conf/systemd"/>
                   <arg file="../ratis-node/python"/>
                 </java>
                 <!-- The README and the manual, with the paths that they have in the distribution. -->
@@ -143,7 +172,7 @@
                 <copy todir="${project.build.directory}/packaging/manual/docs" overwrite="true">
                   <fileset dir="../ratis-node/docs"/>
                 </copy>
-                <!-- The libraries as Maven gets them from a repository. The demo's build has only the client. -->
+                <!-- The libraries as Maven gets them from a repository. The demo's build lacks the starter. -->
                 <macrodef name="library">
                   <attribute name="module"/>
                   <attribute name="artifact"/>
@@ -269,6 +298,11 @@
                   <type>file</type>
                   <src>${project.build.directory}/packaging/ftq@.service</src>
                   <dst>/usr/lib/systemd/system/ftq@.service</dst>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.build.directory}/packaging/ftq-outbox@.service</src>
+                  <dst>/usr/lib/systemd/system/ftq-outbox@.service</dst>
                 </data>
                 <data>
                   <type>file</type>

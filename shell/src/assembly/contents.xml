@@ -57,6 +57,19 @@
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
       <useProjectArtifact>true</useProjectArtifact>
+      <excludes>
+        <exclude>org.postgresql:postgresql</exclude>
+        <exclude>org.mariadb.jdbc:mariadb-java-client</exclude>
+      </excludes>
+    </dependencySet>
+    <dependencySet>
+      <!-- Not on the class path: only 'ftq outbox' loads them. -->
+      <outputDirectory>lib/jdbc</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <includes>
+        <include>org.postgresql:postgresql</include>
+        <include>org.mariadb.jdbc:mariadb-java-client</include>
+      </includes>
     </dependencySet>
   </dependencySets>
 </component>

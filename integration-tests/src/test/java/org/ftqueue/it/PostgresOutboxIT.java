@@ -7,35 +7,29 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.ftqueue.api.Label;
 import org.ftqueue.it.process.Postgres;
 import org.ftqueue.outbox.Outbox;
-import org.ftqueue.outbox.OutboxCases;
 import org.ftqueue.outbox.OutboxRelay;
+import org.ftqueue.outbox.ReadableRowCases;
+import org.ftqueue.outbox.ReleasedCases;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** The outbox on PostgreSQL. */
-class PostgresOutboxIT extends OutboxCases {
+class PostgresOutboxIT extends ServerOutboxCases {
     private static Postgres postgres;
     private static HikariDataSource pool;
 
@@ -57,27 +51,35 @@ class PostgresOutboxIT extends OutboxCases {
         return pool;
     }
 
+    @Nested
+    class ReadableRows extends ReadableRowCases {
+        @Override
+        protected DataSource database() {
+            return pool;
+        }
+    }
+
+    @Nested
+    class Released extends ReleasedCases {
+        @Override
+        protected DataSource database() {
+            return pool;
+        }
+    }
+
     @Test
-    void severalInstancesStartAtOnceOnAnEmptyDatabase() throws Exception {
-        ExecutorService threads = Executors.newFixedThreadPool(4);
-        try (InMemoryFtq ftq = new InMemoryFtq();
-                Connection connection = pool.getConnection();
-                Statement statement = connection.createStatement()) {
-            Callable<Boolean> instance = () -> {
-                Outbox.createTables(pool);
-                new OutboxRelay(pool, ftq.client()).flush();
-                return true;
-            };
-            for (int round = 1; round <= 10; round++) {
-                statement.execute("DROP TABLE ftq_outbox, ftq_outbox_identity");
-                for (Future<Boolean> started : threads.invokeAll(Collections.nCopies(4, instance))) {
-                    started.get();
-                }
-                assertThat(ftq.client().listDetails("*", 0, 100).join().queues())
-                        .hasSize(round);
-            }
-        } finally {
-            threads.shutdown();
+    void addingColumnsGivesUpBeforeTheApplicationWaitsLong() throws Exception {
+        execute(pool, "ALTER TABLE ftq_outbox DROP COLUMN within_ms");
+        try (Connection open = pool.getConnection()) {
+            open.setAutoCommit(false);
+            Outbox.push(open, "jobs", "a");
+            assertThatThrownBy(() -> Outbox.addReadableColumns(pool))
+                    .hasMessageContaining("try again when it has ended");
+            open.commit();
+            Outbox.addReadableColumns(pool);
+            // Now it needs no lock.
+            Outbox.push(open, "jobs", "b");
+            Outbox.addReadableColumns(pool);
         }
     }
 
@@ -100,8 +102,9 @@ class PostgresOutboxIT extends OutboxCases {
                 Statement statement = connection.createStatement()) {
             ftq.create("jobs");
             Outbox.push(connection, "jobs", "a");
+            statement.execute("INSERT INTO ftq_outbox (queue, body) VALUES ('jobs', 'b')");
             new OutboxRelay(database, ftq.client()).flush();
-            assertThat(ftq.texts("jobs")).containsExactly("a");
+            assertThat(ftq.texts("jobs")).containsExactly("a", "b");
             statement.execute("DO $$ BEGIN ASSERT current_setting('synchronous_commit') = 'off'; END $$");
         }
     }
@@ -161,25 +164,6 @@ class PostgresOutboxIT extends OutboxCases {
                 }
             }
         }
-    }
-
-    /** Returns a source that chooses the server for each statement, as a load-balancing proxy does. */
-    private static DataSource routing(Postgres standby, Predicate<String> toStandby) {
-        return proxy(DataSource.class, (source, open, none) -> {
-            Connection primary = pool.getConnection();
-            Connection replica = standby.dataSource().getConnection();
-            return proxy(Connection.class, (connection, method, arguments) -> {
-                if (method.getName().equals("close")) {
-                    replica.close();
-                }
-                boolean astray = method.getName().equals("prepareStatement") && toStandby.test((String) arguments[0]);
-                return method.invoke(astray ? replica : primary, arguments);
-            });
-        });
-    }
-
-    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
     @Test

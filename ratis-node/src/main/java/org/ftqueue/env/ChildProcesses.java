@@ -9,7 +9,8 @@ import org.ftqueue.tls.AccessKey;
 /** The only way to start another program. It does not inherit the secrets that this one was given in variables. Thread-safe. */
 public final class ChildProcesses {
     private static final String PREFIX = "FTQ_";
-    private static final Set<String> ALWAYS_SECRET = Set.of("FTQ_ACCESS_KEY", "FTQ_PASSWORD");
+    private static final Set<String> ALWAYS_SECRET =
+            Set.of("FTQ_ACCESS_KEY", "FTQ_PASSWORD", "FTQ_DATABASE_URL", "FTQ_DATABASE_PASSWORD");
 
     private ChildProcesses() {}
 

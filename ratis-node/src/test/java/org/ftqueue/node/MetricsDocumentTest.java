@@ -51,7 +51,8 @@ class MetricsDocumentTest {
         Set<String> sometimes = new TreeSet<>();
         for (String line : Files.readAllLines(DOCUMENT)) {
             Matcher row = ROW.matcher(line);
-            if (row.matches()) {
+            // OutboxCommandIT checks those of the relay.
+            if (row.matches() && !row.group(1).startsWith("ftqueue_outbox_")) {
                 documented.put(row.group(1), new Kind(row.group(2), words(row.group(3))));
                 if (SOMETIMES.matcher(row.group(4)).find()) {
                     sometimes.add(row.group(1));

@@ -5,10 +5,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,7 +15,7 @@ import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** A new server of Debian's PostgreSQL on loopback, with default settings. For one thread. */
-public final class Postgres implements AutoCloseable {
+public final class Postgres implements DatabaseServer {
     private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
     private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
 
@@ -91,29 +88,26 @@ public final class Postgres implements AutoCloseable {
         return started;
     }
 
-    /** Returns the JDBC URL, with the user. */
+    @Override
     public String url() {
         return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres";
     }
 
-    /** Returns a source without a pool. */
+    @Override
     public DataSource dataSource() {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setUrl(url());
         return source;
     }
 
-    /** Runs a query, and returns the first column of its first row. */
-    public long number(String query) throws SQLException {
-        try (Connection connection = dataSource().getConnection();
-                Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(query)) {
-            rows.next();
-            return rows.getLong(1);
-        }
+    /** Makes the server ask this user for its password. It trusts all others. */
+    public void requirePasswordOf(String user) throws IOException, SQLException {
+        Path rules = directory.resolve("data/pg_hba.conf");
+        Files.writeString(rules, "host all " + user + " 127.0.0.1/32 scram-sha-256\n" + Files.readString(rules));
+        number("SELECT pg_reload_conf()::int");
     }
 
-    /** Ends all of its processes with SIGKILL, and returns when a new server has recovered. */
+    @Override
     public void killAndRestart() throws IOException {
         // Stopped, it neither starts nor reaps a process.
         signal("-STOP");

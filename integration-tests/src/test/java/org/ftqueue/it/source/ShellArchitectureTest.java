@@ -46,6 +46,7 @@ class ShellArchitectureTest {
             commands("doctor"),
             commands("local", "command.cert", "command.cluster"),
             commands("node"),
+            commands("outbox"),
             commands("queue"),
             commands("schedule", "command.queue"),
             commands("sequencer", "command.cluster", "command.local"),

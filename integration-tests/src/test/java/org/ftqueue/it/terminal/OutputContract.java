@@ -115,6 +115,9 @@ final class OutputContract {
             Map.entry("local heal", "PartitionIT"),
             Map.entry("sequencer start", "SequencerIT"),
             Map.entry("sqs gateway", "SqsGatewayCommandIT"),
+            Map.entry("outbox relay", "OutboxCommandIT"),
+            Map.entry("outbox create-tables", "OutboxCommandIT"),
+            Map.entry("outbox schema", "OutboxCommandIT"),
             Map.entry("sequencer leave", "SequencerGrowthIT"),
             Map.entry("causal demo", "CausalIT"),
             Map.entry("causal start", "CausalIT"));

@@ -12,11 +12,16 @@ public final class Secrets {
 
     private static final Pattern ACCESS_KEY = Pattern.compile("(" + AccessKey.PREFIX + "[0-9a-f]{8}_)[0-9a-f]+");
 
+    /** To the end of the line or of its quotes, since a password may have any character. */
+    private static final Pattern DATABASE_URL = Pattern.compile("(?i)((?:postgres(?:ql)?|mysql|mariadb)[+\\w]{0,20}:/)"
+            + "(?=\\S*(?:@|password)|/[^\\s/:\\[]*:(?!\\d+[/,]).*@)(?:.*(?=')|.*)");
+
     private Secrets() {}
 
-    /** Returns the text with placeholders for PEM text, keys in Base64 and the secret part of access keys. */
+    /** Returns the text with placeholders for PEM text, keys in Base64, the secret part of access keys, and database URLs with a user or password. */
     public static String hide(String text) {
-        String withoutPem = PEM.matcher(text).replaceAll("(PEM text)");
+        String withoutPem = PEM.matcher(DATABASE_URL.matcher(text).replaceAll("$1/(hidden)"))
+                .replaceAll("(PEM text)");
         String withoutKeys = ACCESS_KEY.matcher(withoutPem).replaceAll("$1(secret)");
         return BASE64.matcher(withoutKeys).replaceAll("(Base64 text)");
     }

@@ -5,43 +5,41 @@ import java.sql.SQLException;
 
 /** The SQL that differs between the supported databases. */
 enum Dialect {
-    POSTGRESQL(
-            "CASE current_setting('synchronous_commit') WHEN 'off' THEN set_config('synchronous_commit', 'on', true) = 'on' ELSE TRUE END",
-            "(SELECT current_database() || '.' || relnamespace::regnamespace::text FROM pg_class WHERE oid = to_regclass('ftq_outbox'))",
-            // Plain SQL raises an error with a text of its own only by a cast that fails.
-            "(SELECT CAST(CASE WHEN pg_is_in_recovery() THEN '" + Dialect.STANDBY + "' ELSE 'true' END AS BOOLEAN))",
-            // The driver sends both statements in one implicit transaction, at whose end the setting is reset.
-            "SET transaction_isolation = 'read committed';/*NO LOAD BALANCE*/"),
-    H2("TRUE", "''", "TRUE", "");
+    POSTGRESQL,
+    /** Also MariaDB. */
+    MYSQL,
+    H2;
 
     /** Is part of the error that {@link #onPrimary} raises. */
     static final String STANDBY = "ftq_outbox was read on a standby";
-
-    private final String durably;
-    private final String place;
-    private final String onPrimary;
-    private final String prefix;
-
-    Dialect(String durably, String place, String onPrimary, String prefix) {
-        this.durably = durably;
-        this.place = place;
-        this.onPrimary = onPrimary;
-        this.prefix = prefix;
-    }
 
     /** Throws for any other database. */
     static Dialect of(Connection connection) throws SQLException {
         String product = connection.getMetaData().getDatabaseProductName();
         return switch (product) {
             case "PostgreSQL" -> POSTGRESQL;
+            case "MySQL", "MariaDB" -> MYSQL;
             case "H2" -> H2;
-            default -> throw new SQLException("the outbox needs PostgreSQL or H2, not " + product);
+            default -> throw new SQLException("the outbox needs PostgreSQL, MySQL, MariaDB or H2, not " + product);
         };
     }
 
     /** Returns a true condition. On PostgreSQL it makes the commit of its transaction synchronous, so a crash undoes nothing that a relay saw. */
     String durably() {
-        return durably;
+        return switch (this) {
+            case POSTGRESQL ->
+                "CASE current_setting('synchronous_commit') WHEN 'off' THEN set_config('synchronous_commit', 'on', true) = 'on' ELSE TRUE END";
+            case MYSQL, H2 -> "TRUE";
+        };
+    }
+
+    /** Returns the part of an INSERT that adds one row of these expressions, {@link #durably}. */
+    String values(String expressions) {
+        return switch (this) {
+            case POSTGRESQL -> "SELECT " + expressions + " WHERE " + durably();
+            // INSERT ... SELECT would take MariaDB's table-wide AUTO-INC lock.
+            case MYSQL, H2 -> "VALUES (" + expressions + ")";
+        };
     }
 
     /**
@@ -49,7 +47,22 @@ enum Dialect {
      * deleted. A proxy routes each statement by itself, so every read has the condition.
      */
     String onPrimary() {
-        return onPrimary;
+        return switch (this) {
+            // Plain SQL raises an error with a text of its own only by a cast that fails.
+            case POSTGRESQL ->
+                "(SELECT CAST(CASE WHEN pg_is_in_recovery() THEN '" + STANDBY + "' ELSE 'true' END AS BOOLEAN))";
+            // Here a cast only warns, but an overflow is an error. Later versions of MariaDB give read_only as a word.
+            case MYSQL ->
+                "EXP(IF(CAST(@@global.read_only AS BINARY) IN ('0', 'OFF') AND NOT @@global.innodb_read_only, 0, 1000)) = 1";
+            case H2 -> "TRUE";
+        };
+    }
+
+    /** Returns whether {@link #onPrimary} has raised this error. */
+    boolean isFromStandby(SQLException failure) {
+        return this == MYSQL
+                ? "22003".equals(failure.getSQLState())
+                : String.valueOf(failure.getMessage()).contains(STANDBY);
     }
 
     /**
@@ -57,11 +70,33 @@ enum Dialect {
      * It also asks Pgpool-II for the primary.
      */
     String ofRelay(String statement) {
-        return prefix + statement;
+        // The driver sends both statements in one implicit transaction, at whose end the setting is reset.
+        return this == POSTGRESQL
+                ? "SET transaction_isolation = 'read committed';/*NO LOAD BALANCE*/" + statement
+                : statement;
     }
 
     /** Returns an expression for the names of the outbox's database and schema; it is empty on H2. */
     String place() {
-        return place;
+        return switch (this) {
+            case POSTGRESQL ->
+                "(SELECT current_database() || '.' || relnamespace::regnamespace::text FROM pg_class WHERE oid = to_regclass('ftq_outbox'))";
+            case MYSQL -> "DATABASE()";
+            case H2 -> "''";
+        };
+    }
+
+    /** Returns an expression for the microseconds since the oldest row was created; it is NULL without rows. */
+    String ageMicros() {
+        return switch (this) {
+            case POSTGRESQL -> "CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP - min(created_at)) * 1000000 AS BIGINT)";
+            case MYSQL -> "TIMESTAMPDIFF(MICROSECOND, min(created_at), UTC_TIMESTAMP(6))";
+            case H2 -> "DATEDIFF(MICROSECOND, min(created_at), CURRENT_TIMESTAMP)";
+        };
+    }
+
+    /** Returns what a SELECT without a table needs before its WHERE. */
+    String fromNoTable() {
+        return this == MYSQL ? " FROM DUAL" : "";
     }
 }

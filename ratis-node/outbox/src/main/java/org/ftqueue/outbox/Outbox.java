@@ -15,15 +15,41 @@ import org.ftqueue.env.Clock;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.wire.queue.QueueOps;
 
-/** The outbox table in an application's PostgreSQL or H2 database. Thread-safe; all methods block. */
+/** The outbox table in an application's PostgreSQL, MySQL, MariaDB or H2 database. Thread-safe; all methods block. */
 public final class Outbox {
     private static final Randomness TOKENS = Randomness.system();
 
     private Outbox() {}
 
-    /** Creates the tables of the resource {@code org/ftqueue/outbox/schema.sql}, unless they exist. Several instances may do so at once. */
+    /** Creates the tables, unless they exist. Several instances may do so at once. Tables of 0.4.0 stay as they are, and keep working. */
     public static void createTables(DataSource database) throws SQLException {
-        new OutboxTable(database).create();
+        new Schema(database).create();
+    }
+
+    /**
+     * Adds the columns for a plain INSERT to tables of 0.4.0, unless they have them. Their rows stay. It needs the right to alter the
+     * table, and fails if it cannot lock the table within 3 seconds.
+     */
+    public static void addReadableColumns(DataSource database) throws SQLException {
+        new Schema(database).addColumns();
+    }
+
+    /**
+     * Returns the SQL of {@link #createTables} and {@link #addReadableColumns}, for a migration tool. It can run more than once.
+     *
+     * @param database {@code postgresql}, {@code mysql}, {@code mariadb} or {@code h2}
+     * @throws IllegalArgumentException for any other name
+     */
+    public static String schema(String database) {
+        return Schema.script(
+                switch (database) {
+                    case "postgresql" -> Dialect.POSTGRESQL;
+                    case "mysql", "mariadb" -> Dialect.MYSQL;
+                    case "h2" -> Dialect.H2;
+                    default ->
+                        throw new IllegalArgumentException("the outbox has no tables for '" + database
+                                + "'; name postgresql, mysql, mariadb or h2");
+                });
     }
 
     /** As {@link #push(Connection, Label, byte[], PushOptions)}, for a text without options. */

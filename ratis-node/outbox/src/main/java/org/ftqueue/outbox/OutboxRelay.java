@@ -10,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
 import javax.sql.DataSource;
 import org.ftqueue.api.Label;
 import org.ftqueue.client.FtqClient;
@@ -41,6 +42,7 @@ public final class OutboxRelay implements AutoCloseable {
     private final AtomicBoolean started = new AtomicBoolean();
     private final Semaphore commits = new Semaphore(0);
     private final CountDownLatch closed = new CountDownLatch(1);
+    private final LongAdder moved = new LongAdder();
     private long refreshAtNanos;
     private volatile long activeAtNanos;
     private volatile @Nullable String failure;
@@ -120,6 +122,11 @@ public final class OutboxRelay implements AutoCloseable {
         held.forgetReasons();
     }
 
+    /** Returns how many rows the cluster has confirmed to this relay. Does not block. */
+    public long moved() {
+        return moved.sum();
+    }
+
     /** Counts the rows of the table. Blocks. */
     public Backlog backlog() throws SQLException {
         return table.backlog();
@@ -145,7 +152,7 @@ public final class OutboxRelay implements AutoCloseable {
             forgetRefusals();
             return true;
         }
-        boolean done = new Transfer(table, client, refused, held).run(refresh, this::worked);
+        boolean done = new Transfer(table, client, refused, held, moved).run(refresh, this::worked);
         if (refresh) {
             refreshAtNanos = clock.monotonicNanos() + REFRESH_NANOS;
         }

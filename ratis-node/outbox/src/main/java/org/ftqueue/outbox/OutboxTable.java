@@ -1,26 +1,25 @@
 package org.ftqueue.outbox;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.ftqueue.api.Label;
 import org.ftqueue.env.Randomness;
+import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
-/** All SQL of the outbox. Each statement of a relay commits by itself, so a relay that freezes holds no lock. Thread-safe. */
+/** The reads and writes of the outbox's two tables. Thread-safe; methods block. */
 final class OutboxTable {
     /** The queue of a row that opens or closes a batch. */
     static final String NO_QUEUE = "";
@@ -40,10 +39,17 @@ final class OutboxTable {
     /** Longer pushes are read one by one, which bounds the memory of a query. */
     private static final int INLINE_BYTES = 8 << 10;
 
-    private static final int TIMEOUT_SECONDS = 30;
+    /** No valid row has a longer column, and a longer one is not read. */
+    private static final int COLUMN_BYTES = 2 << 20;
 
-    private final DataSource database;
-    private volatile @Nullable Dialect dialect;
+    private final Statements statements;
+
+    /** Whether a row without {@code push} was seen. Until then the table may be one of 0.4.0, which lacks the readable columns. */
+    private volatile boolean readable;
+
+    // What is known to be durable. This only saves flushes.
+    private volatile List<Identity> durableIdentity = List.of();
+    private volatile List<RowKey> durablyDeleted = List.of();
 
     /**
      * The only row of {@code ftq_outbox_identity}.
@@ -57,28 +63,37 @@ final class OutboxTable {
      *
      * @param push the command, in the bytes of the binary protocol
      * @param held whether it was refused for its batch
+     * @param fault why the row is malformed and {@code push} is empty; null otherwise
      */
     record Row(
-            RowKey key, String queue, byte[] push, @Nullable String batch, boolean held) {}
+            RowKey key,
+            String queue,
+            byte[] push,
+            @Nullable String batch,
+            boolean held,
+            @Nullable String fault) {
+        /** Returns whether it opens or closes a batch, and so waits for no queue. */
+        boolean isAboutItsBatch() {
+            return batch != null && queue.equals(NO_QUEUE);
+        }
+    }
+
+    /** A row of a query. It is empty if the query did not fetch its command. */
+    private record Listed(RowKey key, Optional<Row> row) {}
 
     /** A row that was refused for its batch. */
     record Held(RowKey key, String batch, String refusal) {}
 
-    @FunctionalInterface
-    private interface Reader<T> {
-        T read(ResultSet row) throws SQLException;
-    }
-
     OutboxTable(DataSource database) {
-        this.database = database;
+        this.statements = new Statements(database);
     }
 
     static void insert(
             Connection transaction, long token, String queue, @Nullable String batch, boolean closes, byte[] push)
             throws SQLException {
-        try (PreparedStatement insert = transaction.prepareStatement(
-                "INSERT INTO ftq_outbox (token, queue, push, batch, closes) SELECT ?, ?, ?, ?, ? WHERE "
-                        + Dialect.of(transaction).durably())) {
+        try (PreparedStatement insert =
+                transaction.prepareStatement("INSERT INTO ftq_outbox (token, queue, push, batch, closes) "
+                        + Dialect.of(transaction).values("?, ?, ?, ?, ?"))) {
             insert.setLong(1, token);
             insert.setString(2, queue);
             insert.setBytes(3, push);
@@ -89,38 +104,7 @@ final class OutboxTable {
     }
 
     private Dialect dialect() throws SQLException {
-        Dialect known = dialect;
-        if (known == null) {
-            try (Connection connection = database.getConnection()) {
-                known = Dialect.of(connection);
-            }
-            dialect = known;
-        }
-        return known;
-    }
-
-    void create() throws SQLException {
-        // Refuses other databases.
-        dialect();
-        try {
-            update("SELECT 1 FROM ftq_outbox, ftq_outbox_identity WHERE 1 = 0");
-        } catch (SQLException missing) {
-            for (String statement : schema().strip().split(";")) {
-                try {
-                    update(statement);
-                } catch (SQLException createdMeanwhile) {
-                    update(statement);
-                }
-            }
-        }
-    }
-
-    private static String schema() {
-        try (InputStream in = Objects.requireNonNull(OutboxTable.class.getResourceAsStream("schema.sql"))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return statements.dialect();
     }
 
     /** Returns the identity, which the first relay of a database chooses. */
@@ -130,9 +114,9 @@ final class OutboxTable {
             return found.get(0);
         }
         try {
-            update(
-                    "INSERT INTO ftq_outbox_identity (id, checkpoint_queue, place) SELECT 1, ?, "
-                            + dialect().place() + " WHERE " + dialect().durably(),
+            statements.update(
+                    "INSERT INTO ftq_outbox_identity (id, checkpoint_queue, place) "
+                            + dialect().values("1, ?, " + dialect().place()),
                     newLabel());
         } catch (SQLException e) {
             if (identities().isEmpty()) {
@@ -144,7 +128,7 @@ final class OutboxTable {
 
     /** Chooses a new identity, unless another relay has replaced this one. */
     void replace(Identity old) throws SQLException {
-        update(
+        statements.update(
                 "UPDATE ftq_outbox_identity SET checkpoint_queue = ?, place = "
                         + dialect().place() + " WHERE checkpoint_queue = ? AND "
                         + dialect().durably(),
@@ -157,83 +141,62 @@ final class OutboxTable {
     }
 
     private List<Identity> identities() throws SQLException {
-        return query(
-                "SELECT checkpoint_queue, place <> " + dialect().place() + " FROM ftq_outbox_identity WHERE "
-                        + dialect().onPrimary(),
-                row -> new Identity(Label.of(row.getString(1)), row.getBoolean(2)));
+        String sql = "SELECT checkpoint_queue, place <> " + dialect().place() + " FROM ftq_outbox_identity WHERE "
+                + dialect().onPrimary();
+        Statements.Reader<Identity> reader = row -> new Identity(Label.of(row.getString(1)), row.getBoolean(2));
+        List<Identity> found = statements.query(sql, reader);
+        if (!found.equals(durableIdentity) && dialect() == Dialect.MYSQL) {
+            found = statements.queryDurable(sql, reader);
+            durableIdentity = found;
+            warnOfLostCommits();
+        }
+        return found;
+    }
+
+    /** Unlike PostgreSQL's setting, this one cannot be changed for a single transaction. */
+    private void warnOfLostCommits() throws SQLException {
+        int setting = statements
+                .query("SELECT @@global.innodb_flush_log_at_trx_commit FROM ftq_outbox_identity", row -> row.getInt(1))
+                .stream()
+                .findAny()
+                .orElse(1);
+        if (setting == 0 || setting == 2) {
+            OutboxRelay.LOG.log(
+                    System.Logger.Level.WARNING,
+                    "innodb_flush_log_at_trx_commit is " + setting
+                            + ", so a crash of the database can repeat jobs, and leave jobs of lost transactions; set it to 1");
+        }
     }
 
     boolean isEmpty() throws SQLException {
-        return query(
+        return statements
+                .query(
                         "SELECT id FROM ftq_outbox WHERE " + dialect().onPrimary() + " ORDER BY id LIMIT 1",
                         row -> row.getLong(1))
                 .isEmpty();
     }
 
     OutboxRelay.Backlog backlog() throws SQLException {
-        return query(
-                        "SELECT count(*), COALESCE(min(created_at), CURRENT_TIMESTAMP), CURRENT_TIMESTAMP FROM ftq_outbox WHERE "
+        return statements
+                .query(
+                        "SELECT count(*), " + dialect().ageMicros() + " FROM ftq_outbox WHERE "
                                 + dialect().onPrimary(),
-                        row -> new OutboxRelay.Backlog(
-                                row.getLong(1),
-                                Duration.between(
-                                        row.getObject(2, OffsetDateTime.class),
-                                        row.getObject(3, OffsetDateTime.class))))
+                        row -> new OutboxRelay.Backlog(row.getLong(1), Duration.of(row.getLong(2), ChronoUnit.MICROS)))
                 .get(0);
     }
 
-    /** Returns a round of the oldest rows of all queues but these. */
+    /** Returns a round of the oldest rows of all queues but these. A crash of the database cannot undo their commits. */
     List<Row> oldestExcept(Set<String> queues) throws SQLException {
-        return oldest(
-                "WHERE " + (queues.isEmpty() ? "" : "queue NOT IN (?" + ", ?".repeat(queues.size() - 1) + ") AND ")
-                        + NOT_WAITING_FOR_ITS_BATCH,
-                ROUND_ROWS,
-                queues.toArray());
-    }
-
-    /** Returns this row, or none if it is gone. */
-    List<Row> find(RowKey key) throws SQLException {
-        return oldest("WHERE id = ? AND token = ?", 1, key.id(), key.token());
-    }
-
-    /** Returns held rows in the order of their batches' names, from after this name on. */
-    List<Held> heldAfter(String batch, int limit) throws SQLException {
-        return query(
-                "SELECT id, token, batch, refusal FROM ftq_outbox WHERE held = TRUE AND batch > ? AND "
-                        + dialect().onPrimary() + " ORDER BY held, batch, id LIMIT "
-                        + limit,
-                row -> new Held(new RowKey(row.getLong(1), row.getLong(2)), row.getString(3), row.getString(4)),
-                batch);
-    }
-
-    boolean hasRowsOf(Label batch) throws SQLException {
-        return query(
-                        "SELECT COALESCE((SELECT min(id) FROM ftq_outbox WHERE held = TRUE AND batch = ?),"
-                                + " (SELECT min(id) FROM ftq_outbox WHERE held = FALSE AND batch = ?)) WHERE "
-                                + dialect().onPrimary(),
-                        row -> row.getObject(1) != null,
-                        batch.toString(),
-                        batch.toString())
-                .get(0);
-    }
-
-    private List<Row> oldest(String where, int limit, Object... parameters) throws SQLException {
-        List<Row> listed = query(
-                "SELECT id, token, queue, CASE WHEN OCTET_LENGTH(push) <= " + INLINE_BYTES
-                        + " THEN push END, batch, held FROM ftq_outbox o " + where + " AND "
-                        + dialect().onPrimary() + " ORDER BY id LIMIT " + limit,
-                OutboxTable::row,
-                parameters);
+        Object[] names = queues.toArray();
+        String where = (names.length == 0
+                        ? ""
+                        : "(queue NOT IN (?" + ", ?".repeat(names.length - 1)
+                                + ") OR (queue = '' AND batch <> '')) AND ")
+                + NOT_WAITING_FOR_ITS_BATCH;
         List<Row> round = new ArrayList<>();
         long bytes = 0;
-        for (Row each : listed) {
-            for (Row row : each.push().length > 0
-                    ? List.of(each)
-                    : query(
-                            "SELECT id, token, queue, push, batch, held FROM ftq_outbox WHERE id = ? AND "
-                                    + dialect().onPrimary(),
-                            OutboxTable::row,
-                            each.key().id())) {
+        for (Listed listed : list(where, INLINE_BYTES, true, names)) {
+            for (Row row : listed.row().isPresent() ? List.of(listed.row().get()) : find(listed.key())) {
                 bytes += row.push().length;
                 if (bytes > ROUND_BYTES && !round.isEmpty()) {
                     return round;
@@ -244,73 +207,146 @@ final class OutboxTable {
         return round;
     }
 
-    private static Row row(ResultSet row) throws SQLException {
-        return new Row(
-                new RowKey(row.getLong(1), row.getLong(2)),
-                row.getString(3),
-                Objects.requireNonNullElse(row.getBytes(4), new byte[0]),
-                row.getString(5),
-                row.getBoolean(6));
+    /** Returns this row, or none if it is gone. */
+    List<Row> find(RowKey key) throws SQLException {
+        return list("id = ? AND token = ?", COLUMN_BYTES, false, key.id(), key.token()).stream()
+                .map(listed -> listed.row().orElseThrow())
+                .toList();
+    }
+
+    /** Returns held rows in the order of their batches' names, from after this name on. */
+    List<Held> heldAfter(String batch, int limit) throws SQLException {
+        return statements.query(
+                "SELECT id, token, batch, refusal FROM ftq_outbox WHERE held = TRUE AND batch > ? AND "
+                        + dialect().onPrimary() + " ORDER BY held, batch, id LIMIT "
+                        + limit,
+                row -> new Held(new RowKey(row.getLong(1), row.getLong(2)), row.getString(3), row.getString(4)),
+                batch);
+    }
+
+    boolean hasRowsOf(Label batch) throws SQLException {
+        return statements
+                .query(
+                        "SELECT COALESCE((SELECT min(id) FROM ftq_outbox WHERE held = TRUE AND batch = ?),"
+                                + " (SELECT min(id) FROM ftq_outbox WHERE held = FALSE AND batch = ?))"
+                                + dialect().fromNoTable() + " WHERE "
+                                + dialect().onPrimary(),
+                        row -> row.getObject(1) != null,
+                        batch.toString(),
+                        batch.toString())
+                .get(0);
+    }
+
+    private List<Listed> list(String where, int columnBytes, boolean durable, Object... parameters)
+            throws SQLException {
+        boolean withReadable = readable;
+        String sql = "SELECT id, token, queue, batch, held, " + commandColumns(withReadable, columnBytes)
+                + " FROM ftq_outbox o WHERE " + where + " AND " + dialect().onPrimary() + " ORDER BY id LIMIT "
+                + ROUND_ROWS;
+        Statements.Reader<Optional<Listed>> reader =
+                row -> row.getObject("longest") == null ? Optional.empty() : Optional.of(listed(row, columnBytes));
+        List<Optional<Listed>> found;
+        try {
+            found = durable
+                    ? statements.queryDurable(sql, reader, parameters)
+                    : statements.query(sql, reader, parameters);
+        } catch (SQLException e) {
+            // The table may have been replaced by an older one.
+            readable = false;
+            throw e;
+        }
+        if (found.contains(Optional.empty())) {
+            readable = true;
+            return list(where, columnBytes, durable, parameters);
+        }
+        return found.stream().map(Optional::orElseThrow).toList();
+    }
+
+    /** A column over the limit is NULL. {@code longest} is NULL if the row needs the readable columns, and they are left out. */
+    private static String commandColumns(boolean withReadable, int columnBytes) {
+        String bounded = Stream.concat(
+                        Stream.of("push"), withReadable ? ReadableRow.LARGE_COLUMNS.stream() : Stream.empty())
+                .map(name ->
+                        "CASE WHEN OCTET_LENGTH(" + name + ") <= " + columnBytes + " THEN " + name + " END AS " + name)
+                .collect(Collectors.joining(", "));
+        String longest = ReadableRow.LARGE_COLUMNS.stream()
+                .map(name -> "COALESCE(OCTET_LENGTH(" + name + "), 0)")
+                .collect(Collectors.joining(", ", "COALESCE(OCTET_LENGTH(push), GREATEST(", "))"));
+        return bounded + ", " + (withReadable ? ReadableRow.SMALL_COLUMNS + ", " + longest : "OCTET_LENGTH(push)")
+                + " AS longest";
+    }
+
+    private static Listed listed(ResultSet row, int columnBytes) throws SQLException {
+        RowKey key = new RowKey(row.getLong("id"), row.getLong("token"));
+        long longest = row.getLong("longest");
+        if (longest > columnBytes && longest <= COLUMN_BYTES) {
+            return new Listed(key, Optional.empty());
+        }
+        byte[] push = new byte[0];
+        String fault = null;
+        if (longest > COLUMN_BYTES) {
+            fault = "a column has " + longest + " bytes, and a body has at most 1 MiB";
+        } else {
+            try {
+                byte[] encoded = row.getBytes("push");
+                push = encoded == null ? QueueOps.encode(new ReadableRow(row).command()) : encoded;
+            } catch (IllegalArgumentException e) {
+                fault = String.valueOf(e.getMessage());
+            }
+        }
+        // A row with '' as its batch is malformed, and waits in its queue.
+        String batch = row.getString("batch");
+        return new Listed(
+                key,
+                Optional.of(new Row(
+                        key,
+                        row.getString("queue"),
+                        push,
+                        "".equals(batch) ? null : batch,
+                        row.getBoolean("held"),
+                        fault)));
     }
 
     /** Deletes those of the rows that still exist. The deletion is durable when this returns. */
     void delete(List<RowKey> keys) throws SQLException {
-        if (!keys.isEmpty()) {
-            update(
+        if (keys.isEmpty()) {
+            return;
+        }
+        Long[] ids = keys.stream().map(RowKey::id).toArray(Long[]::new);
+        Long[] tokens = keys.stream().map(RowKey::token).toArray(Long[]::new);
+        if (dialect() != Dialect.MYSQL) {
+            statements.update(
                     "DELETE FROM ftq_outbox WHERE id = ANY (?) AND token = ANY (?) AND "
                             + dialect().durably(),
-                    keys.stream().map(RowKey::id).toArray(Long[]::new),
-                    keys.stream().map(RowKey::token).toArray(Long[]::new));
+                    ids,
+                    tokens);
+            return;
+        }
+        // A scan, which the optimizer prefers for most of a table, would wait for every row of an open transaction.
+        String sql = "DELETE o FROM ftq_outbox o FORCE INDEX (PRIMARY) WHERE id IN " + sqlList(ids) + " AND token IN "
+                + sqlList(tokens);
+        if (keys.equals(durablyDeleted)) {
+            statements.update(sql);
+        } else {
+            statements.updateDurably(sql);
+            durablyDeleted = keys;
         }
     }
 
+    private static String sqlList(Long[] numbers) {
+        return Stream.of(numbers).map(String::valueOf).collect(Collectors.joining(", ", "(", ")"));
+    }
+
     void noteRefusal(RowKey key, String refusal) throws SQLException {
-        update("UPDATE ftq_outbox SET refusal = ? WHERE id = ?", refusal, key.id());
+        statements.update(
+                "UPDATE ftq_outbox SET refusal = ? WHERE id = ? AND token = ?", refusal, key.id(), key.token());
     }
 
     void hold(RowKey key, String refusal) throws SQLException {
-        update(
+        statements.update(
                 "UPDATE ftq_outbox SET held = TRUE, refusal = ? WHERE id = ? AND token = ?",
                 refusal,
                 key.id(),
                 key.token());
-    }
-
-    private void update(String sql, Object... parameters) throws SQLException {
-        query(sql, row -> true, parameters);
-    }
-
-    private <T> List<T> query(String sql, Reader<T> reader, Object... parameters) throws SQLException {
-        String sent = dialect().ofRelay(sql);
-        try (Connection connection = database.getConnection()) {
-            boolean autoCommit = connection.getAutoCommit();
-            connection.setAutoCommit(true);
-            try (PreparedStatement statement = connection.prepareStatement(sent)) {
-                statement.setQueryTimeout(TIMEOUT_SECONDS);
-                for (int i = 0; i < parameters.length; i++) {
-                    statement.setObject(i + 1, parameters[i]);
-                }
-                List<T> found = new ArrayList<>();
-                if (statement.execute() || statement.getMoreResults()) {
-                    try (ResultSet rows = statement.getResultSet()) {
-                        while (rows.next()) {
-                            found.add(reader.read(rows));
-                        }
-                    }
-                }
-                return found;
-            } catch (SQLException e) {
-                throw String.valueOf(e.getMessage()).contains(Dialect.STANDBY)
-                        ? new SQLException(
-                                Dialect.STANDBY
-                                        + ", whose rows may have been pushed already; give the relay connections to the primary",
-                                e)
-                        : e;
-            } finally {
-                if (!autoCommit && !connection.isClosed()) {
-                    connection.setAutoCommit(false);
-                }
-            }
-        }
     }
 }

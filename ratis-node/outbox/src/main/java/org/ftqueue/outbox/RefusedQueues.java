@@ -31,6 +31,12 @@ final class RefusedQueues {
         return before == null || !before.row().equals(row.key());
     }
 
+    /** Returns whether this row was last refused for this reason. */
+    boolean has(OutboxTable.Row row, String reason) {
+        Refusal last = byQueue.get(row.queue());
+        return last != null && last.row().equals(row.key()) && last.reason().equals(reason);
+    }
+
     /** Returns a view; a queue that is removed from it no longer waits. */
     Set<String> queues() {
         return byQueue.keySet();

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
@@ -43,16 +44,18 @@ final class Transfer {
     private final FtqClient client;
     private final RefusedQueues refused;
     private final HeldBatches held;
+    private final LongAdder moved;
     private final Set<String> heldInRound = new HashSet<>();
     private final Label label;
     private Checkpoint checkpoint;
 
-    Transfer(OutboxTable table, FtqClient client, RefusedQueues refused, HeldBatches held)
+    Transfer(OutboxTable table, FtqClient client, RefusedQueues refused, HeldBatches held, LongAdder moved)
             throws SQLException, InterruptedException {
         this.table = table;
         this.client = client;
         this.refused = refused;
         this.held = held;
+        this.moved = moved;
         this.label = ownCheckpointQueue(table, client);
         this.checkpoint = Checkpoint.read(client, label);
         table.delete(checkpoint.rows());
@@ -103,7 +106,7 @@ final class Transfer {
     private boolean moveRound() throws SQLException, InterruptedException {
         for (Map.Entry<String, RowKey> due : refused.due().entrySet()) {
             if (move(table.find(due.getValue()).stream()
-                    .filter(row -> !row.held())
+                    .filter(row -> !row.held() && row.queue().equals(due.getKey()))
                     .toList())) {
                 refused.queues().remove(due.getKey());
             }
@@ -146,7 +149,9 @@ final class Transfer {
                 move(rows.subList(0, half));
                 move(rows.stream()
                         .skip(half)
-                        .filter(row -> !refused.queues().contains(row.queue()) && !heldInRound.contains(row.batch()))
+                        .filter(row ->
+                                row.isAboutItsBatch() || !refused.queues().contains(row.queue()))
+                        .filter(row -> !heldInRound.contains(row.batch()))
                         .toList());
             }
             return false;
@@ -158,10 +163,14 @@ final class Transfer {
                 client,
                 rows.stream().map(Row::key).toList(),
                 rows.stream().map(Transfer::decode).toList());
+        moved.add(rows.size());
         table.delete(checkpoint.rows());
     }
 
     private static QueueCommand decode(Row row) {
+        if (row.fault() != null) {
+            throw new RejectedException(Reason.MALFORMED, row.fault() + "; correct the row, or delete it");
+        }
         try {
             QueueCommand command = QueueOps.decodeCommand(row.push());
             if (command instanceof QueueCommand.Push
@@ -180,18 +189,20 @@ final class Transfer {
     private void report(Row row, RejectedException refusal) throws SQLException {
         String reason = String.valueOf(refusal.getMessage()).replaceFirst("operation \\d+ of \\d+: ", "");
         String batch = row.batch();
-        if (batch != null
-                && (row.held()
-                        || row.queue().equals(OutboxTable.NO_QUEUE)
-                        || !ABOUT_A_QUEUE.contains(refusal.reason()))) {
+        if (batch != null && (row.held() || row.isAboutItsBatch() || !ABOUT_A_QUEUE.contains(refusal.reason()))) {
             table.hold(row.key(), reason);
             heldInRound.add(batch);
             if (!row.held()) {
                 warn(row, "batch '" + batch + "'", reason);
             }
-        } else if (refused.add(row, reason, refusal.reason() == Reason.NO_SUCH_QUEUE)) {
-            warn(row, "queue '" + row.queue() + "'", reason);
-            table.noteRefusal(row.key(), reason);
+        } else {
+            boolean noted = refused.has(row, reason);
+            if (refused.add(row, reason, refusal.reason() == Reason.NO_SUCH_QUEUE)) {
+                warn(row, "queue '" + row.queue() + "'", reason);
+            }
+            if (!noted) {
+                table.noteRefusal(row.key(), reason);
+            }
         }
     }
 

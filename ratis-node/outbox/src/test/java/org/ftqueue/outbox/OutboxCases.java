@@ -6,12 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -237,7 +234,8 @@ public abstract class OutboxCases {
     protected void aReusedIdIsANewRow() throws Exception {
         commit("jobs", "a");
         relay().flush();
-        sql("TRUNCATE TABLE ftq_outbox RESTART IDENTITY");
+        sql("TRUNCATE TABLE ftq_outbox"
+                + (new Statements(database()).dialect() == Dialect.MYSQL ? "" : " RESTART IDENTITY"));
         commit("jobs", "b");
         relay().flush();
         assertThat(ftq.texts("jobs")).containsExactly("a", "b");
@@ -305,32 +303,6 @@ public abstract class OutboxCases {
             relay.start();
             eventually(() -> ftq.texts("jobs").equals(List.of("a")));
         }
-    }
-
-    @Test
-    protected void theTablesOfEveryReleaseAreRelayed() throws Exception {
-        ReleasedTables.assertRelayed(database());
-    }
-
-    /** Rows and a checkpoint as 0.4.0 stores them. */
-    @Test
-    protected void theFirstFormatIsRead() throws Exception {
-        try (Connection connection = database().getConnection()) {
-            String place = Dialect.of(connection) == Dialect.H2 ? "" : "postgres.public";
-            sql("INSERT INTO ftq_outbox_identity VALUES (1, 'ftq.outbox.1', '" + place + "')");
-            OutboxTable.insert(
-                    connection, 7, "jobs", null, false, HexFormat.of().parseHex("0302046a6f627300010000000161"));
-            OutboxTable.insert(
-                    connection, 8, "jobs", null, false, HexFormat.of().parseHex("0302046a6f627300010000000162"));
-        }
-        ftq.push("ftq.outbox.1", "\2");
-        assertThatThrownBy(relay()::flush).hasMessageContaining("not a checkpoint of this version");
-        ftq.purge();
-        client.push(ref("ftq.outbox.1"), List.of(HexFormat.of().parseHex("0100000000000000010000000000000007")))
-                .join();
-        relay().flush();
-        assertThat(ftq.texts("jobs")).containsExactly("b");
-        assertThat(checkpointQueue()).isEqualTo("ftq.outbox.1");
     }
 
     @Test
@@ -531,15 +503,6 @@ public abstract class OutboxCases {
     }
 
     private List<String> sql(String sql) throws SQLException {
-        List<String> column = new ArrayList<>();
-        try (Connection connection = database().getConnection();
-                Statement statement = connection.createStatement()) {
-            if (statement.execute(sql)) {
-                for (ResultSet rows = statement.getResultSet(); rows.next(); ) {
-                    column.add(rows.getString(1));
-                }
-            }
-        }
-        return column;
+        return Sql.run(database(), sql);
     }
 }

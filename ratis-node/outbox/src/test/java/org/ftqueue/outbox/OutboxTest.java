@@ -6,6 +6,7 @@ import javax.sql.DataSource;
 import org.ftqueue.api.Level;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 
 /** The outbox on H2, which needs no server. */
 class OutboxTest extends OutboxCases {
@@ -17,6 +18,22 @@ class OutboxTest extends OutboxCases {
             Path directory = Files.createDirectories(Path.of("src/test/resources/org/ftqueue/outbox"));
             Files.writeString(
                     directory.resolve("released-" + Level.NEWEST.since() + ".sql"), ReleasedTables.record(database));
+        }
+    }
+
+    @Nested
+    class ReadableRows extends ReadableRowCases {
+        @Override
+        protected DataSource database() {
+            return OutboxTest.this.database();
+        }
+    }
+
+    @Nested
+    class Released extends ReleasedCases {
+        @Override
+        protected DataSource database() {
+            return OutboxTest.this.database();
         }
     }
 

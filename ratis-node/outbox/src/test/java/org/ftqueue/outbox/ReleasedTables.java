@@ -61,7 +61,7 @@ final class ReleasedTables {
     }
 
     /** Replaces the tables with those of each release, and checks that this build adds to them and relays every row. */
-    static void assertRelayed(DataSource database) throws Exception {
+    static void assertRelayed(DataSource database, boolean addColumns) throws Exception {
         for (String release : RELEASES) {
             try (InMemoryFtq ftq = new InMemoryFtq();
                     Connection connection = database.getConnection();
@@ -76,7 +76,12 @@ final class ReleasedTables {
                         .join();
 
                 Outbox.createTables(database);
-                Outbox.push(connection, "jobs", "new");
+                if (addColumns) {
+                    Outbox.addReadableColumns(database);
+                    statement.execute("INSERT INTO ftq_outbox (queue, body) VALUES ('jobs', 'new')");
+                } else {
+                    Outbox.push(connection, "jobs", "new");
+                }
                 new OutboxRelay(database, ftq.client()).flush();
 
                 assertThat(ftq.texts("jobs")).containsExactly("plain 🎈", "options", "unique", "new");

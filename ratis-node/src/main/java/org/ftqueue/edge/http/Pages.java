@@ -22,7 +22,7 @@ import org.ftqueue.observe.Health.Check;
  * {@code ?verbose} a line for every check, as the parts of Kubernetes answer.
  */
 final class Pages {
-    private static final String METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+    static final String METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
     /** The modules that the console's page loads. */
     private static final List<String> SCRIPTS = List.of(
@@ -120,7 +120,7 @@ final class Pages {
                 "This is not the node's own host name, so this page needs the token that 'ftq console' prints.\n");
     }
 
-    private static boolean verbose(URI target) {
+    static boolean verbose(URI target) {
         return target.getQuery() != null
                 && Arrays.stream(target.getQuery().split("&"))
                         .anyMatch(word -> word.equals("verbose") || word.startsWith("verbose="));
@@ -137,7 +137,7 @@ final class Pages {
     }
 
     /** @param beside lines that are shown with the others, whatever they say */
-    private static Page health(String name, List<Check> checks, String beside, boolean verbose) {
+    static Page health(String name, List<Check> checks, String beside, boolean verbose) {
         boolean passed = Health.passed(checks);
         String lines = checks.stream()
                 .filter(check -> verbose || !check.passed())

@@ -31,6 +31,7 @@ import org.ftqueue.shell.command.doctor.DoctorCommand;
 import org.ftqueue.shell.command.local.LocalCommands;
 import org.ftqueue.shell.command.node.LogCommands;
 import org.ftqueue.shell.command.node.NodeCommands;
+import org.ftqueue.shell.command.outbox.OutboxCommands;
 import org.ftqueue.shell.command.queue.ClassicCommands;
 import org.ftqueue.shell.command.queue.QueueCommands;
 import org.ftqueue.shell.command.schedule.ScheduleCommands;
@@ -80,6 +81,7 @@ final class CommandTree {
             new TopLevel("schedule", ScheduleCommands.class),
             new TopLevel("batch", BatchCommands.class),
             new TopLevel("sqs", SqsCommands.class),
+            new TopLevel("outbox", OutboxCommands.class),
             new TopLevel("backup", BackupCommands.class),
             new TopLevel("recover", RecoverCommand.class),
             new TopLevel("local", LocalCommands.class),

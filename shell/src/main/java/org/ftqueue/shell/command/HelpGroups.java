@@ -25,6 +25,7 @@ final class HelpGroups {
                             "schedule",
                             "batch",
                             "sqs",
+                            "outbox",
                             "qCreate",
                             "qDestroy",
                             "qId",

@@ -18,7 +18,7 @@ import org.ftqueue.shell.environment.Environment;
 import picocli.CommandLine;
 
 /**
- * Entry point of the build: writes manual pages, the licences of the libraries on the class path, the change log and the systemd unit
+ * Entry point of the build: writes manual pages, the licences of the libraries on the class path, the change log and the systemd units
  * of the Debian package, and the wheel of the Python client. The same sources give the same bytes.
  */
 final class PackageFiles {
@@ -31,7 +31,7 @@ final class PackageFiles {
 
     /**
      * @param arguments the directory to write into; the version; its time in ISO 8601; the local Maven repository; the directory with
-     *     licences that libraries do not bring along; the systemd unit of the distribution; the directory of the Python client
+     *     licences that libraries do not bring along; the directory of the systemd units; the directory of the Python client
      */
     public static void main(String[] arguments) throws IOException {
         Path directory = Path.of(arguments[0]);
@@ -49,8 +49,10 @@ final class PackageFiles {
                 directory.resolve("licences.txt"),
                 new Licences(Path.of(arguments[3]), Path.of(arguments[4])).of(libraries));
         compress(directory.resolve("changelog.gz"), changes(version, time));
-        Files.writeString(
-                directory.resolve("ftq@.service"), ServiceUnit.ofPackage(Files.readString(Path.of(arguments[5]))));
+        for (String unit : List.of("ftq@.service", "ftq-outbox@.service")) {
+            Files.writeString(
+                    directory.resolve(unit), ServiceUnit.ofPackage(Files.readString(Path.of(arguments[5], unit))));
+        }
         PythonWheel.write(Path.of(arguments[6]), directory.resolve("python"), time.toLocalDateTime());
     }
 

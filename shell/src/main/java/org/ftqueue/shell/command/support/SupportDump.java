@@ -112,7 +112,7 @@ record SupportDump(Subject subject, Optional<LocalDirectory> local, boolean labe
         new TreeMap<>(subject.environment().variables()).forEach((name, value) -> {
             if (name.startsWith("FTQ_") || name.equals("JAVA_HOME")) {
                 // As one word, which is taken away whole; a password may have blanks and quotes in it.
-                String shown = name.contains("PASSWORD") ? "set" : value;
+                String shown = name.contains("PASSWORD") || name.equals("FTQ_DATABASE_URL") ? "set" : value;
                 out.append(name).append('=').append(shown).append('\n');
             }
         });

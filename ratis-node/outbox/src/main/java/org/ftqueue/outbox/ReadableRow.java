@@ -1,0 +1,131 @@
+package org.ftqueue.outbox;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.ftqueue.api.Attributes;
+import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+
+/** Makes the command of a row that a plain INSERT has written. No message quotes a value, which may be secret or unprintable. */
+final class ReadableRow {
+    /** The columns whose length the table does not bound. */
+    static final List<String> LARGE_COLUMNS = List.of("body", "body_bytes", "attributes");
+
+    private static final List<String> OPTIONAL_COLUMNS = List.of(
+            "delay_ms",
+            "due_at_ms",
+            "ttl_ms",
+            "group_key",
+            "unique_key",
+            "dedup_key",
+            "dedup_ms",
+            "follow_up_queue",
+            "within_ms");
+
+    /** The other columns that {@link #command} reads, beside {@code queue} and {@code batch}. */
+    static final String SMALL_COLUMNS = "closes, replaces, " + String.join(", ", OPTIONAL_COLUMNS);
+
+    private final ResultSet row;
+
+    ReadableRow(ResultSet row) {
+        this.row = row;
+    }
+
+    /** @throws IllegalArgumentException if the row is malformed */
+    QueueCommand command() throws SQLException {
+        if (row.getBoolean("closes")) {
+            return new QueueCommand.CloseBatch(batchWithOnly("closes", Set.of()));
+        }
+        Optional<Label> followUpQueue = label("follow_up_queue");
+        if (followUpQueue.isPresent()) {
+            return new QueueCommand.OpenBatch(new BatchDefinition(
+                    batchWithOnly("opens", Set.of("follow_up_queue", "body", "body_bytes", "within_ms")),
+                    followUpQueue.get(),
+                    body(),
+                    millis("within_ms", 1).orElse(BatchDefinition.DEFAULT_WITHIN_MILLIS),
+                    Optional.empty()));
+        }
+        require(!has("within_ms"), "within_ms needs follow_up_queue");
+        return new QueueCommand.Push(QueueRef.of(label("queue").orElseThrow()), List.of(body()), options());
+    }
+
+    private Label batchWithOnly(String verb, Set<String> allowed) throws SQLException {
+        String kind = "a row that " + verb + " a batch ";
+        require(row.getString("queue").equals(OutboxTable.NO_QUEUE), kind + "must have '' as its queue");
+        require(has("batch"), kind + "must name it in batch");
+        require(!row.getBoolean("replaces"), kind + "must not set replaces");
+        for (List<String> columns : List.of(LARGE_COLUMNS, OPTIONAL_COLUMNS)) {
+            for (String column : columns) {
+                require(allowed.contains(column) || !has(column), kind + "must not set " + column);
+            }
+        }
+        return label("batch").orElseThrow();
+    }
+
+    private PushOptions options() throws SQLException {
+        require(has("dedup_key") == has("dedup_ms"), "dedup_key and dedup_ms must be set together");
+        require(has("unique_key") || !row.getBoolean("replaces"), "replaces needs unique_key");
+        long delayMillis = millis("delay_ms", 0).orElse(0L);
+        require(delayMillis == 0 || !has("due_at_ms"), "delay_ms and due_at_ms exclude each other");
+        String attributes = row.getString("attributes");
+        return new PushOptions(
+                delayMillis,
+                label("dedup_key"),
+                millis("dedup_ms", 1).orElse(0L),
+                attributes == null ? Attributes.NONE : AttributesJson.parse(attributes),
+                number("due_at_ms").map(Instant::ofEpochMilli),
+                millis("ttl_ms", 0).orElse(0L),
+                label("group_key"),
+                label("unique_key"),
+                row.getBoolean("replaces"),
+                label("batch"));
+    }
+
+    private byte[] body() throws SQLException {
+        String text = row.getString("body");
+        require((text == null) == has("body_bytes"), "exactly one of body and body_bytes must be set");
+        byte[] body = text == null ? row.getBytes("body_bytes") : Item.of(text);
+        require(body.length <= Item.MAX_BYTES, "the body has more than " + Item.MAX_BYTES + " bytes");
+        return body;
+    }
+
+    private Optional<Label> label(String column) throws SQLException {
+        try {
+            return Optional.ofNullable(row.getString(column)).map(Label::of);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(column + " must have 1 to " + Label.MAX_BYTES + " bytes of UTF-8", e);
+        }
+    }
+
+    private Optional<Long> millis(String column, long least) throws SQLException {
+        Optional<Long> millis = number(column);
+        require(
+                millis.filter(value -> value < least || value > PushOptions.MAX_MILLIS)
+                        .isEmpty(),
+                column + " must be between " + least + " ms and 366 days");
+        return millis;
+    }
+
+    private Optional<Long> number(String column) throws SQLException {
+        long value = row.getLong(column);
+        return row.wasNull() ? Optional.empty() : Optional.of(value);
+    }
+
+    private boolean has(String column) throws SQLException {
+        return row.getObject(column) != null;
+    }
+
+    private static void require(boolean condition, String fault) {
+        if (!condition) {
+            throw new IllegalArgumentException(fault);
+        }
+    }
+}

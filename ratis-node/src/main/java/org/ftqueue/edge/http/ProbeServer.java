@@ -1,0 +1,55 @@
+package org.ftqueue.edge.http;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.ftqueue.env.ServerSockets;
+import org.ftqueue.observe.Health.Check;
+
+/** Answers {@code /livez}, {@code /readyz} and {@code /metrics} as a node does, for a process that is not a node. It has no TLS. */
+public final class ProbeServer implements AutoCloseable {
+    private final Supplier<List<Check>> ready;
+    private final Supplier<String> metrics;
+    private final ServerSockets sockets = ServerSockets.portable(1, "http-io").with(Optional.empty());
+    private final HttpConnections connections = new HttpConnections(
+            HttpServer.LIMITS,
+            () -> (request, connection, answer) -> answer.accept(page(request).response()));
+
+    /**
+     * Creates a server that does not listen yet. Both suppliers are called on its I/O thread, and must not block.
+     *
+     * @param metrics in the text format of Prometheus
+     */
+    public ProbeServer(Supplier<List<Check>> ready, Supplier<String> metrics) {
+        this.ready = ready;
+        this.metrics = metrics;
+    }
+
+    /** Listens until {@link #close}. Throws if the address cannot be bound. */
+    public void listen(String host, int port) throws IOException {
+        sockets.listenToEveryone(host, port, connections::accept);
+    }
+
+    private Page page(HttpRequest request) {
+        if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
+            return Page.wrongMethod("GET, HEAD", "these pages can be read with GET only\n");
+        }
+        boolean verbose = Pages.verbose(request.target());
+        Page page = switch (request.path()) {
+            case "/livez" -> Pages.health("livez", List.of(), "", verbose);
+            case "/readyz" -> Pages.health("readyz", ready.get(), "", verbose);
+            case "/metrics" -> new Page(Page.OK, Pages.METRICS_TYPE, metrics.get());
+            default -> Page.plain(Page.NOT_FOUND, "nothing is here; there are /livez, /readyz and /metrics\n");
+        };
+        // A web page can make its own host name point here.
+        return Pages.dependsOnHost(request) && !request.hasFixedHost()
+                ? Page.plain(page.status(), "a browser gets this page only under an IP address or localhost\n")
+                : page;
+    }
+
+    @Override
+    public void close() {
+        sockets.close();
+    }
+}

@@ -1,0 +1,156 @@
+package org.ftqueue.shell.command.outbox;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
+import javax.sql.DataSource;
+import org.ftqueue.shell.environment.Failure;
+import org.jspecify.annotations.Nullable;
+
+/** Connections to one database, with a driver from {@code lib/jdbc}. It keeps one for each thread that needs one. Thread-safe. */
+final class Database implements DataSource, AutoCloseable {
+    /** After a failover, the name of the host leads elsewhere, while the old server may keep its connections. */
+    private static final long LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final DatabaseUrl url;
+    private final Driver driver;
+    private final Queue<Kept> idle = new ConcurrentLinkedQueue<>();
+    private volatile boolean closed;
+
+    private record Kept(Connection connection, long openedNanos) {}
+
+    /**
+     * Loads the driver, and does not connect yet.
+     *
+     * @param home of the distribution; if it is empty, the driver is on the class path
+     */
+    Database(DatabaseUrl url, Optional<Path> home) throws IOException {
+        this.url = url;
+        this.driver = driver(url.isPostgres() ? "org.postgresql.Driver" : "org.mariadb.jdbc.Driver", home);
+    }
+
+    private static Driver driver(String name, Optional<Path> home) throws IOException {
+        List<URL> jars = new ArrayList<>();
+        if (home.isPresent()) {
+            try (DirectoryStream<Path> files =
+                    Files.newDirectoryStream(home.get().resolve("lib/jdbc"), "*.jar")) {
+                for (Path jar : files) {
+                    jars.add(jar.toUri().toURL());
+                }
+            }
+        }
+        try {
+            return Class.forName(
+                            name, true, new URLClassLoader(jars.toArray(URL[]::new), Database.class.getClassLoader()))
+                    .asSubclass(Driver.class)
+                    .getConstructor()
+                    .newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw Failure.configuration("lib/jdbc lacks the driver " + name + "; install FTQueue again");
+        }
+    }
+
+    @Override
+    public Connection getConnection() throws SQLException {
+        Kept found = idle.poll();
+        Kept kept = found != null ? found : new Kept(connect(), System.nanoTime());
+        return (Connection) Proxy.newProxyInstance(
+                Database.class.getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("close")) {
+                        giveBack(kept);
+                        return null;
+                    }
+                    try {
+                        return method.invoke(kept.connection(), arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
+    }
+
+    private Connection connect() throws SQLException {
+        Connection connection = driver.connect(url.jdbc(), url.properties());
+        if (connection == null) {
+            throw new SQLException("the driver does not accept this URL");
+        }
+        return connection;
+    }
+
+    /** Both drivers close a connection that has failed. */
+    private void giveBack(Kept kept) throws SQLException {
+        if (closed || kept.connection().isClosed() || System.nanoTime() - kept.openedNanos() > LIFETIME_NANOS) {
+            kept.connection().close();
+        } else {
+            idle.add(kept);
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        for (Kept kept = idle.poll(); kept != null; kept = idle.poll()) {
+            try {
+                kept.connection().close();
+            } catch (SQLException broken) {
+                // It has no open transaction.
+            }
+        }
+    }
+
+    @Override
+    public Connection getConnection(String user, String password) throws SQLException {
+        throw new SQLFeatureNotSupportedException();
+    }
+
+    @Override
+    public @Nullable PrintWriter getLogWriter() {
+        return null;
+    }
+
+    @Override
+    public void setLogWriter(PrintWriter out) throws SQLException {
+        throw new SQLFeatureNotSupportedException();
+    }
+
+    @Override
+    public void setLoginTimeout(int seconds) throws SQLException {
+        throw new SQLFeatureNotSupportedException();
+    }
+
+    @Override
+    public int getLoginTimeout() {
+        return 0;
+    }
+
+    @Override
+    public Logger getParentLogger() throws SQLFeatureNotSupportedException {
+        throw new SQLFeatureNotSupportedException();
+    }
+
+    @Override
+    public <T> T unwrap(Class<T> type) throws SQLException {
+        throw new SQLFeatureNotSupportedException();
+    }
+
+    @Override
+    public boolean isWrapperFor(Class<?> type) {
+        return false;
+    }
+}

@@ -1,0 +1,125 @@
+package org.ftqueue.shell.command.outbox;
+
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.observe.Health;
+import org.ftqueue.observe.Health.Check;
+import org.ftqueue.outbox.OutboxRelay;
+import org.ftqueue.outbox.OutboxRelay.Backlog;
+import org.jspecify.annotations.Nullable;
+
+/** The health and the metrics of a relay. A thread of its own asks database and cluster, so no probe waits for them. Thread-safe. */
+final class RelayMonitor implements AutoCloseable {
+    private static final long PAUSE_MILLIS = 2_000;
+    private static final long CLUSTER_SECONDS = 2;
+    private static final Optional<String> STARTING = Optional.of("the relay is starting");
+
+    private final OutboxRelay relay;
+    private final FtqClient client;
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final Thread thread = DaemonThreads.unstarted("ftq-outbox-monitor", this::run);
+    private volatile Optional<String> databaseFailure = STARTING;
+    private volatile Optional<String> clusterFailure = STARTING;
+
+    /** Null while the database cannot be read. */
+    private volatile @Nullable Backlog backlog;
+
+    RelayMonitor(OutboxRelay relay, FtqClient client) {
+        this.relay = relay;
+        this.client = client;
+        gauge("ftqueue_outbox_size", "Rows that wait in ftq_outbox", () -> of(Backlog::rows));
+        gauge(
+                "ftqueue_outbox_age_seconds",
+                "Age of the oldest row",
+                () -> of(rows -> rows.age().toMillis() / 1000.0));
+        gauge(
+                "ftqueue_outbox_refusals",
+                "Queues and batches that wait for a refused row",
+                () -> relay.refusals().size());
+        gauge("ftqueue_outbox_ready", "1 while /readyz answers 200", () -> Health.passed(checks()) ? 1 : 0);
+        FunctionCounter.builder("ftqueue_outbox_moved_total", relay, OutboxRelay::moved)
+                .description("Rows that this relay has moved to the cluster")
+                .register(registry);
+    }
+
+    private void gauge(String name, String description, Supplier<Number> value) {
+        Gauge.builder(name, value).description(description).register(registry);
+    }
+
+    private double of(ToDoubleFunction<Backlog> figure) {
+        Backlog last = backlog;
+        return last == null ? Double.NaN : figure.applyAsDouble(last);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    /** A full queue or a malformed row is no fault of the relay. A missing queue counts, as in the Spring starter. */
+    List<Check> checks() {
+        return List.of(
+                new Check("database", databaseFailure),
+                new Check("cluster", clusterFailure),
+                new Check("relay", relay.failure().map(RelayLog::line)),
+                new Check(
+                        "queues",
+                        Optional.of(relay.missingQueues().size())
+                                .filter(missing -> missing > 0)
+                                .map(missing -> "rows wait for queues that do not exist (" + missing
+                                        + "); see the column refusal, and create the queues or delete the rows")));
+    }
+
+    String metrics() {
+        return registry.scrape();
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                askDatabase();
+                askCluster();
+                Thread.sleep(PAUSE_MILLIS);
+            }
+        } catch (InterruptedException closing) {
+            registry.close();
+        }
+    }
+
+    private void askDatabase() {
+        try {
+            backlog = relay.backlog();
+            databaseFailure = Optional.empty();
+        } catch (SQLException | RuntimeException e) {
+            backlog = null;
+            databaseFailure = Optional.of("the database cannot be read: " + RelayLog.line(e.getMessage()));
+        }
+    }
+
+    private void askCluster() throws InterruptedException {
+        try {
+            client.list("*", 0, 1).get(CLUSTER_SECONDS, TimeUnit.SECONDS);
+            clusterFailure = Optional.empty();
+        } catch (ExecutionException | RuntimeException e) {
+            clusterFailure = Optional.of("the cluster cannot be read: " + RelayLog.line(e.getMessage()));
+        } catch (TimeoutException e) {
+            clusterFailure = Optional.of("no leader has answered within " + CLUSTER_SECONDS + " s");
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}
