@@ -3,6 +3,7 @@ package org.ftqueue.it.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +23,21 @@ class DocumentLinksTest {
     private static final Pattern LINK = Pattern.compile("\\]\\((?!\\w+:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
 
+    /** A path in the manual: it follows the manual's directory, or begins with one of its folders. */
+    private static final Pattern PAGE = Pattern.compile(
+            "(?:docs/|doc/ftqueue/|[ `](?=(?:jobs|clients|operating|reference|internals|labs)/))([a-z0-9/-]+\\.md)");
+
+    private static final List<String> SHIPPED = List.of(
+            "conf/prometheus",
+            "conf/python",
+            "conf/sqs",
+            "conf/systemd",
+            "ratis-node/client/src/main",
+            "ratis-node/python/src",
+            "ratis-node/src/main",
+            "shell/src/deb",
+            "shell/src/main");
+
     @Test
     void everyLinkLeadsSomewhere() throws IOException {
         List<Path> pages = pages();
@@ -40,6 +56,24 @@ class DocumentLinksTest {
             }
         }
         assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void everyPageThatCodeOrAnAlertNamesExists() throws IOException {
+        List<String> named = new ArrayList<>();
+        for (String directory : SHIPPED) {
+            try (Stream<Path> tree = Files.walk(REPOSITORY.resolve(directory))) {
+                for (Path file : tree.filter(Files::isRegularFile).toList()) {
+                    PAGE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+                            .results()
+                            .forEach(page -> named.add(page.group(1)));
+                }
+            }
+        }
+        assertThat(named).contains("operating/full-cluster.md", "operating/installing.md");
+        assertThat(named)
+                .filteredOn(page -> !Files.exists(REPOSITORY.resolve("ratis-node/docs/" + page)))
+                .isEmpty();
     }
 
     private static String text(Path page) throws IOException {
