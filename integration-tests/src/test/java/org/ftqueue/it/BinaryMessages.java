@@ -15,6 +15,7 @@ import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Item;
@@ -115,6 +116,11 @@ final class BinaryMessages {
                         new BatchDefinition(Label.of("b"), Label.of("no such queue"), new byte[1]).inBatch(NO_BATCH)),
                 new QueueCommand.CloseBatch(NO_BATCH),
                 new QueueCommand.RemoveBatch(NO_BATCH),
+                new QueueCommand.SetGroup(
+                        NO_QUEUE,
+                        Label.of("g"),
+                        GroupOverrides.NONE.withMaxLeased(2).withPriority(1)),
+                new QueueCommand.UnsetGroup(NO_QUEUE, Label.of("g")),
                 new SqsCommands.SqsSetQueue(
                         Label.of("no such queue"),
                         "t",
@@ -183,6 +189,7 @@ final class BinaryMessages {
                 new QueueCommand.Query.ListSchedules("s"),
                 new QueueCommand.Query.Status(NO_QUEUE, ItemId.parse("9-3")),
                 new QueueCommand.Query.ShowBatch(NO_BATCH),
+                new QueueCommand.Query.ListGroups(NO_QUEUE, 7, Optional.empty()),
                 new QueueCommand.Query.ListBatches(Optional.of(NO_BATCH)),
                 new SqsCommands.SqsDescribe(Label.of("no such queue")),
                 new SqsCommands.SqsList("j", Optional.empty(), 7, Optional.empty(), false),

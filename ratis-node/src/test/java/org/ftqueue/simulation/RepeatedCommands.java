@@ -20,6 +20,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.Fairness;
+import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -88,6 +90,8 @@ final class RepeatedCommands {
             full.succeeds(new QueueCommand.CloseBatch(Label.of(round)));
         });
         plain(round -> new QueueCommand.RemoveBatch(Label.of(round)));
+        ROUNDS.put(QueueCommand.SetGroup.class, RepeatedCommands::addGroups);
+        plain(round -> new QueueCommand.UnsetGroup(OTHER, longName(round)));
         ROUNDS.put(
                 QueueCommand.Transaction.class,
                 (full, round) -> full.settle(
@@ -161,6 +165,20 @@ final class RepeatedCommands {
         full.succeeds(new QueueCommand.Push(
                 OTHER, List.of(new byte[1]), PushOptions.NONE.uniqueBy(name).inBatch(name)));
         full.succeeds(new QueueCommand.Push(OTHER, List.of(BODY), PushOptions.NONE.replacing(name)));
+    }
+
+    /** New groups with long names get overrides and items, in a queue that is made fair if it is empty. */
+    private static void addGroups(FullCluster full, int round) {
+        full.succeeds(QueueCommand.Configure.fairness(OTHER, Fairness.Change.NONE.withFair(true)));
+        for (int group = 5 * round; group < 5 * round + 5; group++) {
+            full.succeeds(new QueueCommand.SetGroup(OTHER, longName(group), GroupOverrides.NONE.withPriority(1)));
+            full.succeeds(new QueueCommand.Push(
+                    OTHER, Collections.nCopies(BATCH, new byte[1]), PushOptions.NONE.inGroup(longName(group))));
+        }
+    }
+
+    private static Label longName(int number) {
+        return Label.of(number + "g".repeat(250));
     }
 
     private static QueueCommand receive(int round) {

@@ -10,6 +10,7 @@ import org.ftqueue.wire.datagram.PacketCodec;
 import org.ftqueue.wire.datagram.ReplyList;
 import org.ftqueue.wire.datagram.RequestList;
 import org.ftqueue.wire.queue.BatchCodec;
+import org.ftqueue.wire.queue.GroupCodec;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -53,7 +54,11 @@ enum Decoders {
     DESCRIPTION(
             "QueueReplies.decodeDescription",
             QueueReplies::decodeDescription,
-            Stream.of("reply-description", "reply-description-pace", "reply-description-outcomes")),
+            Stream.of(
+                    "reply-description",
+                    "reply-description-pace",
+                    "reply-description-outcomes",
+                    "reply-description-fair")),
     DESCRIPTIONS("QueueReplies.decodeDescriptions", QueueReplies::decodeDescriptions, Stream.of("reply-descriptions")),
     TAKEN("ItemCodec.decodeTaken", ItemCodec::decodeTaken, Stream.of("reply-taken", "reply-taken-group")),
     ITEM_PAGE("ItemCodec.decodePage", ItemCodec::decodePage, Stream.of("reply-item-page")),
@@ -63,6 +68,7 @@ enum Decoders {
     ITEM_STATUS("ItemCodec.decodeStatus", ItemCodec::decodeStatus, Stream.of("reply-item-done", "reply-item-member")),
     BATCH("BatchCodec.decodeInfo", BatchCodec::decodeInfo, Stream.of("reply-batch")),
     BATCHES("BatchCodec.decodePage", BatchCodec::decodePage, Stream.of("reply-batches")),
+    GROUPS("GroupCodec.decodePage", GroupCodec::decodePage, Stream.of("reply-groups")),
     SCHEDULES("ScheduleCodec.decodePage", ScheduleCodec::decodePage, Stream.of("reply-schedules")),
     CHAT_COMMAND("ChatCodec.decodeCommand", ChatCodec::decodeCommand, GoldenChatTest.commandNames()),
     CHAT_QUERY("ChatCodec.decodeQuery", ChatCodec::decodeQuery, GoldenChatTest.queryNames()),

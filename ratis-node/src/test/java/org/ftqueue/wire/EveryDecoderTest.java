@@ -47,6 +47,7 @@ class EveryDecoderTest {
             "ItemCodec.attributes",
             "ItemCodec.holder",
             "BatchCodec.definition",
+            "GroupCodec.overrides",
             "QueueFields.items",
             "QueueFields.label",
             "QueueFields.lease",

@@ -110,7 +110,7 @@ class ProtocolDocumentTest {
     @Test
     void everyLimitInTheTableIsTheConstantBesideIt() throws Exception {
         int limits = Documented.checkLimits(lines, PACKAGES);
-        assertThat(limits).isEqualTo(75);
+        assertThat(limits).isEqualTo(77);
     }
 
     /** Lengths that stand in the text, not only in the table. */

@@ -78,7 +78,7 @@ class QueueOpsTest {
 
     /** A full cluster rejects these and no others, so that it can be drained. */
     @Test
-    void onlyCommandsThatStoreQueuesItemsSchedulesOrBatchesAdd() {
+    void onlyCommandsThatStoreQueuesItemsSchedulesBatchesOrOverridesAdd() {
         assertThat(GoldenQueueTest.commands().values().stream()
                         .filter(command -> QueueOps.steps(command).stream()
                                 .anyMatch(step -> QueueOps.growth(step).kind() == Growth.Kind.ADDS))
@@ -87,6 +87,7 @@ class QueueOpsTest {
                         "'add-schedule'",
                         "'create'",
                         "'open-batch'",
+                        "'set-group'",
                         "'push'",
                         "'push' with a delay or a key",
                         "'push' with attributes, a time of day or a time to live",

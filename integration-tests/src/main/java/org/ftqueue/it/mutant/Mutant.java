@@ -266,7 +266,7 @@ public enum Mutant {
                         if (!term.equals(System.setProperty("mutant.lastTerm", term))) {
                             for (int id = 1; id < 1_000; id++) {
                                 if (queues.read(id) != null && queues.read(id).settings().rate().limits()) {
-                                    queues.write(id).setPace(Pace.FREE);
+                                    queues.write(id).setPace(org.ftqueue.statemachine.queue.items.Pace.FREE);
                                 }
                             }
                         }

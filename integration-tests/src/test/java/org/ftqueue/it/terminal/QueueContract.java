@@ -9,7 +9,8 @@ import org.ftqueue.it.terminal.OutputContract.Row;
 /** The rows of {@link OutputContract} for queues. */
 final class QueueContract {
     private static final String MANY = "q-many";
-    private static final String OUTCOMES = " keepDoneMillis acknowledged failed deadLettered dropped done doneEvicted";
+    private static final String OUTCOMES = " keepDoneMillis acknowledged failed deadLettered dropped done doneEvicted"
+            + " fair groupMaxLeased groupRate groupMaxItems";
 
     private QueueContract() {}
 
@@ -80,7 +81,7 @@ final class QueueContract {
                                 "[0-9]+\tshown\t0\t0\t0\t0\t0\n",
                                 "id label size leased delayed dead oldestReadyMillis bytes pushed popped maxDeliveries"
                                         + " deadLetters waiting pushesPerSecond popsPerSecond position paused dropExpired maxItems maxBytes rate maxLeased"
-                                        + OUTCOMES)
+                                        + OUTCOMES + " groups")
                         .after("queue create shown"),
                 answering("queue set", "options --max-deliveries 5", "", "maxDeliveries deadLetters position requestId")
                         .after("queue create options"));

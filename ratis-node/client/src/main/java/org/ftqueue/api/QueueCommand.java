@@ -298,7 +298,8 @@ public sealed interface QueueCommand {
             OptionalLong maxBytes,
             Optional<Rate> rate,
             OptionalInt maxLeased,
-            OptionalLong keepDoneMillis)
+            OptionalLong keepDoneMillis,
+            Fairness.Change fairness)
             implements QueueCommand {
         public Configure {
             if (maxItems.orElse(0) < 0 || maxBytes.orElse(0) < 0) {
@@ -306,6 +307,28 @@ public sealed interface QueueCommand {
             }
             maxLeased.ifPresent(QueueSettings::requireMaxLeased);
             keepDoneMillis.ifPresent(QueueSettings::requireKeepDone);
+        }
+
+        /** A change that a cluster accepts from level 4 on. */
+        public Configure(
+                QueueRef queue,
+                Optional<QueueOptions> options,
+                Optional<Boolean> dropExpired,
+                OptionalLong maxItems,
+                OptionalLong maxBytes,
+                Optional<Rate> rate,
+                OptionalInt maxLeased,
+                OptionalLong keepDoneMillis) {
+            this(
+                    queue,
+                    options,
+                    dropExpired,
+                    maxItems,
+                    maxBytes,
+                    rate,
+                    maxLeased,
+                    keepDoneMillis,
+                    Fairness.Change.NONE);
         }
 
         /** A change that a cluster accepts from level 3 on. */
@@ -355,6 +378,18 @@ public sealed interface QueueCommand {
                     OptionalLong.of(millis));
         }
 
+        /** Returns this change together with one of the settings for groups, which needs level 5. */
+        public Configure with(Fairness.Change change) {
+            return new Configure(
+                    queue, options, dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis, change);
+        }
+
+        /** Returns a change of the settings for groups, and of nothing else. */
+        public static Configure fairness(QueueRef queue, Fairness.Change change) {
+            return new Configure(queue, Optional.empty(), Optional.empty(), OptionalLong.empty(), OptionalLong.empty())
+                    .with(change);
+        }
+
         /** Returns the settings after this change. */
         public QueueSettings appliedTo(QueueSettings before) {
             return new QueueSettings(
@@ -364,7 +399,8 @@ public sealed interface QueueCommand {
                     maxBytes.orElse(before.maxBytes()),
                     rate.orElse(before.rate()),
                     maxLeased.orElse(before.maxLeased()),
-                    keepDoneMillis.orElse(before.keepDoneMillis()));
+                    keepDoneMillis.orElse(before.keepDoneMillis()),
+                    fairness.appliedTo(before.fairness()));
         }
     }
 
@@ -412,6 +448,20 @@ public sealed interface QueueCommand {
 
     /** Removes a batch, with its follow-up unless that was pushed. The members stay. Answer: nothing. */
     record RemoveBatch(Label name) implements QueueCommand {}
+
+    // ---- from level 5 on: fair queues
+
+    /** Sets the given overrides of a group of a fair queue, also for its backlog, and leaves its others. Answer: nothing. */
+    record SetGroup(QueueRef queue, Label group, GroupOverrides overrides) implements QueueCommand {
+        public SetGroup {
+            if (overrides.equals(GroupOverrides.NONE)) {
+                throw new IllegalArgumentException("nothing is set for the group; give a limit, a rate or a priority");
+            }
+        }
+    }
+
+    /** Removes all overrides of a group of a fair queue. Answer: 1, or 0 if it had none. */
+    record UnsetGroup(QueueRef queue, Label group) implements QueueCommand {}
 
     /** One of {@link SqsCommands}. */
     sealed interface Sqs extends QueueCommand
@@ -484,6 +534,15 @@ public sealed interface QueueCommand {
          * @param after list the names that follow this one; empty for the first page
          */
         record ListBatches(Optional<Label> after) implements Query {}
+
+        /** Answer: a {@link GroupInfo.Page} with the largest groups of a fair queue, or {@code only} this one. From level 5 on. */
+        record ListGroups(QueueRef queue, int count, Optional<Label> only) implements Query {
+            public ListGroups {
+                if (count < 1 || count > MAX_PAGE) {
+                    throw new IllegalArgumentException("a list has 1 to " + MAX_PAGE + " groups, not " + count);
+                }
+            }
+        }
 
         /** Answer: the {@link QueueLimits} in force. */
         record Limits() implements Query {}

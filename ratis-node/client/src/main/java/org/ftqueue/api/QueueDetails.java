@@ -13,6 +13,7 @@ import org.ftqueue.api.QueuePage.QueueSummary;
  * @param dead              items in its dead-letter queue, without those that are known to come from other queues
  * @param oldestReadyMillis how long the oldest ready item has been ready; 0 if there is none
  * @param settings          the defaults if the cluster is below level 3
+ * @param groups            how many groups have items, with the items that have no group as one; 0 unless the queue is fair
  */
 public record QueueDetails(
         QueueSummary summary,
@@ -23,7 +24,22 @@ public record QueueDetails(
         QueueOptions options,
         QueueTraffic traffic,
         QueueSettings settings,
-        QueueOutcomes outcomes) {
+        QueueOutcomes outcomes,
+        long groups) {
+    /** A queue that is not fair. */
+    public QueueDetails(
+            QueueSummary summary,
+            long leased,
+            long delayed,
+            long dead,
+            long oldestReadyMillis,
+            QueueOptions options,
+            QueueTraffic traffic,
+            QueueSettings settings,
+            QueueOutcomes outcomes) {
+        this(summary, leased, delayed, dead, oldestReadyMillis, options, traffic, settings, outcomes, 0);
+    }
+
     /** A queue without outcomes, as below level 4. */
     public QueueDetails(
             QueueSummary summary,

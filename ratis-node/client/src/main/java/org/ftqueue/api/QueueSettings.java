@@ -1,5 +1,7 @@
 package org.ftqueue.api;
 
+import java.util.Objects;
+
 /**
  * The settings of one queue that begin at level 3.
  *
@@ -10,6 +12,7 @@ package org.ftqueue.api;
  * @param rate        most deliveries in a period, by take and pop together
  * @param maxLeased   most items that are leased at once; 0 for no limit
  * @param keepDoneMillis how long acknowledged items are kept with their results; 0 for not at all. From level 4 on
+ * @param fairness    whether its groups take turns, and their limits. From level 5 on
  */
 public record QueueSettings(
         boolean paused,
@@ -18,7 +21,8 @@ public record QueueSettings(
         long maxBytes,
         Rate rate,
         int maxLeased,
-        long keepDoneMillis) {
+        long keepDoneMillis,
+        Fairness fairness) {
     /** Of a new queue, and of every queue below level 3. */
     public static final QueueSettings DEFAULT = new QueueSettings(false, false, 0, 0, Rate.NONE, 0);
 
@@ -29,6 +33,19 @@ public record QueueSettings(
         }
         requireMaxLeased(maxLeased);
         requireKeepDone(keepDoneMillis);
+        Objects.requireNonNull(fairness, "fairness");
+    }
+
+    /** Settings of a queue that is not fair. */
+    public QueueSettings(
+            boolean paused,
+            boolean dropExpired,
+            long maxItems,
+            long maxBytes,
+            Rate rate,
+            int maxLeased,
+            long keepDoneMillis) {
+        this(paused, dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis, Fairness.NONE);
     }
 
     /** Settings that keep no acknowledged items. */
@@ -51,11 +68,16 @@ public record QueueSettings(
 
     /** Returns these settings, paused or not. */
     public QueueSettings withPaused(boolean now) {
-        return new QueueSettings(now, dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis);
+        return new QueueSettings(now, dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis, fairness);
     }
 
     /** Returns these settings with another time for which acknowledged items are kept. */
     public QueueSettings withKeepDone(long millis) {
-        return new QueueSettings(paused, dropExpired, maxItems, maxBytes, rate, maxLeased, millis);
+        return new QueueSettings(paused, dropExpired, maxItems, maxBytes, rate, maxLeased, millis, fairness);
+    }
+
+    /** Returns these settings with other settings for groups. */
+    public QueueSettings withFairness(Fairness other) {
+        return new QueueSettings(paused, dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis, other);
     }
 }

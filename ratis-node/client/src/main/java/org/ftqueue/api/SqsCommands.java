@@ -40,6 +40,9 @@ public final class SqsCommands {
     /** The attribute in which the cluster stores the sender's identity, while access control is on. */
     public static final String SENDER = "AWS.SenderId";
 
+    /** The attribute with the {@code MessageGroupId} of a message to a standard queue. A fair queue makes it the item's group. */
+    public static final String GROUP_ID = "AWS.MessageGroupId";
+
     /** The name under which a queue's definition has {@link SqsSetQueue#targetArn}. */
     public static final String TARGET_ARN = "deadLetterTargetArn";
 

@@ -124,6 +124,7 @@ class GoldenQueueTest {
         commands.put("command-remove-schedule", new QueueCommand.RemoveSchedule("report"));
         commands.putAll(commandsOfSqs());
         commands.putAll(GoldenJobsTest.commands());
+        commands.putAll(GoldenGroupsTest.commands());
         return commands;
     }
 
@@ -235,6 +236,7 @@ class GoldenQueueTest {
         ItemFilter filter = ItemFilter.ALL.in(ItemState.DEAD).matching("boom").withId(ID);
         queries.put("query-items", new Query.Items(BY_LABEL, filter, Optional.of(CURSOR), 100, 200));
         queries.putAll(GoldenJobsTest.queries());
+        queries.putAll(GoldenGroupsTest.queries());
         return queries;
     }
 
@@ -408,7 +410,7 @@ class GoldenQueueTest {
 
     @Test
     void aClientSkipsATagOfALaterVersionAndANodeRejectsIt() {
-        byte[] laterTag = {9, 0, 1, 7, 0};
+        byte[] laterTag = {20, 0, 1, 7, 0};
         byte[] reply = Golden.bytes("reply-description");
         byte[] later =
                 new WireWriter().raw(reply, 0, reply.length - 1).raw(laterTag).toByteArray();
@@ -421,7 +423,7 @@ class GoldenQueueTest {
                 .toByteArray();
         assertThatThrownBy(() -> QueueOps.decodeCommand(unknown))
                 .isInstanceOf(WireException.class)
-                .hasMessage("tag 9 is unknown; 1 to 7 are allowed");
+                .hasMessage("tag 20 is unknown; 1 to 11 are allowed");
     }
 
     @Test

@@ -28,14 +28,16 @@ import org.ftqueue.statemachine.queue.items.FreshItems;
 import org.ftqueue.statemachine.queue.items.FreshList;
 import org.ftqueue.statemachine.queue.items.IndexFormat;
 import org.ftqueue.statemachine.queue.items.ItemIds;
+import org.ftqueue.statemachine.queue.items.Pace;
 import org.ftqueue.statemachine.queue.items.PushKeys;
 import org.ftqueue.statemachine.queue.items.RecordFormat;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.items.TrackedItems;
+import org.ftqueue.statemachine.queue.items.Turns;
+import org.ftqueue.statemachine.queue.items.TurnsFormat;
 import org.ftqueue.statemachine.queue.sqs.SqsMemory;
 import org.ftqueue.statemachine.queue.state.BatchTable;
 import org.ftqueue.statemachine.queue.state.IdEra;
-import org.ftqueue.statemachine.queue.state.Pace;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueContext;
 import org.ftqueue.statemachine.queue.state.QueueTable;
@@ -65,6 +67,7 @@ record QueueSnapshot(
     private static final int INDEX = 16;
     private static final int SEARCH_LIMIT = 32;
     private static final int LEDGER = 64;
+    private static final int FAIR = 128;
 
     @Override
     public ChunkList chunks() {
@@ -135,6 +138,7 @@ record QueueSnapshot(
     private static void writeOptional(DataOutputStream out, QueueView queue, boolean index) throws IOException {
         ChunkName missing = queue.missingChunk();
         QueueSettings settings = queue.settings();
+        Turns turns = queue.turns();
         boolean pace = settings.rate().limits() || settings.maxLeased() > 0;
         boolean groups = queue.setAsideBytes() > 0 || !queue.groups().parts().isEmpty();
         boolean ledger = settings.keepDoneMillis() > 0 || queue.ledger().isUsed();
@@ -144,7 +148,11 @@ record QueueSnapshot(
                 | (queue.sqs().isUsed() ? SQS : 0)
                 | (index ? INDEX : 0)
                 | (queue.mostHeldBack() == 0 ? 0 : SEARCH_LIMIT)
-                | (ledger ? LEDGER : 0));
+                | (ledger ? LEDGER : 0)
+                | (turns == null ? 0 : FAIR));
+        if (turns != null) {
+            TurnsFormat.writeLimits(out, settings.fairness());
+        }
         if (missing != null) {
             missing.writeTo(out);
         }
@@ -175,12 +183,19 @@ record QueueSnapshot(
             out.writeLong(settings.keepDoneMillis());
             queue.ledger().writeTo(out);
         }
+        if (turns != null) {
+            TurnsFormat.writeGroups(out, turns);
+        }
     }
 
-    private static void readOptional(DataInputStream in, Queue queue) throws IOException {
+    private static void readOptional(DataInputStream in, Queue queue, Level level) throws IOException {
         int parts = in.readUnsignedByte();
-        if (parts > (MISSING_CHUNK | PACE | GROUPS | SQS | INDEX | SEARCH_LIMIT | LEDGER)) {
+        if ((parts & FAIR) != 0 && !level.isAtLeast(Level.FIFTH)) {
             throw new IOException("snapshot is damaged: the optional parts of a queue are " + parts);
+        }
+        if ((parts & FAIR) != 0) {
+            queue.setSettings(queue.settings().withFairness(TurnsFormat.readLimits(in)));
+            queue.resetTurns(new Turns(queue.settings().fairness()));
         }
         queue.setMissingChunk((parts & MISSING_CHUNK) == 0 ? null : ChunkName.read(in));
         if ((parts & PACE) != 0) {
@@ -209,6 +224,10 @@ record QueueSnapshot(
         if ((parts & LEDGER) != 0) {
             queue.setSettings(queue.settings().withKeepDone(in.readLong()));
             queue.restoreLedger(in);
+        }
+        Turns ofItems = queue.turns();
+        if (ofItems != null) {
+            queue.setTurns(TurnsFormat.readGroups(in, ofItems));
         }
     }
 
@@ -268,7 +287,7 @@ record QueueSnapshot(
             queue.setSettings(
                     new QueueSettings(in.readBoolean(), in.readBoolean(), in.readLong(), in.readLong(), Rate.NONE, 0));
             queue.restoreIds(ItemIds.read(in));
-            readOptional(in, queue);
+            readOptional(in, queue, level);
         }
         return queue;
     }

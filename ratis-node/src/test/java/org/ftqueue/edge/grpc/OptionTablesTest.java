@@ -48,6 +48,7 @@ class OptionTablesTest {
     private record Sample(OptionRow only) implements OptionRow.Values {
         boolean has(OptionRow row) {
             return row.equals(only)
+                    || (only.name().startsWith("group") && row.name().equals("fair"))
                     || (only.name().equals("replace") && row.name().equals("unique"))
                     || Set.of("key", "keyMillis").containsAll(List.of(row.name(), only.name()));
         }
@@ -107,9 +108,15 @@ class OptionTablesTest {
         assertThat(SettingTable.settings())
                 .filteredOn(each -> each.isSetIn(settings))
                 .extracting(SettingTable.Setting::row)
-                .containsExactly(row);
+                .containsExactlyElementsOf(SettingTable.rows().stream()
+                        .filter(new Sample(row)::has)
+                        .toList());
 
         Message shown = SettingFields.message(settings);
+        assertThat(shown.hasField(SettingFields.field(shown, row))).isTrue();
+        if (row.level().isAbove(Level.FOURTH)) {
+            return;
+        }
         Message.Builder request = row.level().isAbove(Level.THIRD)
                 ? KeepDoneRequest.newBuilder().setQueue(GrpcTestServer.JOBS)
                 : ConfigureQueueRequest.newBuilder().setQueue(GrpcTestServer.JOBS);
@@ -125,8 +132,9 @@ class OptionTablesTest {
         byte[] bytes = QueueOps.encode(command);
         assertThat(QueueOps.encode(QueueOps.decodeCommand(bytes, row.level()))).isEqualTo(bytes);
         if (row.level().isAbove(Level.THIRD)) {
-            // The key that a replacement needs comes before it.
-            int firstTag = row.name().equals("replace") ? row.tag() - 1 : row.tag();
+            // The key that a replacement needs comes before it, and so does the fairness that limits of groups need.
+            int firstTag =
+                    row.name().equals("replace") ? row.tag() - 1 : row.level().isAbove(Level.FOURTH) ? 8 : row.tag();
             assertThatThrownBy(() -> QueueOps.decodeCommand(bytes, Level.THIRD))
                     .hasMessageStartingWith("tag " + firstTag + " is unknown");
         }

@@ -32,6 +32,7 @@ class AccessModelTest {
                 .contains("AddSchedule", "AddSchedule denied", "RemoveSchedule", "RemoveSchedule denied")
                 .contains("OpenBatch denied", "CloseBatch denied", "RemoveBatch denied", "ShowBatch denied")
                 .contains("member denied", "follow-up", "follow-up denied", "follow-up allowed again")
+                .contains("SetGroup denied", "UnsetGroup denied", "ListGroups", "ListGroups denied")
                 .contains("AcknowledgeWith denied", "Status", "Status denied")
                 .contains("Enable", "Enable NO_ADMIN", "Enable denied", "Grant", "Grant denied")
                 .contains("Revoke", "Revoke NO_SUCH_GRANT", "Revoke NO_ADMIN", "Disable")

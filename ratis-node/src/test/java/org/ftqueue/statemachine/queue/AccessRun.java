@@ -180,7 +180,7 @@ final class AccessRun {
     }
 
     private void askAboutJobs(Identity caller, Set<String> seen) {
-        Query query = commands.jobQuery();
+        Query query = at.index() % 8 == 0 ? commands.groupQuery() : commands.jobQuery();
         Outcome expected = now(open, query, null);
         boolean allowed = true;
         if (query instanceof Query.Status status) {
@@ -189,6 +189,8 @@ final class AccessRun {
                             .allMatch(item -> has(caller, Right.READ, QueueRef.of(item.queue())));
         } else if (query instanceof Query.ShowBatch show) {
             allowed = batches.has(caller, Right.READ, show.name());
+        } else if (query instanceof Query.ListGroups list) {
+            allowed = has(caller, Right.READ, list.queue());
         } else if (query instanceof Query.Describe describe) {
             allowed = has(caller, Right.READ, describe.queue());
         } else {
@@ -362,6 +364,10 @@ final class AccessRun {
             return batches.has(caller, Right.MANAGE, close.name());
         } else if (command instanceof QueueCommand.RemoveBatch remove) {
             return batches.has(caller, Right.MANAGE, remove.name());
+        } else if (command instanceof QueueCommand.SetGroup set) {
+            return has(caller, Right.MANAGE, set.queue());
+        } else if (command instanceof QueueCommand.UnsetGroup unset) {
+            return has(caller, Right.MANAGE, unset.queue());
         } else if (command instanceof QueueCommand.ForgetKey forget) {
             return has(caller, Right.PUSH, forget.queue());
         } else if (command instanceof QueueCommand.TakeItems take) {

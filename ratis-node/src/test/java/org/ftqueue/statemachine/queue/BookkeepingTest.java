@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.api.Fairness;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -74,6 +75,12 @@ class BookkeepingTest {
             case PACE ->
                 List.of(
                         QueueCommand.Configure.pace(JOBS, new Rate(1, 60_000), 0),
+                        push(PushOptions.NONE),
+                        new QueueCommand.Pop(JOBS, 1, false));
+            case GROUP_PACE ->
+                List.of(
+                        QueueCommand.Configure.fairness(
+                                JOBS, Fairness.Change.NONE.withFair(true).withGroupRate(new Rate(1, 60_000))),
                         push(PushOptions.NONE),
                         new QueueCommand.Pop(JOBS, 1, false));
             case DONE ->

@@ -185,12 +185,15 @@ public final class FollowingModel {
             fullBatches += Math.min(got, 1);
             return asked;
         }
-        fullBatches += (double) got / Math.min(asked, queue.deliverable(leasing).size());
+        fullBatches += (double) got
+                / Math.min(
+                        asked,
+                        Math.max(1, queue.next(state.nowNanos, leasing, asked).size()));
         return got;
     }
 
     private boolean mayWithhold(ModelQueue queue) {
-        return (searchesMayStop || isAtSearchLimit(queue)) && hasGroups(queue);
+        return (searchesMayStop || isAtSearchLimit(queue)) && hasGroups(queue) && !queue.isFair();
     }
 
     private boolean isAtSearchLimit(ModelQueue queue) {
@@ -199,7 +202,7 @@ public final class FollowingModel {
     }
 
     static boolean hasGroups(ModelQueue queue) {
-        return queue.items.stream().anyMatch(item -> item.group.isPresent());
+        return queue.isFair() || queue.items.stream().anyMatch(item -> item.group.isPresent());
     }
 
     private List<ModelQueue> sources(QueueCommand step) {

@@ -34,6 +34,7 @@ final class ModelQueue {
     long deadLettered;
     long dropped;
     ModelDone done = new ModelDone();
+    final ModelTurns turns = new ModelTurns(this);
 
     /** The tokens of its rate, in nanoseconds of waiting, at {@link #filledAtNanos}. A delivery needs a bucket that is not in debt. */
     long tokenNanos = BUCKET_NANOS;
@@ -54,7 +55,21 @@ final class ModelQueue {
         return in(ItemState.READY);
     }
 
-    /** Returns the ready items in the order in which they go out; after a leased one, the rest of its group waits. */
+    boolean isFair() {
+        return settings.fairness().fair();
+    }
+
+    /** Returns the items that takes or pops would get now, whatever the limits of the whole queue; at least so many, if there are. */
+    List<ModelItem> next(long nowNanos, boolean leasing, long count) {
+        return isFair() ? turns.next(nowNanos, leasing, count) : deliverable(leasing);
+    }
+
+    /** Returns the items in the order of a move. */
+    List<ModelItem> oldest() {
+        return isFair() ? ready() : deliverable(false);
+    }
+
+    /** Returns the ready items of a queue that is not fair in the order in which they go out; after a leased one, the rest of its group waits. */
     List<ModelItem> deliverable(boolean leasing) {
         Set<Label> waiting = new HashSet<>();
         List<ModelItem> next = new ArrayList<>();
@@ -92,12 +107,15 @@ final class ModelQueue {
         return leasing || freeLeases() == 0 ? Math.min(byRate, freeLeases()) : byRate;
     }
 
-    void spend(int deliveries) {
-        tokenNanos -= settings.rate().limits() ? deliveries * spacingNanos() : 0;
+    void spend(List<ModelItem> delivered, long nowNanos) {
+        tokenNanos -= settings.rate().limits() ? delivered.size() * spacingNanos() : 0;
+        if (isFair()) {
+            delivered.forEach(item -> turns.delivered(item.group, nowNanos));
+        }
     }
 
     boolean delivers(long nowNanos) {
-        return !settings.paused() && !deliverable(false).isEmpty() && allowed(nowNanos, false) > 0;
+        return !settings.paused() && !next(nowNanos, false, 1).isEmpty() && allowed(nowNanos, false) > 0;
     }
 
     Optional<ModelItem> item(ItemId wanted) {
@@ -112,6 +130,7 @@ final class ModelQueue {
     void pop(List<ModelItem> gone) {
         gone.forEach(items::remove);
         popped += gone.size();
+        turns.noteWaits();
     }
 
     boolean isExhausted(ModelItem item) {
@@ -149,6 +168,7 @@ final class ModelQueue {
         copy.deadLettered = deadLettered;
         copy.dropped = dropped;
         copy.done = done.copy();
+        copy.turns.copyFrom(turns);
         return copy;
     }
 }

@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
@@ -250,7 +251,12 @@ final class ModelRun {
                 .queues();
         assertThat(shown.stream()
                         .map(queue -> List.of(
-                                queue.summary(), queue.leased(), queue.delayed(), queue.options(), queue.settings()))
+                                queue.summary(),
+                                queue.leased(),
+                                queue.delayed(),
+                                queue.options(),
+                                queue.settings(),
+                                queue.groups()))
                         .toList())
                 .as(about("all queues"))
                 .isEqualTo(model.state.queues.values().stream()
@@ -259,7 +265,8 @@ final class ModelRun {
                                 (long) queue.in(ItemState.LEASED).size(),
                                 (long) queue.in(ItemState.DELAYED).size(),
                                 queue.options,
-                                queue.settings))
+                                queue.settings,
+                                queue.turns.groupsWithItems()))
                         .toList());
         withSeed(() -> shown.forEach(jobs::checkOutcomes));
         assertThat(machine.queueCount()).isEqualTo(model.state.queues.size());
@@ -324,6 +331,11 @@ final class ModelRun {
             assertThat(applied.position()).as(about(asked)).isEqualTo(at);
         } else {
             assertThat(((Outcome.Rejected) outcome).position()).as(about(asked)).contains(at);
+        }
+        if (outcome instanceof Outcome.Rejected refusal && refusal.hint().contains("group")) {
+            Stream.of("its rate", "its limit on leased items", "would exceed its limit")
+                    .filter(refusal.hint()::contains)
+                    .forEach(limit -> seen.add("a group: " + limit));
         }
         seen.add(name(asked) + (reason == null ? "" : " " + reason));
     }

@@ -101,6 +101,10 @@ final class ModelState {
         };
     }
 
+    void noteWaits() {
+        queues.values().forEach(queue -> queue.turns.noteWaits());
+    }
+
     // ---- outcomes
 
     /** Returns what an outcome adds to its counter: nothing below level 4. */
@@ -190,7 +194,10 @@ final class ModelState {
         }
         // The sort is stable, so equal times stay in the order of queue ids and numbers.
         due.sort(Comparator.comparingLong(each -> time.applyAsLong(each.getValue())));
-        due.stream().limit(MOST_DUE_IN_AN_ENTRY).forEach(each -> action.accept(each.getKey(), each.getValue()));
+        due.stream().limit(MOST_DUE_IN_AN_ENTRY).forEach(each -> {
+            action.accept(each.getKey(), each.getValue());
+            noteWaits();
+        });
     }
 
     private void leaseOrDelayEnds(ModelQueue queue, ModelItem item, boolean holderLostAccess) {

@@ -68,6 +68,7 @@ import org.jspecify.annotations.Nullable;
 public final class QueueModel {
     final ModelState state = new ModelState();
     final ModelRecords records = new ModelRecords(state);
+    private final ModelFairness fairness = new ModelFairness(state);
 
     /** No leader runs them here; {@code SchedulesTest} does. */
     private final Map<String, ScheduleDefinition> schedules = new TreeMap<>();
@@ -140,6 +141,12 @@ public final class QueueModel {
     }
 
     private Expected step(QueueCommand command) {
+        Expected answer = effect(command);
+        state.noteWaits();
+        return answer;
+    }
+
+    private Expected effect(QueueCommand command) {
         if (command instanceof Create create) {
             return create(create.label());
         } else if (command instanceof SetLimits set) {
@@ -191,6 +198,10 @@ public final class QueueModel {
             return state.batches.close(close.name());
         } else if (command instanceof QueueCommand.RemoveBatch remove) {
             return state.batches.remove(remove.name());
+        } else if (command instanceof QueueCommand.SetGroup set) {
+            return fairness.set(set);
+        } else if (command instanceof QueueCommand.UnsetGroup unset) {
+            return fairness.unset(unset);
         } else if (command instanceof ForgetKey forget) {
             return on(forget.queue(), queue -> forget(queue, forget.key()));
         } else if (command instanceof DeleteItems delete) {
@@ -201,6 +212,7 @@ public final class QueueModel {
         return on(((Purge) command).queue(), queue -> {
             int size = queue.items.size();
             queue.items.clear();
+            queue.turns.forgetPaces();
             return Expected.number(size);
         });
     }
@@ -236,6 +248,10 @@ public final class QueueModel {
         if (change.keepDoneMillis().orElse(0) > 0 && state.dayMillis == 0) {
             return Expected.refusal(Reason.NOT_YET);
         }
+        Optional<Reason> refusal = fairness.configure(queue, change.fairness());
+        if (refusal.isPresent()) {
+            return Expected.refusal(refusal.get());
+        }
         QueueSettings old = queue.settings;
         queue.options = change.options().orElse(queue.options);
         queue.settings = new QueueSettings(
@@ -245,7 +261,8 @@ public final class QueueModel {
                 change.maxBytes().orElse(old.maxBytes()),
                 change.rate().orElse(old.rate()),
                 change.maxLeased().orElse(old.maxLeased()),
-                change.keepDoneMillis().orElse(old.keepDoneMillis()));
+                change.keepDoneMillis().orElse(old.keepDoneMillis()),
+                old.fairness());
         queue.done.expire(queue.settings.keepDoneMillis(), state.nowMillis());
         queue.fill(state.nowNanos);
         queue.tokenNanos = queue.settings.rate().limits()
@@ -296,6 +313,8 @@ public final class QueueModel {
             return Expected.refusal(state.dayMillis == 0 ? Reason.NOT_YET : Reason.LIMIT_EXCEEDED);
         } else if (waiting.isPresent()) {
             return merge(queue, waiting.get(), added.get(0), options, forIds);
+        } else if (!queue.turns.admits(options.group(), added.size())) {
+            return Expected.refusal(Reason.LIMIT_EXCEEDED);
         }
         options.key().ifPresent(key -> queue.keys.put(key, state.after(options.keyMillis())));
         for (ModelItem item : added) {
@@ -356,14 +375,16 @@ public final class QueueModel {
         if (!queue.delivers(state.nowNanos)) {
             return Expected.refusal(Reason.QUEUE_EMPTY);
         }
-        List<ModelItem> taken =
-                batch(queue.deliverable(false), Math.min(pop.count(), queue.allowed(state.nowNanos, false)), false);
+        List<ModelItem> taken = batch(
+                queue.next(state.nowNanos, false, pop.count()),
+                Math.min(pop.count(), queue.allowed(state.nowNanos, false)),
+                false);
         if (pop.intOnly()
                 && taken.stream().anyMatch(item -> Item.asInt(item.body).isEmpty())) {
             return Expected.refusal(Reason.NOT_AN_INT);
         }
+        queue.spend(taken, state.nowNanos);
         state.consume(queue, taken);
-        queue.spend(taken.size());
         return Expected.reply(
                 ItemReplies.items(taken.stream().map(item -> item.body).toList()));
     }
@@ -372,7 +393,7 @@ public final class QueueModel {
         if (from == to) {
             return Expected.refusal(Reason.MALFORMED);
         }
-        List<ModelItem> taken = batch(from.deliverable(false), count, true);
+        List<ModelItem> taken = batch(from.oldest(), count, true);
         if (!taken.isEmpty() && !state.fits(to, taken)) {
             return Expected.refusal(Reason.LIMIT_EXCEEDED);
         }
@@ -400,8 +421,10 @@ public final class QueueModel {
         }
         boolean leasing = take.leaseMillis() > 0;
         List<ModelItem> taken = batch(
-                queue.deliverable(leasing), Math.min(take.count(), queue.allowed(state.nowNanos, leasing)), false);
-        queue.spend(taken.size());
+                queue.next(state.nowNanos, leasing, take.count()),
+                Math.min(take.count(), queue.allowed(state.nowNanos, leasing)),
+                false);
+        queue.spend(taken, state.nowNanos);
         List<TakenItem> reply = new ArrayList<>();
         for (ModelItem item : taken) {
             reply.add(lease(queue, item, worker.orElse(""), take.leaseMillis()));
@@ -449,7 +472,7 @@ public final class QueueModel {
             boolean kept = state.acknowledge(queue, item, settlement);
             return settlement instanceof Acknowledge ? Expected.NOTHING : Expected.number(kept ? 1 : 0);
         } else if (settlement instanceof Extend extend) {
-            if (item.state != ItemState.LEASED && queue.freeLeases() == 0) {
+            if (item.state != ItemState.LEASED && (queue.freeLeases() == 0 || queue.turns.isFull(item.group))) {
                 return Expected.refusal(Reason.LEASE_LOST);
             }
             item.state = ItemState.LEASED;
@@ -520,6 +543,7 @@ public final class QueueModel {
                 if (item.state == ItemState.DELAYED) {
                     item.expiresNanos = NEVER;
                     state.makeReady(item);
+                    state.noteWaits();
                 }
                 continue;
             }
@@ -530,6 +554,7 @@ public final class QueueModel {
             }
             found.queue().pop(List.of(item));
             origin.add(item.moved());
+            state.noteWaits();
             states.add(Optional.of(ItemState.DEAD));
         }
         return Expected.reply(ItemCodec.states(states));
@@ -561,15 +586,20 @@ public final class QueueModel {
             return Expected.number(found == null ? -1 : found.id);
         } else if (query instanceof Query.Limits) {
             return Expected.reply(QueueReplies.limitsReply(state.limits));
+        } else if (query instanceof Query.ListGroups list) {
+            return fairness.list(list);
         } else if (query instanceof Query.Size size) {
             return on(size.queue(), queue -> Expected.number(queue.ready().size()));
         }
         Query.Top top = (Query.Top) query;
         return on(top.queue(), queue -> {
-            if (queue.deliverable(false).isEmpty()) {
+            if (queue.oldest().isEmpty()) {
                 return Expected.refusal(Reason.QUEUE_EMPTY);
             }
-            byte[] head = queue.deliverable(false).get(0).body;
+            byte[] head = queue.next(state.nowNanos, false, 1).stream()
+                    .findFirst()
+                    .orElse(queue.oldest().get(0))
+                    .body;
             return top.intOnly() && Item.asInt(head).isEmpty()
                     ? Expected.refusal(Reason.NOT_AN_INT)
                     : Expected.reply(ItemReplies.items(List.of(head)));

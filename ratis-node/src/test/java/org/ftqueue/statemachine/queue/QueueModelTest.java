@@ -86,6 +86,8 @@ class QueueModelTest {
                         "SetOptions")
                 .contains("PushForIds", "Push NOT_YET", "TakeItems", "GiveBack", "GiveBack LEASE_LOST")
                 .contains("Pause", "Resume", "ForgetKey", "Configure")
+                .contains("SetGroup", "SetGroup MALFORMED", "UnsetGroup", "ListGroups", "Configure QUEUE_NOT_EMPTY")
+                .contains("a group: its rate", "a group: its limit on leased items", "a group: would exceed its limit")
                 .contains("dropped", "dead letters of others", "Items retrying")
                 .contains("AcknowledgeWith", "AcknowledgeUnkept", "Items with a result", "evicted", "backlog opcode 9")
                 .contains("Status ready", "Status leased", "Status delayed", "Status dead", "Status done")
@@ -202,6 +204,9 @@ class QueueModelTest {
             run.apply(commands.command(level));
             if (level.isAtLeast(Level.FOURTH)) {
                 run.read(commands.jobQuery());
+            }
+            if (level.isAtLeast(Level.FIFTH) && groups) {
+                run.read(commands.groupQuery());
             }
             run.read(commands.query());
             // Not always: a listing freezes the queues, and the next change then works on a copy.

@@ -55,6 +55,7 @@ public final class RandomCommands {
     private final Random random;
     private final int labels;
     private final RandomJobs jobs;
+    private final RandomFairness fairness;
     private final List<Lease> leases = new ArrayList<>();
     private final List<Known> known = new ArrayList<>();
     private int lastItem;
@@ -78,6 +79,7 @@ public final class RandomCommands {
         this.random = random;
         this.labels = labels;
         this.jobs = new RandomJobs(random, this);
+        this.fairness = new RandomFairness(random, this);
     }
 
     /** From now on, the items that are no numbers are so long that a leased or delayed one can have its body on disk. */
@@ -85,7 +87,7 @@ public final class RandomCommands {
         padding = ".".repeat(ColdBody.SHORT_BYTES);
     }
 
-    /** From now on, so many of ten pushes have a group. */
+    /** From now on, so many of ten pushes have a group. Without groups, no queue becomes fair. */
     public void groupItems(int ofTen) {
         grouped = ofTen;
     }
@@ -115,6 +117,7 @@ public final class RandomCommands {
     public void answered(QueueCommand command, byte[] reply) {
         forEachStep(command, reply, (step, bytes) -> {
             jobs.answered(step, bytes);
+            fairness.answered(step);
             leasesIn(step, bytes).forEach(lease -> remember(leases, lease, LEASES_KNOWN));
             if (step instanceof QueueCommand.TakeItems) {
                 ItemCodec.decodeTaken(bytes)
@@ -167,6 +170,9 @@ public final class RandomCommands {
     public QueueCommand command(Level level) {
         if (!level.isAbove(Level.FIRST)) {
             return ofFirstLevel();
+        }
+        if (level.isAtLeast(Level.FIFTH) && grouped > 0 && (fairness.goesOn() || random.nextInt(20) == 0)) {
+            return fairness.command();
         }
         if (level.isAtLeast(Level.FOURTH) && random.nextInt(3) == 0) {
             return jobs.command();
@@ -245,7 +251,7 @@ public final class RandomCommands {
             options = options.delayedBy(0).at(Instant.ofEpochMilli(dayMillis + ahead));
         }
         if (random.nextInt(10) < grouped) {
-            options = (random.nextBoolean() ? options : PushOptions.NONE).inGroup(oneOf(GROUPS));
+            options = (random.nextBoolean() ? options : PushOptions.NONE).inGroup(group());
         }
         return options;
     }
@@ -339,6 +345,11 @@ public final class RandomCommands {
         return jobs.query();
     }
 
+    /** Any list of groups. From level 5 on. */
+    public Query groupQuery() {
+        return fairness.query();
+    }
+
     /** The first page of any listing of items that a cluster at this level knows. */
     public Query.Items listing(Level level) {
         Known one = known();
@@ -380,6 +391,10 @@ public final class RandomCommands {
             return new Known(QueueRef.of(queueId), new ItemId(queueId, random.nextInt(20), 0));
         }
         return oneOf(known);
+    }
+
+    Label group() {
+        return oneOf(GROUPS);
     }
 
     Label key() {

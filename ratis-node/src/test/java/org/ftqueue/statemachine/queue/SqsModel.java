@@ -81,7 +81,7 @@ final class SqsModel {
         }
         long allowed = Math.min(receive.count(), queue.allowed(model.state.nowNanos, true));
         require(deliveries.size() <= allowed, receive, "gets too many messages");
-        Deque<ModelItem> free = new ArrayDeque<>(queue.deliverable(true));
+        Deque<ModelItem> free = new ArrayDeque<>(queue.next(model.state.nowNanos, true, allowed));
         List<ModelItem> taken = new ArrayList<>();
         for (Delivery delivery : deliveries) {
             ModelItem item = successor(queue, taken, delivery.item().group()).orElseGet(free::poll);
@@ -96,7 +96,8 @@ final class SqsModel {
             FollowingModel.requireSame(receive, List.of(delivery.item()), List.of(expected.item()));
             require(delivery.lease().equals(expected.lease()), receive, "gets another lease");
         }
-        queue.spend(taken.size());
+        queue.spend(taken, model.state.nowNanos);
+        model.state.noteWaits();
         require(
                 taken.size() == allowed || free.isEmpty() || FollowingModel.hasGroups(queue),
                 receive,
@@ -105,7 +106,7 @@ final class SqsModel {
 
     /** Returns the next item of a group of which the answer has one already. */
     private static Optional<ModelItem> successor(ModelQueue queue, List<ModelItem> taken, Optional<Label> group) {
-        return group.isEmpty() || taken.stream().noneMatch(item -> item.group.equals(group))
+        return group.isEmpty() || queue.isFair() || taken.stream().noneMatch(item -> item.group.equals(group))
                 ? Optional.empty()
                 : queue.items.stream()
                         .filter(item -> item.group.equals(group) && !taken.contains(item))
@@ -129,7 +130,7 @@ final class SqsModel {
                 .orElse(null);
         boolean late = change.seconds() == Change.DELETE && item != null && !isHeld(queue, lease);
         Status expected;
-        if (late && item.group.isEmpty()) {
+        if (late && (item.group.isEmpty() || queue.isFair())) {
             model.state.acknowledge(queue, item, new QueueCommand.Acknowledge(lease));
             expected = Status.DONE;
         } else {

@@ -19,7 +19,8 @@ import org.ftqueue.api.Rate;
  * @param name  in JSON and CSV; gRPC has it in snake case
  * @param title in tables and messages. Replicas remember rejections that have it, so a released title stays
  * @param most  the highest value of a number, if the codec and the shell are to check it
- * @param flags of the shell. A setting that is a {@link Kind#SWITCH} has two, for on and off; others have one
+ * @param flags of the shell. A setting that is a {@link Kind#SWITCH} has two, for on and off, or one that takes either word;
+ *              others have one
  */
 public record OptionRow(int tag, Level level, String name, String title, Kind kind, long most, List<Flag> flags) {
     /** The type of a value, which decides how it is encoded, typed and shown. */

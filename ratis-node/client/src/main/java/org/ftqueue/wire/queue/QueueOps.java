@@ -114,6 +114,7 @@ public final class QueueOps {
                         ScheduleOps.ROWS.all(),
                         TransactionOps.ROWS.all(),
                         JobOps.ALL,
+                        GroupOps.ROWS.all(),
                         SqsOps.ALL)
                 .flatMap(List::stream)
                 .forEach(QueueOps::add);

@@ -249,7 +249,7 @@ public final class QueueReplies {
     }
 
     private static WireWriter description(WireWriter out, QueueDetails queue) {
-        return SettingTable.writeDescribed(details(out, queue), queue.settings(), queue.outcomes());
+        return SettingTable.writeDescribed(details(out, queue), queue);
     }
 
     private static QueueDetails description(WireReader in) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.ftqueue.api.Fairness;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Configure;
@@ -89,8 +90,46 @@ public final class SettingTable {
                             "Keep acknowledged items and their results for this long, such as 24h; 0 or none "
                                     + "deletes them (default: none)."));
 
+    private static final OptionRow FAIR = add(
+            settings -> settings.fairness().fair(),
+            change -> change.fairness().fair().isPresent(),
+            OptionRow.of(8, Level.FIFTH, "fair", "fair", Kind.SWITCH)
+                    .flag(
+                            "--fair",
+                            "Let groups ('push --group') take turns, so that a backlog delays only its own group. "
+                                    + "The queue must be empty (default: off)."));
+
+    private static final OptionRow GROUP_MAX_LEASED = add(
+            settings -> settings.fairness().groupMaxLeased(),
+            change -> change.fairness().groupMaxLeased().isPresent(),
+            OptionRow.of(9, Level.FIFTH, "groupMaxLeased", "group max leased", Kind.COUNT)
+                    .atMost(QueueCommand.MAX_UNREADY)
+                    .flag(
+                            "--group-max-leased",
+                            "Maximum number of leased items of each group of a fair queue; 0 or none for no limit."));
+
+    private static final OptionRow GROUP_RATE = add(
+            settings -> settings.fairness().groupRate(),
+            change -> change.fairness().groupRate().isPresent(),
+            OptionRow.of(10, Level.FIFTH, "groupRate", "group rate", Kind.RATE)
+                    .flag(
+                            "--group-rate",
+                            "Rate limit for each group of a fair queue, such as 10/s; none for no limit."));
+
+    private static final OptionRow GROUP_MAX_ITEMS = add(
+            settings -> settings.fairness().groupMaxItems(),
+            change -> change.fairness().groupMaxItems().isPresent(),
+            OptionRow.of(11, Level.FIFTH, "groupMaxItems", "group max items", Kind.COUNT)
+                    .flag(
+                            "--group-max-items",
+                            "Reject pushes to a group of a fair queue beyond this number of items; 0 or none for no "
+                                    + "limit."));
+
     /** The tag of the {@link QueueOutcomes} in a description, after those of all settings. */
     private static final int OUTCOMES = 32;
+
+    /** The tag of the number of groups in a description. */
+    private static final int GROUPS = 33;
 
     private SettingTable() {}
 
@@ -104,7 +143,12 @@ public final class SettingTable {
                 given.number(MAX_BYTES),
                 given.value(RATE, Rate.class),
                 given.smallNumber(MAX_LEASED),
-                given.number(KEEP_DONE));
+                given.number(KEEP_DONE),
+                new Fairness.Change(
+                        given.value(FAIR, Boolean.class),
+                        given.smallNumber(GROUP_MAX_LEASED),
+                        given.value(GROUP_RATE, Rate.class),
+                        given.number(GROUP_MAX_ITEMS)));
     }
 
     // ---- what follows from the rows
@@ -182,7 +226,9 @@ public final class SettingTable {
     }
 
     /** Writes the end of a description: two flags, then those later settings that are set, with tags from 1 on. */
-    static WireWriter writeDescribed(WireWriter out, QueueSettings settings, QueueOutcomes outcomes) {
+    static WireWriter writeDescribed(WireWriter out, QueueDetails queue) {
+        QueueSettings settings = queue.settings();
+        QueueOutcomes outcomes = queue.outcomes();
         out.flag(settings.paused()).flag(settings.dropExpired());
         for (Setting setting : SETTINGS) {
             int tag = setting.row().tag() - DROP_EXPIRED.tag();
@@ -198,13 +244,14 @@ public final class SettingTable {
                     .u64(outcomes.doneEvicted());
             Tags.putNonEmpty(out, OUTCOMES, counts.toByteArray());
         }
+        Tags.putNonZero(out, GROUPS, queue.groups());
         return Tags.end(out);
     }
 
     /** Returns the queue with the settings and outcomes that follow it. */
     static QueueDetails readDescribed(WireReader in, QueueDetails queue) {
         QueueSettings flags = new QueueSettings(in.flag("paused"), in.flag("drop expired"), 0, 0, Rate.NONE, 0);
-        Tags tags = Tags.ofReply(in, OUTCOMES, DROP_EXPIRED.tag());
+        Tags tags = Tags.ofReply(in, GROUPS, DROP_EXPIRED.tag());
         return new QueueDetails(
                 queue.summary(),
                 queue.leased(),
@@ -215,7 +262,8 @@ public final class SettingTable {
                 queue.traffic(),
                 change(QueueRef.of(queue.summary().label()), Optional.empty(), tags)
                         .appliedTo(flags),
-                tags.get(OUTCOMES, "outcomes", SettingTable::outcomes).orElse(QueueOutcomes.NONE));
+                tags.get(OUTCOMES, "outcomes", SettingTable::outcomes).orElse(QueueOutcomes.NONE),
+                tags.nonZero(GROUPS, "groups"));
     }
 
     private static QueueOutcomes outcomes(WireReader in) {

@@ -150,7 +150,7 @@ final class Tags implements OptionRow.Values {
         return Optional.of(type.cast(value));
     }
 
-    private static Rate rate(WireReader in) {
+    static Rate rate(WireReader in) {
         int count = in.i32("count of the rate");
         int periodMillis = in.i32("period of the rate");
         Rate rate = new Rate(count, periodMillis);

@@ -121,7 +121,7 @@ record Entries<E, R>(
                         "the message has no MessageDeduplicationId; give it one, or enable the queue's ContentBasedDeduplication");
             case QUEUE_FULL ->
                 OVER_LIMIT.because(
-                        "the queue has reached its limit on items, bytes or delayed items; see 'ftq queue show' and 'ftq queue limits'");
+                        "the queue has reached its limit on items, bytes or delayed items, or the message's group its limit on items; see 'ftq queue show' and 'ftq queue limits'");
             case TOO_MANY_IDS ->
                 SERVICE_UNAVAILABLE.because(
                         "the cluster cannot remember more deduplication ids; send FIFO messages more slowly");

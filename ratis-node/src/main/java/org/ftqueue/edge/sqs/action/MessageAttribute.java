@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.SqsCommands.LargeAttribute;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +26,8 @@ record MessageAttribute(String name, String type, String value) {
     static final String TRACE = "AWS.TraceHeader";
     static final String DEDUPLICATION_ID = "AWS.MessageDeduplicationId";
 
-    /** The group of a message in a standard queue, where it holds nothing back. */
-    static final String TENANT = "AWS.MessageGroupId";
+    /** The group of a message in a standard queue, where it has an effect only if the queue is fair. */
+    static final String TENANT = SqsCommands.GROUP_ID;
 
     private static final int MOST = LargeAttribute.MAX_COUNT;
     private static final String STRING = "String";

@@ -19,6 +19,7 @@ import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.items.Due;
+import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.DoneItems;
 import org.ftqueue.statemachine.queue.state.Queue;
@@ -226,8 +227,16 @@ public final class Deliveries {
                             + "' has since reached its limit on leased items, "
                             + queue.settings().maxLeased());
         }
-        if (queue.groups().holdBack(item.extras().group(), item.number())
+        Turns turns = queue.turns();
+        if (turns != null
+                && turns.freeLeases(turns.get(item.extras().group())) == 0
                 && queue.tracked().stateOf(item) != ItemState.LEASED) {
+            return new Result.Rejected(
+                    Reason.LEASE_LOST,
+                    "lease " + extend.lease()
+                            + " has expired, and its group has since reached its limit on leased items");
+        }
+        if (queue.holdsBack(item) && queue.tracked().stateOf(item) != ItemState.LEASED) {
             return new Result.Rejected(
                     Reason.LEASE_LOST,
                     "lease " + extend.lease() + " has expired, and an earlier item of its group is not finished");

@@ -2,6 +2,7 @@ package org.ftqueue.statemachine.queue.command;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Configure;
 import org.ftqueue.api.QueueCommand.Create;
@@ -10,10 +11,12 @@ import org.ftqueue.api.QueueCommand.SetLimits;
 import org.ftqueue.api.QueueCommand.SetOptions;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
+import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.DoneItems;
 import org.ftqueue.statemachine.queue.state.Queue;
@@ -31,6 +34,11 @@ public final class Management {
     }
 
     public List<Handler<?>> handlers() {
+        return Stream.concat(ofQueues().stream(), new FairQueues(queues).handlers().stream())
+                .toList();
+    }
+
+    private List<Handler<?>> ofQueues() {
         return List.of(
                 new Handler<>(QueueOps.CREATE, this::lacking, (call, create) -> create(create.label())),
                 new Handler<>(
@@ -140,8 +148,19 @@ public final class Management {
         } else if (change.keepDoneMillis().orElse(0) > 0 && queues.timeOfDay().millis() == TimeOfDay.UNKNOWN) {
             return new Result.Rejected(Reason.NOT_YET, "only a Raft cluster keeps done items, since they go to disk");
         }
+        QueueSettings settings = change.appliedTo(queue.settings());
+        Result refusal = FairQueues.refusal(queue, settings.fairness());
+        if (refusal != null) {
+            return refusal;
+        }
         change.options().ifPresent(queue::setOptions);
-        queue.setSettings(change.appliedTo(queue.settings()));
+        queue.setSettings(settings);
+        Turns turns = queue.turns();
+        if (turns != null && settings.fairness().fair()) {
+            queue.setTurns(turns.withLimits(settings.fairness(), stampNanos));
+        } else if (turns != null || settings.fairness().fair()) {
+            queue.resetTurns(turns == null ? new Turns(settings.fairness()) : null);
+        }
         change.rate().ifPresent(rate -> queue.setPace(queue.pace().changedTo(rate, stampNanos)));
         change.keepDoneMillis().ifPresent(millis -> new DoneItems(queues).follow(queue));
         return Result.DONE;

@@ -60,7 +60,7 @@ public final class Pops {
         next = cursor.open(queue, count);
         if (next != Next.ITEM) {
             return Result.noItem(next, queue);
-        } else if (pop.intOnly() && !cursor.nextAreInts(queue, Math.min(count, queue.readyCount()))) {
+        } else if (pop.intOnly() && !cursor.nextAreInts(queue, Math.min(count, queue.readyCount()), stampNanos)) {
             return notAnInt(queue);
         }
         return new Result.Items(
@@ -112,7 +112,7 @@ public final class Pops {
         if (from.id() == to.id()) {
             return new Result.Rejected(Reason.MALFORMED, "queue '" + from.label() + "' cannot be moved to its own end");
         }
-        Next next = cursor.open(from, move.count());
+        Next next = cursor.openOldest(from, move.count());
         if (next != Next.ITEM && next != Next.EMPTY && next != Next.HELD_BACK) {
             // An answer of 0 would say that all was moved.
             return Result.noItem(next, from);
@@ -128,8 +128,8 @@ public final class Pops {
     private List<StoredItem> moveOut(Queue queue, int wanted) {
         List<StoredItem> items = new ArrayList<>(Math.min(wanted, 16));
         long bytes = 0;
-        while (items.size() < wanted && ReadyItems.peek(queue) == Next.ITEM) {
-            StoredItem item = ReadyItems.first(queue);
+        while (items.size() < wanted && ReadyItems.peekOldest(queue) == Next.ITEM) {
+            StoredItem item = ReadyItems.oldest(queue);
             bytes += item.body().length();
             if (!items.isEmpty() && bytes > QueueCommand.MAX_BATCH_BYTES) {
                 break;
@@ -141,7 +141,7 @@ public final class Pops {
             queue.remove(item, Departure.MOVED);
             cursor.advance(queue);
         }
-        cursor.close(queue, wanted, items.size());
+        cursor.closeOldest(queue, wanted, items.size());
         return items;
     }
 }

@@ -17,6 +17,7 @@ import org.ftqueue.api.Right;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
+import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
@@ -92,6 +93,8 @@ public final class Pushes {
         Queue queue = queues.write(push.queue());
         if (queue == null) {
             return Result.noSuchQueue(push.queue());
+        } else if (queue.turns() != null) {
+            return push(call, push, NO_LARGE_ATTRIBUTES, false);
         }
         Result refusal = Capacity.refusal(queues, queue, push.items().size(), bytes(push.items()));
         if (refusal != null) {
@@ -174,6 +177,10 @@ public final class Pushes {
         }
         refusal = limitRefusal(queue, push);
         refusal = refusal == null && options.unique().isPresent() ? UniquePushes.limitRefusal(queue) : refusal;
+        Turns turns = queue.turns();
+        if (refusal == null && turns != null) {
+            refusal = FairQueues.pushRefusal(queue, turns, options.group().orElse(null), count);
+        }
         if (refusal != null) {
             return refusal;
         }
@@ -273,7 +280,7 @@ public final class Pushes {
                 .withTies(Ties.toBatch(batchId) | (unique == null ? 0 : Ties.UNIQUE));
         List<byte[]> stored = attributeBytes == 0 ? push.items() : withAttributes(push, large);
         boolean delayed = isDelayed(options);
-        if (delayed || options.ttlMillis() > 0 || unique != null) {
+        if (delayed || options.ttlMillis() > 0 || unique != null || queue.turns() != null) {
             stored.forEach(
                     item -> queue.pushTracked(tracked(queue, stampNanos, item, extras, options), !delayed, unique));
         } else {

@@ -47,7 +47,9 @@ public final class DeliveryCursor {
 
     /** Returns whether an operation on so many items must wait for a load, and asks for it. */
     boolean mustWait(QueueView queue, int count) {
-        if (!queue.hasReadyOnDisk()) {
+        if (queue.turns() != null) {
+            return mustWaitFor(queue, queue.tracked().nextInTurn(), count);
+        } else if (!queue.hasReadyOnDisk()) {
             if (queue.tracked().onDisk().size() > 0) {
                 wants.noteFirst(queue, 0);
             }
@@ -64,6 +66,21 @@ public final class DeliveryCursor {
         return waits;
     }
 
+    /** As {@link #mustWait}, for the operation on a fair queue that begins with the item of this number. */
+    private boolean mustWaitFor(QueueView queue, long number, int count) {
+        if (queue.tracked().onDisk().size() == 0 && queue.groups().isEmpty()) {
+            return false;
+        }
+        boolean waits = number != StoredItem.NO_NUMBER
+                && queue.tracked().inHeap().get(number) == null
+                && !ReadyItems.isMissing(queue, number);
+        wants.noteFirst(queue, waits ? count : 0);
+        if (waits) {
+            wants.notePlace(queue, number);
+        }
+        return waits;
+    }
+
     /** Finds the item after one that was removed or leased. */
     public void advance(Queue queue) {
         search.advance(queue);
@@ -75,7 +92,11 @@ public final class DeliveryCursor {
      * out: it is loaded by chunks, and all its items may be held back.
      */
     public void close(QueueView queue, int count, int got) {
-        if (got < count
+        if (queue.turns() != null) {
+            if (got < count && !ReadyItems.groupsAreAtLimits(queue)) {
+                mustWait(queue, count);
+            }
+        } else if (got < count
                 && !queue.groups().isEmpty()
                 && !ReadyItems.firstIsFresh(queue)
                 && !ReadyItems.firstIsInHeap(queue)
@@ -131,15 +152,15 @@ public final class DeliveryCursor {
     }
 
     /** Returns whether so many pops in a row would get only ints, as far as the heap and the search of one command can tell. */
-    public boolean nextAreInts(Queue queue, long count) {
+    public boolean nextAreInts(Queue queue, long count, long stampNanos) {
         if (count == 1) {
             return ReadyItems.firstContent(queue).isInt();
         }
         Queue copy = queue.scratchCopy();
         copy.endSearch();
         int steps = 0;
-        for (long i = 0; i < count && ReadyItems.peek(copy) == Next.ITEM; i++) {
-            if (!pop(copy, 0).isInt()) {
+        for (long i = 0; i < count && ReadyItems.peek(copy) == Next.ITEM && !ReadyItems.groupsAreAtLimits(copy); i++) {
+            if (!pop(copy, stampNanos).isInt()) {
                 return false;
             }
             while (steps++ < GroupSearch.MOST_STEPS && ReadyItems.isBehindHead(copy)) {
@@ -149,15 +170,38 @@ public final class DeliveryCursor {
         return true;
     }
 
+    // ---- moves
+
+    /** As {@link #open}, in the order of {@link ReadyItems#peekOldest}. */
+    public Next openOldest(QueueView queue, int count) {
+        if (queue.turns() == null) {
+            return open(queue, count);
+        }
+        Next next = ReadyItems.peekOldest(queue);
+        if (next == Next.NEEDS_LOAD) {
+            mustWaitFor(queue, queue.tracked().lowestReadyNumber(), count);
+        }
+        return next;
+    }
+
+    /** As {@link #close}, after {@link #openOldest}. */
+    public void closeOldest(QueueView queue, int count, int got) {
+        if (queue.turns() == null) {
+            close(queue, count, got);
+        } else if (got < count) {
+            openOldest(queue, count);
+        }
+    }
+
     // ---- tasks, which go on in later entries
 
     /** Returns the next item if its number is lower and it is in the heap; otherwise null. Asks for it if it is on disk. */
     public @Nullable StoredItem nextBelow(QueueView queue, long number) {
-        Next next = ReadyItems.anyBelow(queue, number) ? ReadyItems.peek(queue) : Next.EMPTY;
+        Next next = ReadyItems.anyBelow(queue, number) ? ReadyItems.peekOldest(queue) : Next.EMPTY;
         if (next == Next.NEEDS_LOAD) {
             wants.noteFirst(queue, Backlog.Want.OF_TASK);
         }
-        StoredItem item = next == Next.ITEM ? ReadyItems.first(queue) : null;
+        StoredItem item = next == Next.ITEM ? ReadyItems.oldest(queue) : null;
         return item != null && item.number() < number ? item : null;
     }
 
@@ -171,7 +215,10 @@ public final class DeliveryCursor {
         }
         for (; left > 0; left--) {
             // Whole parts on disk are deleted unread.
-            ColdPart part = queue.partAt(ReadyItems.firstOnDisk(queue));
+            ColdPart part = queue.partAt(
+                    queue.turns() == null
+                            ? ReadyItems.firstOnDisk(queue)
+                            : queue.groups().firstOnDisk());
             if (part == null || part.last() >= number) {
                 break;
             }

@@ -1,8 +1,11 @@
 package org.ftqueue.statemachine.queue.delivery;
 
+import java.util.Objects;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.RejectionDetail.Obstacle;
 import org.ftqueue.api.RejectionHints;
+import org.ftqueue.statemachine.queue.items.FairGroup;
+import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.QueueView;
 
 /** What a consumer finds at the front of a queue: an item, or the reason why it gets none. */
@@ -16,6 +19,10 @@ public enum Next {
     PAUSED,
     MAX_LEASED,
     RATE,
+    /** Each group of a fair queue that has ready items is at a limit, and at least one at that on leased items. */
+    GROUP_MAX_LEASED,
+    /** Each group of a fair queue that has ready items has used up its rate. */
+    GROUP_RATE,
     /** The next item has expired, because more items expired at once than one log entry removes. */
     EXPIRING,
     /** The {@link GroupSearch} has not found the next item yet. */
@@ -51,6 +58,8 @@ public enum Next {
             case RATE ->
                 RejectionHints.of(
                         Obstacle.RATE, label, String.valueOf(queue.settings().rate()));
+            case GROUP_MAX_LEASED -> ofGroups(queue, Turns.Line.MAX_LEASED);
+            case GROUP_RATE -> ofGroups(queue, Turns.Line.RATE);
             case EXPIRING -> "expired items are being removed; " + SEARCHING.hint(queue);
             case SEARCHING -> RejectionHints.of(Obstacle.SEARCHING, label, "");
             case SEARCH_STOPPED ->
@@ -59,5 +68,16 @@ public enum Next {
             case HELD_BACK -> RejectionHints.of(Obstacle.GROUPS, label, "");
             case EMPTY -> "queue '" + label + "' is empty";
         };
+    }
+
+    /** Ends as the hint of the queue's own limit does, so that clients of every version wait. */
+    private static String ofGroups(QueueView queue, Turns.Line line) {
+        Turns turns = Objects.requireNonNull(queue.turns());
+        FairGroup group = turns.in(line).next();
+        return "each group with ready items is at a limit; the next group of "
+                + (line == Turns.Line.RATE
+                        ? RejectionHints.of(Obstacle.RATE, queue.label(), String.valueOf(turns.rateOf(group)))
+                        : RejectionHints.of(
+                                Obstacle.MAX_LEASED, queue.label(), String.valueOf(turns.maxLeasedOf(group))));
     }
 }

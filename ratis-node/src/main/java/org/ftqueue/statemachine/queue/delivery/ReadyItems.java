@@ -1,11 +1,14 @@
 package org.ftqueue.statemachine.queue.delivery;
 
+import java.util.Iterator;
 import java.util.Objects;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.Due;
+import org.ftqueue.statemachine.queue.items.FairGroup;
 import org.ftqueue.statemachine.queue.items.Standing;
+import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.ColdBody;
@@ -14,11 +17,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the next item of a queue. It is the one with the lowest number of three: the first deliverable tracked item, the first item of
- * a group that begins on disk, and the head of the list of fresh items. The position follows from the queue alone, so nothing here
+ * a group that begins on disk, and the head of the list of fresh items. In a fair queue, {@link Turns} decides instead.
+ * The position follows from the queue alone, so nothing here
  * changes state, and any thread may ask about a frozen queue. {@link DeliveryCursor} moves the position, and {@link ItemsAhead} looks
  * beyond it.
  */
 public final class ReadyItems {
+    /** Of a fair queue, the groups that are asked how much they can deliver. Each further one counts with one item. */
+    private static final int COUNTED_GROUPS = 8;
+
     /** After so much was set aside in a row, consumers no longer wait for the disk: the search may take minutes. */
     static final long LONG_SEARCH_BYTES = 4 << 20;
 
@@ -40,6 +47,10 @@ public final class ReadyItems {
             return Next.MAX_LEASED;
         } else if (allowedByRate(queue, stampNanos) == 0) {
             return Next.RATE;
+        } else if (groupsAreAtLimits(queue)) {
+            return Objects.requireNonNull(queue.turns()).count(Turns.Line.MAX_LEASED) > 0
+                    ? Next.GROUP_MAX_LEASED
+                    : Next.GROUP_RATE;
         } else if (!firstHasExpired(queue, stampNanos)) {
             return next;
         } else if (queue.follows(LevelRule.EXPIRY_THROTTLES_TAKE)) {
@@ -61,14 +72,33 @@ public final class ReadyItems {
         } else if (firstIsInHeap(queue)) {
             return Next.ITEM;
         }
-        return isMissing(queue) ? Next.STALLED : Next.NEEDS_LOAD;
+        return firstIsMissing(queue) ? Next.STALLED : Next.NEEDS_LOAD;
+    }
+
+    /** As {@link #peek}, for a move or a task. These take the items of a fair queue in the order of their pushes, and use no turn. */
+    public static Next peekOldest(QueueView queue) {
+        if (queue.turns() == null || queue.readyCount() == 0) {
+            return peek(queue);
+        }
+        long number = queue.tracked().lowestReadyNumber();
+        if (queue.tracked().inHeap().get(number) != null) {
+            return Next.ITEM;
+        }
+        return isMissing(queue, number) ? Next.STALLED : Next.NEEDS_LOAD;
+    }
+
+    /** As {@link #first}, after {@link #peekOldest}. */
+    public static StoredItem oldest(QueueView queue) {
+        return queue.turns() == null
+                ? first(queue)
+                : queue.tracked().existing(queue.tracked().lowestReadyNumber());
     }
 
     /** Returns the obstacle of a queue that is not paused, if it is a limit on its pace or unfinished work; otherwise null. */
     public static @Nullable Next throttle(QueueView queue, long stampNanos) {
         Next next = queue.settings().paused() ? Next.PAUSED : withinLimits(queue, stampNanos);
         return switch (next) {
-            case MAX_LEASED, RATE, EXPIRING, SEARCHING, SEARCH_STOPPED -> next;
+            case MAX_LEASED, RATE, GROUP_MAX_LEASED, GROUP_RATE, EXPIRING, SEARCHING, SEARCH_STOPPED -> next;
             case ITEM, NEEDS_LOAD, STALLED, PAUSED, HELD_BACK, EMPTY -> null;
         };
     }
@@ -118,6 +148,12 @@ public final class ReadyItems {
         return most == 0 ? Long.MAX_VALUE : Math.max(0, most - queue.leasedCount());
     }
 
+    /** Returns whether the queue is fair, and no group with a ready item may deliver. */
+    static boolean groupsAreAtLimits(QueueView queue) {
+        Turns turns = queue.turns();
+        return turns != null && turns.next() == null;
+    }
+
     /** Returns how many deliveries the queue's rate allows at this replicated time. */
     public static long allowedByRate(QueueView queue, long stampNanos) {
         return queue.pace().allowed(queue.settings().rate(), stampNanos);
@@ -132,12 +168,27 @@ public final class ReadyItems {
         if (!next(queue, stampNanos).delivers()) {
             return 0;
         }
+        Turns turns = queue.turns();
+        if (turns != null) {
+            return Math.min(deliverable(turns, stampNanos), allowed(queue, stampNanos));
+        }
         long known = queue.groups().isEmpty()
                 ? queue.readyCount()
                 : queue.tracked().count(Standing.DELIVERABLE)
                         + queue.groups().firstParts().size()
                         + Math.min(1, queue.fresh().size());
         return Math.min(known, allowed(queue, stampNanos));
+    }
+
+    private static long deliverable(Turns turns, long stampNanos) {
+        long items = turns.count(Turns.Line.TURN);
+        Iterator<FairGroup> groups = turns.in(Turns.Line.TURN);
+        for (int counted = 0; counted < COUNTED_GROUPS && groups.hasNext(); counted++) {
+            FairGroup group = groups.next();
+            long allowed = Math.min(turns.freeLeases(group), group.pace().allowed(turns.rateOf(group), stampNanos));
+            items += Math.max(1, Math.min(group.readyCount(), allowed)) - 1;
+        }
+        return items;
     }
 
     // ---- groups
@@ -182,6 +233,8 @@ public final class ReadyItems {
     static boolean firstIsInHeap(QueueView queue) {
         if (!queue.hasReadyOnDisk()) {
             return true;
+        } else if (queue.turns() != null) {
+            return firstOnDisk(queue) == StoredItem.NO_NUMBER;
         }
         long onDisk = firstOnDisk(queue);
         return firstIsFresh(queue)
@@ -191,6 +244,10 @@ public final class ReadyItems {
 
     /** Returns the number of the first deliverable item whose body is on disk, or {@link StoredItem#NO_NUMBER}. */
     public static long firstOnDisk(QueueView queue) {
+        if (queue.turns() != null) {
+            long next = queue.tracked().nextInTurn();
+            return queue.tracked().inHeap().get(next) == null ? next : StoredItem.NO_NUMBER;
+        }
         ColdPart part = queue.fresh().firstCold();
         return Math.min(
                 Math.min(
@@ -199,22 +256,36 @@ public final class ReadyItems {
                 queue.tracked().firstColdReadyNumber());
     }
 
-    /** Returns whether the leader has found no good copy of the chunk with {@link #firstOnDisk}. Items before it are still delivered. */
+    /**
+     * Returns whether the leader has found no good copy of the chunk with {@link #firstOnDisk}. Items before it are still delivered. In a
+     * fair queue the oldest item counts too, since moves begin with it.
+     */
     public static boolean isMissing(QueueView queue) {
+        return firstIsMissing(queue)
+                || (queue.turns() != null
+                        && queue.missingChunk() != null
+                        && isMissing(queue, queue.tracked().lowestReadyNumber()));
+    }
+
+    private static boolean firstIsMissing(QueueView queue) {
+        return queue.missingChunk() != null && isMissing(queue, firstOnDisk(queue));
+    }
+
+    /** Returns whether the tracked item or the part with this number is in the queue's missing chunk. */
+    public static boolean isMissing(QueueView queue, long number) {
         ChunkName missing = queue.missingChunk();
         if (missing == null) {
             return false;
         }
-        long number = firstOnDisk(queue);
         StoredItem tracked = queue.tracked().get(number);
         if (tracked != null) {
-            return missing.equals(((ColdBody) tracked.body()).chunk());
+            return tracked.body() instanceof ColdBody body && missing.equals(body.chunk());
         }
         ColdPart part = queue.partAt(number);
         return part != null && missing.equals(part.chunk());
     }
 
     static boolean isStalled(QueueView queue) {
-        return isMissing(queue) && !firstIsInHeap(queue);
+        return firstIsMissing(queue) && !firstIsInHeap(queue);
     }
 }

@@ -73,7 +73,10 @@ public final class TransactionWants {
             cursor.mustWait(queue, demand.count() + 2 * (int) setAside);
             return;
         }
-        Iterator<StoredItem> items = queue.tracked().onDisk().from(Standing.DELIVERABLE, 0);
+        Iterator<StoredItem> items = queue.turns() == null
+                ? queue.tracked().onDisk().from(Standing.DELIVERABLE, 0)
+                : List.of(queue.tracked().existing(ReadyItems.firstOnDisk(queue)))
+                        .iterator();
         long bytes = 0;
         while (items.hasNext() && awaited.size() < demand.count() && bytes < QueueCommand.MAX_BATCH_BYTES) {
             ColdBody body = (ColdBody) items.next().body();

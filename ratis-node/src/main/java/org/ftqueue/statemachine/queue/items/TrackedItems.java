@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.ftqueue.api.Label;
@@ -12,12 +13,14 @@ import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.statemachine.queue.store.Ties;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The items of one queue that have a state of their own. One with a {@link ColdBody} is in the {@link ItemIndex}, and any other is in
  * the heap. Each change costs O(log n); a copy costs nothing.
  *
- * <p>Invariant: the {@link Standing} of a ready item follows from its {@link Group}.
+ * <p>Invariant: the {@link Standing} of a ready item follows from its {@link Group}. In a fair queue a {@link FairGroup}
+ * counts the items instead, and a {@link Group} has only parts.
  */
 public final class TrackedItems implements TrackedItemsView {
     // What the end of a lease or of a time to live adds to an item: a failure, and as a dead letter an id.
@@ -32,6 +35,9 @@ public final class TrackedItems implements TrackedItemsView {
 
     /** Is copied before each change, so that a queue without groups has no object of its own. */
     private Groups groups = Groups.NONE;
+
+    /** Null unless the queue is fair. */
+    private @Nullable Turns turns;
 
     /** Sum of the lengths of the bodies that could go to disk alone at level 3. */
     private long movableBodyBytes;
@@ -63,6 +69,7 @@ public final class TrackedItems implements TrackedItemsView {
         TrackedItems copy = new TrackedItems(inHeap.copy());
         copy.onDisk = onDisk;
         copy.groups = groups;
+        copy.turns = turns;
         copy.movableBodyBytes = movableBodyBytes;
         copy.waitingCount = waitingCount;
         copy.waitingBytes = waitingBytes;
@@ -90,6 +97,11 @@ public final class TrackedItems implements TrackedItemsView {
     }
 
     @Override
+    public @Nullable Turns turns() {
+        return turns;
+    }
+
+    @Override
     public int leasedCount() {
         return leased;
     }
@@ -111,6 +123,7 @@ public final class TrackedItems implements TrackedItemsView {
 
     private static boolean canWait(StoredItem item) {
         return item.deliveries() == 0
+                && item.extras().group() != null
                 && !item.extras().expires()
                 && !item.isOnDisk()
                 && !item.extras().has(Ties.UNIQUE);
@@ -125,7 +138,7 @@ public final class TrackedItems implements TrackedItemsView {
 
     /** Returns the bytes of heap that they take now. */
     public long heldBytes() {
-        return inHeap.heldBytes() + onDisk.heldBytes() + groups.heldBytes();
+        return inHeap.heldBytes() + onDisk.heldBytes() + groups.heldBytes() + (turns == null ? 0 : turns.heldBytes());
     }
 
     @Override
@@ -137,7 +150,10 @@ public final class TrackedItems implements TrackedItemsView {
                         + (long) changingTime * GROWTH_OF_TIME
                 : growing * GROWTH_OF_RECORD + Math.max(0, onDisk.recordBytes() - onDisk.heldBytes());
         // A dead letter on disk makes its chunk and its group known in its new queue too.
-        return ofItems + onDisk.bytesOfSharedChunks(growingOnDisk) + groups.bytesOf(growingOnDisk);
+        return ofItems
+                + onDisk.bytesOfSharedChunks(growingOnDisk)
+                + groups.bytesOf(growingOnDisk)
+                + (turns == null ? 0 : turns.reservedBytes());
     }
 
     @Override
@@ -165,18 +181,25 @@ public final class TrackedItems implements TrackedItemsView {
     /** Adds an item. If it is ready, its group decides whether it is held back. */
     public void add(StoredItem item, Standing standing) {
         Label name = item.extras().group();
-        if (name == null) {
+        if (turns != null) {
+            FairGroup group = turns.get(name);
+            turns = turns.changed(group, put(group, item, standing));
+            return;
+        } else if (name == null) {
             put(item, standing);
             return;
         }
-        put(
-                item.with(item.extras().withGroup(groups.get(name).name())),
-                standing == Standing.UNREADY ? standing : Standing.HELD_BACK);
+        put(sharing(item, groups.get(name).name()), standing == Standing.UNREADY ? standing : Standing.HELD_BACK);
         change(name, group -> group.plus(item.number(), leasesOf(item, standing)));
     }
 
     /** Removes an item, as it is here. */
     public void remove(StoredItem item) {
+        if (turns != null) {
+            FairGroup group = turns.get(item.extras().group());
+            turns = turns.changed(group, drop(group, item));
+            return;
+        }
         Standing standing = Objects.requireNonNull(standingOf(item.number()));
         drop(item, standing);
         Label name = item.extras().group();
@@ -193,12 +216,26 @@ public final class TrackedItems implements TrackedItemsView {
         put(
                 name == null
                         ? same
-                        : same.with(same.extras().withGroup(groups.get(name).name())),
+                        : sharing(
+                                same,
+                                turns == null
+                                        ? groups.get(name).name()
+                                        : turns.get(name).name()),
                 standing);
+    }
+
+    /** Returns the item with this object for the name of its group. */
+    private static StoredItem sharing(StoredItem item, @Nullable Label name) {
+        return name == null ? item : item.with(item.extras().withGroup(name));
     }
 
     /** Adds a part on disk whose items all have one group. */
     public void addPart(ColdPart part) {
+        link(part);
+        countParts(part, part.size());
+    }
+
+    private void link(ColdPart part) {
         change(
                 Objects.requireNonNull(part.groups().only()),
                 group -> group.withParts(group.parts().plus(part.first())));
@@ -207,6 +244,37 @@ public final class TrackedItems implements TrackedItemsView {
 
     /** Removes a part of {@link Groups#parts}. */
     public void removePart(ColdPart part) {
+        unlink(part);
+        countParts(part, -part.size());
+    }
+
+    /** Replaces one of {@link Groups#parts} by the same items in other forms. A group of a fair queue keeps its turn. */
+    public void replacePart(ColdPart part, List<StoredItem> items, List<ColdPart> rest) {
+        unlink(part);
+        if (turns == null) {
+            items.forEach(this::addReady);
+            rest.forEach(this::link);
+            return;
+        }
+        rest.forEach(this::link);
+        Label name = Objects.requireNonNull(part.groups().only());
+        FairGroup before = turns.get(name);
+        FairGroup after = before.withParts(groups.get(name).firstOnDisk(), -items.size());
+        for (StoredItem item : items) {
+            after = put(after, item, Standing.HELD_BACK);
+        }
+        turns = turns.changed(before, after);
+    }
+
+    private void countParts(ColdPart part, long moreItems) {
+        if (turns != null) {
+            Label name = Objects.requireNonNull(part.groups().only());
+            FairGroup group = turns.get(name);
+            turns = turns.changed(group, group.withParts(groups.get(name).firstOnDisk(), moreItems));
+        }
+    }
+
+    private void unlink(ColdPart part) {
         change(
                 Objects.requireNonNull(part.groups().only()),
                 group -> group.withParts(group.parts().minus(part.first())));
@@ -269,12 +337,61 @@ public final class TrackedItems implements TrackedItemsView {
                             && (item.byTimeOfDay() || item.extras().expires())
                     ? sign
                     : 0;
-        } else if (standing == Standing.HELD_BACK && canWait(item)) {
+        } else if (standing == Standing.HELD_BACK && turns == null && canWait(item)) {
+            // The limit on these is for searches. The items of a fair queue must not use it up.
             waitingCount += sign;
             waitingBytes += sign * recordBytes(item);
         } else if (item.hasMovableBody()) {
             movableBodyBytes += (long) sign * item.body().length();
         }
+    }
+
+    // ---- fair queues
+
+    /** Returns these items, all of which must be in the heap, as those of a fair queue with these turns; for null, of any other. */
+    public TrackedItems under(@Nullable Turns empty) {
+        TrackedItems items = new TrackedItems();
+        items.turns = empty;
+        for (Standing standing : Standing.values()) {
+            inHeap.from(standing, 0).forEachRemaining(item -> items.add(item, standing));
+        }
+        return items;
+    }
+
+    /** Returns no items, with the limits and overrides of these. */
+    public TrackedItems cleared() {
+        TrackedItems none = new TrackedItems();
+        none.turns = turns == null ? null : turns.cleared();
+        return none;
+    }
+
+    /** Sets turns that count the same items as the present ones. */
+    public void setTurns(Turns same) {
+        turns = same;
+    }
+
+    /** Gives an item of a fair queue another record and standing in one step, so that its group keeps its turn. */
+    public void replace(StoredItem item, StoredItem after, Standing standing) {
+        FairGroup group = Objects.requireNonNull(turns).get(item.extras().group());
+        turns = turns.changed(group, put(drop(group, item), after, standing));
+    }
+
+    /** Delivers a ready item of a fair queue, which ends the turn of its group. With a null {@code leased}, the item is removed. */
+    public void deliver(StoredItem item, @Nullable StoredItem leased, long stampNanos) {
+        FairGroup group = Objects.requireNonNull(turns).get(item.extras().group());
+        FairGroup rest = drop(group, item);
+        turns = turns.delivered(group, leased == null ? rest : put(rest, leased, Standing.UNREADY), stampNanos);
+    }
+
+    private FairGroup put(FairGroup group, StoredItem item, Standing standing) {
+        put(sharing(item, group.name()), standing == Standing.UNREADY ? standing : Standing.HELD_BACK);
+        return group.with(item, standing, 1);
+    }
+
+    private FairGroup drop(FairGroup group, StoredItem item) {
+        Standing standing = Objects.requireNonNull(standingOf(item.number()));
+        drop(item, standing);
+        return group.with(item, standing, -1);
     }
 
     // ---- snapshots

@@ -18,6 +18,19 @@ public interface TrackedItemsView {
     /** Returns the groups, to look at. */
     Groups groups();
 
+    /** Returns null unless the queue is fair. All its items are tracked or in {@link Groups#parts} then. */
+    @Nullable
+    Turns turns();
+
+    /**
+     * Returns the number of the next item of a fair queue: the first of the group whose turn it is, or the oldest ready one while limits
+     * hold all groups. {@link StoredItem#NO_NUMBER} if none is ready.
+     */
+    default long nextInTurn() {
+        FairGroup group = Objects.requireNonNull(turns()).next();
+        return group == null ? lowestReadyNumber() : group.first();
+    }
+
     // ---- how many
 
     default int size() {
@@ -123,14 +136,18 @@ public interface TrackedItemsView {
         return item == null ? StoredItem.NO_NUMBER : item.number();
     }
 
-    /** The deliverable one with the lowest number, or null. */
+    /** The deliverable one with the lowest number, or null. In a fair queue, {@link #nextInTurn} if that is tracked. */
     default @Nullable StoredItem firstReady() {
-        return first(Standing.DELIVERABLE);
+        return turns() == null ? first(Standing.DELIVERABLE) : get(nextInTurn());
     }
 
     /** Returns the lowest number of a deliverable item on disk, or {@link StoredItem#NO_NUMBER}. */
     default long firstColdReadyNumber() {
-        return numberOf(onDisk().first(Standing.DELIVERABLE));
+        if (turns() == null || onDisk().size() == 0) {
+            return numberOf(onDisk().first(Standing.DELIVERABLE));
+        }
+        long next = nextInTurn();
+        return inHeap().get(next) == null && onDisk().standingOf(next) != null ? next : StoredItem.NO_NUMBER;
     }
 
     /** Returns whether so many deliverable items have a lower number. */
@@ -146,7 +163,7 @@ public interface TrackedItemsView {
     /** Returns the lowest number of a ready item here or in the parts of groups, held back or not; or {@link StoredItem#NO_NUMBER}. */
     default long lowestReadyNumber() {
         return Math.min(
-                Math.min(numberOf(firstReady()), numberOf(first(Standing.HELD_BACK))),
+                Math.min(numberOf(first(Standing.DELIVERABLE)), numberOf(first(Standing.HELD_BACK))),
                 groups().parts().isEmpty()
                         ? StoredItem.NO_NUMBER
                         : groups().parts().firstKey());

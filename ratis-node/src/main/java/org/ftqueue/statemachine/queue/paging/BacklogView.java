@@ -16,6 +16,7 @@ import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.ItemPack;
+import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.state.BatchTable;
 import org.ftqueue.statemachine.queue.state.ColdIds;
@@ -74,7 +75,7 @@ record BacklogView(
         QueueView queue = queues.get(want.queueId());
         if (queue != null && want.count() > 0 && !want.ids().isEmpty()) {
             return bodies(queue, want.ids());
-        } else if (queue != null && want.count() == Backlog.Want.OF_TASK) {
+        } else if (queue != null && queue.turns() == null && want.count() == Backlog.Want.OF_TASK) {
             return load(new Backlog.Want(queue.id(), 1, List.of(), ReadyItems.firstOnDisk(queue)), aheadBytes);
         }
         if (queue == null) {
@@ -90,6 +91,11 @@ record BacklogView(
                     .limit(MOST_READS)
                     .forEach(part -> loads.addPicked(part, picks));
             return loads.finish(false);
+        }
+        Turns turns = queue.turns();
+        if (turns != null) {
+            new TurnLoads(queue, turns, loads, aheadBytes).add(want, now);
+            return loads.finish(true);
         }
         // A transaction can need more than fills one reply, since each of its steps has that limit.
         long lacking = ItemsAhead.lacking(queue, want.count());
@@ -147,7 +153,10 @@ record BacklogView(
     /** Returns a load of the first ready item that is on disk. */
     private List<Backlog.Load> first(QueueView queue) {
         Loads loads = new Loads(queue, store, chunks);
-        if (!new GroupLoads(queue, loads, 0).addNeeded(ReadyItems.firstOnDisk(queue), 1)) {
+        Turns turns = queue.turns();
+        if (turns != null) {
+            new TurnLoads(queue, turns, loads, 0).addMissing();
+        } else if (!new GroupLoads(queue, loads, 0).addNeeded(ReadyItems.firstOnDisk(queue), 1)) {
             addFirst(loads, queue, 0, 0, 1);
         }
         return loads.finish(true);
@@ -210,7 +219,7 @@ record BacklogView(
             boolean limited = queue.mostHeldBack() > 0;
             boolean stops = Math.max(queue.mostHeldBack(), queue.heldBackCount()) >= leastHeldBack
                     || (queue.tracked().waitingCount() > 0 && queue.tracked().movableBytes(true) > mostHeapBytes);
-            if (now.indexes() && stops != limited) {
+            if (now.indexes() && stops != limited && queue.turns() == null) {
                 commands.add(
                         new BacklogCommand.LimitSearch(queue.id(), stops ? queue.heldBackCount() : 0).encode(store));
             }

@@ -56,6 +56,13 @@ final class GroupLoads {
         }
     }
 
+    /** Adds the next items of the parts with these first numbers, as far as they fit. */
+    void addAhead(Iterator<Long> parts) {
+        for (long endBytes = loads.bytes() + aheadBytes; parts.hasNext() && hasSpace(endBytes); ) {
+            add(parts.next(), 1);
+        }
+    }
+
     private boolean hasSpace(long endBytes) {
         return added.size() < MOST_GROUPS && loads.bytes() < endBytes;
     }

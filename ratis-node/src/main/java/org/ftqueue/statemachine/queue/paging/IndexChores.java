@@ -31,8 +31,9 @@ final class IndexChores {
     static void add(QueueView queue, Loads loads, long bytes, int chunkBytes, boolean busy, long sharing) {
         long leastBytes = Math.min(chunkBytes / 4, Math.max(LEAST_BYTES, chunkBytes / sharing));
         ItemIndex index = queue.tracked().onDisk();
-        // Behind a blocked group, they would be set aside again.
-        boolean blocked = !queue.groups().isEmpty() && queue.tracked().count(Standing.UNREADY) > 0;
+        // Behind a blocked group, they would be set aside again. A fair queue has no list.
+        boolean blocked = queue.turns() != null
+                || (!queue.groups().isEmpty() && queue.tracked().count(Standing.UNREADY) > 0);
         long savedOfEach = ENTRY_BYTES
                 - PACK_BYTES
                         * (index.storedBytes() + index.lateFailureBytes())

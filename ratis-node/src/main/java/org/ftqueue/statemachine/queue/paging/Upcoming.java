@@ -9,19 +9,21 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.statemachine.queue.delivery.ItemsAhead;
+import org.ftqueue.statemachine.queue.delivery.TurnsAhead;
 import org.ftqueue.statemachine.queue.items.Due;
 import org.ftqueue.statemachine.queue.items.Lookahead;
 import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.items.TrackedItems;
 import org.ftqueue.statemachine.queue.items.TrackedItemsView;
+import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
 /**
  * The tracked items of a frozen queue that consumers will get next, in the heap or on disk: the first deliverable ones, the delayed
- * ones that will soon come before these, and those that follow deliverable and leased items in their groups. Loads bring them, and
- * spills leave them, so the two do not work against each other. Used once.
+ * ones that will soon come before these, and those that follow deliverable and leased items in their groups; in a fair
+ * queue, those of the next turns. Loads bring them, and spills leave them, so the two do not work against each other. Used once.
  */
 final class Upcoming {
     /** Says how far to look, in quarters of what a load brings. */
@@ -52,6 +54,9 @@ final class Upcoming {
     private final TrackedItemsView tracked;
     private final Map<Long, StoredItem> found = new LinkedHashMap<>();
 
+    /** The first numbers of the parts on disk that the turns of a fair queue reach. */
+    private final List<Long> parts = new ArrayList<>();
+
     /** A longer item would exceed the share of its queue alone, and comes only for a request. */
     private final long longestBytes;
 
@@ -63,9 +68,22 @@ final class Upcoming {
 
     /** Returns the items for a queue that may have about so many bytes of them in the heap. */
     static Collection<StoredItem> of(QueueView queue, Moment now, long aheadBytes, Reach reach) {
+        return withParts(queue, now, aheadBytes, reach).items();
+    }
+
+    /** As {@link #of}, with the {@link #parts}. */
+    static Upcoming withParts(QueueView queue, Moment now, long aheadBytes, Reach reach) {
         Upcoming upcoming = new Upcoming(queue, aheadBytes);
         upcoming.collect(now, aheadBytes / 8 * reach.quarters, reach);
-        return upcoming.found.values();
+        return upcoming;
+    }
+
+    Collection<StoredItem> items() {
+        return found.values();
+    }
+
+    List<Long> parts() {
+        return parts;
     }
 
     /**
@@ -89,10 +107,21 @@ final class Upcoming {
 
     private void collect(Moment now, long bytes, Reach reach) {
         int items = MOST_ITEMS / 4 * reach.quarters;
+        long soonNanos = SOON_NANOS / 4 * reach.quarters;
+        Turns turns = queue.turns();
+        if (turns != null) {
+            // A group moves between the walks. With half a share, what was loaded for it in the first is kept in the
+            // others.
+            addInTurn(TurnsAhead.ofFirstPriority(turns), bytes, items);
+            addInTurn(TurnsAhead.ofLaterPriorities(turns), bytes / 2, items / 2);
+            addInTurn(TurnsAhead.ofHeldGroups(turns, now.stampNanos() + soonNanos), bytes / 2, items / 2);
+            add(delayed(Due.READY, now.stampNanos() + soonNanos, StoredItem.NO_NUMBER), bytes / 4, items / 4);
+            return;
+        }
         Iterator<StoredItem> deliverable = ItemsAhead.tracked(queue, 0);
         add(deliverable, bytes, items);
         long end = deliverable.hasNext() ? deliverable.next().number() : StoredItem.NO_NUMBER;
-        long soonNanos = SOON_NANOS / 4 * reach.quarters;
+
         add(delayed(Due.READY, now.stampNanos() + soonNanos, end), bytes, items);
         add(delayed(Due.TIME_OF_DAY, now.dayNanos() + soonNanos, end), bytes, items);
         if ((reach == Reach.KEPT ? tracked.inHeap() : tracked.onDisk()).count(Standing.HELD_BACK) > 0) {
@@ -100,6 +129,24 @@ final class Upcoming {
             addBehindLeases(bytes, heldBack, reach == Reach.NEAR ? SAMPLED_LEASES : MOST_LEASES, end);
             add(ItemsAhead.withFollowers(queue, ItemsAhead.tracked(queue, 0)), bytes, heldBack);
         }
+    }
+
+    private void addInTurn(Iterator<Long> numbers, long bytes, int count) {
+        int mostParts = parts.size() + count;
+        add(
+                new Lookahead<>(() -> {
+                    while (numbers.hasNext() && parts.size() < mostParts) {
+                        Long number = numbers.next();
+                        StoredItem item = tracked.get(number);
+                        if (item != null) {
+                            return item;
+                        }
+                        parts.add(number);
+                    }
+                    return null;
+                }),
+                bytes,
+                count);
     }
 
     /** Adds items until they have reached one of the limits. */
@@ -123,8 +170,7 @@ final class Upcoming {
         return new Lookahead<>(() -> {
             for (int passed = 0; passed < MOST_LEASES && unready.hasNext(); passed++) {
                 StoredItem item = unready.next();
-                if (!item.leaseHolds()
-                        && !tracked.groups().holdBack(item.extras().group(), item.number())) {
+                if (!item.leaseHolds() && !queue.holdsBack(item)) {
                     return item;
                 }
             }

@@ -64,13 +64,11 @@ public final class SqsDeletes {
 
     private static boolean keepsOrder(QueueView queue, StoredItem item, Lease lease) {
         Label group = item.extras().group();
-        if (group == null) {
+        if (group == null || queue.turns() != null) {
             return true;
         }
         boolean newest = item.leaseHolds() && item.deliveries() == lease.delivery();
-        return newest
-                && (queue.tracked().stateOf(item) == ItemState.LEASED
-                        || !queue.groups().holdBack(group, item.number()));
+        return newest && (queue.tracked().stateOf(item) == ItemState.LEASED || !queue.holdsBack(item));
     }
 
     private Result delete(Handler.Call call, SqsDelete delete) {
@@ -189,7 +187,8 @@ public final class SqsDeletes {
     }
 
     private boolean mayDeleteMoved(Handler.Call call, Lease lease, QueueView queue, StoredItem item) {
-        boolean grouped = item.extras().group() != null;
+        boolean grouped = item.extras().group() != null
+                && queues.existing(QueueRef.of(lease.queueId())).turns() == null;
         StoredFailure failure = failureAtSource(lease, item);
         if (queue.id() == lease.queueId()) {
             return !grouped;

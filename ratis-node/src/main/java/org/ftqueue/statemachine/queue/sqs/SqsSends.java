@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue.sqs;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -145,9 +146,16 @@ public final class SqsSends {
                 sender.isEmpty() ? message.attributes() : message.attributes().with(SqsCommands.SENDER, sender),
                 Optional.empty(),
                 0,
-                message.group());
+                queue.turns() == null ? message.group() : message.group().or(() -> groupIdOf(message)));
         Result result = pushes.pushMessage(call, QueueRef.of(queue.id()), message, options);
         return result instanceof Result.Rejected ? failed(Status.QUEUE_FULL) : done(queue, queue.pushed() - 1);
+    }
+
+    /** The listener does not know whether a queue is fair, and sends the group as an attribute. */
+    private static Optional<Label> groupIdOf(Message message) {
+        return Optional.ofNullable(message.attributes().values().get(SqsCommands.GROUP_ID))
+                .filter(id -> !id.isEmpty() && id.getBytes(StandardCharsets.UTF_8).length <= Label.MAX_BYTES)
+                .map(Label::of);
     }
 
     private static Receipt done(QueueView queue, long number) {

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue.state;
 
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.ftqueue.statemachine.queue.items.Deadline;
 
@@ -86,6 +87,10 @@ public final class Bookkeeping {
     public void afterTimePassed(long stampNanos) {
         runDue(Timer.DONE, stampNanos, DoneItems::removeOldest);
         runDue(Timer.PACE, stampNanos, queue -> queue.setPace(queue.pace().woken()));
+        runDue(
+                Timer.GROUP_PACE,
+                stampNanos,
+                queue -> queue.setTurns(Objects.requireNonNull(queue.turns()).woken()));
         beginCommand();
         search.resumeSearches();
         afterChange();

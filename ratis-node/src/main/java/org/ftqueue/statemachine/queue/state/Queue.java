@@ -17,6 +17,7 @@ import org.ftqueue.statemachine.queue.items.FreshList;
 import org.ftqueue.statemachine.queue.items.FreshListView;
 import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.ItemPack;
+import org.ftqueue.statemachine.queue.items.Pace;
 import org.ftqueue.statemachine.queue.items.PushKeys;
 import org.ftqueue.statemachine.queue.items.PushKeysView;
 import org.ftqueue.statemachine.queue.items.Runs;
@@ -24,6 +25,7 @@ import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.items.TrackedItems;
 import org.ftqueue.statemachine.queue.items.TrackedItemsView;
+import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.BodyList;
 import org.ftqueue.statemachine.queue.store.ColdBody;
@@ -150,7 +152,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     // ---- pushes
 
-    /** Adds ready items, each of which begins with its attributes. */
+    /** Adds ready items, each of which begins with its attributes, to a queue that is not fair. */
     public void push(List<byte[]> added, ItemExtras extras, long stampNanos) {
         ids = ids.from(pushed, context.idEra.tag());
         noteArrival(stampNanos);
@@ -171,10 +173,10 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     public void arrive(StoredItem item, long stampNanos) {
         context.moveTargets.add(id);
         ledger.arrived(item.extras());
-        if (!item.extras().expires()) {
+        if (!item.extras().expires() && turns() == null) {
             noteArrival(stampNanos);
         }
-        if (item.extras().expires() || item.body() instanceof ColdBody) {
+        if (item.extras().expires() || item.body() instanceof ColdBody || turns() != null) {
             Body body = item.body().retained();
             long readyAtNanos = item.extras().expires() ? item.readyAtNanos() : stampNanos;
             addTracked(StoredItem.of(pushed, body, readyAtNanos, item.pushedAtMillis(), item.extras()), true);
@@ -187,7 +189,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         count(item.body().length());
     }
 
-    /** Adds a new item that is delayed, or has a time to live or a unique key. Its number is {@link #pushed}. */
+    /** Adds a new item that is delayed, has a time to live or a unique key, or goes to a fair queue. Its number is {@link #pushed}. */
     public void pushTracked(StoredItem item, boolean ready, @Nullable Label uniqueKey) {
         ids = ids.from(pushed, context.idEra.tag());
         ledger.pushed(item.extras(), 1);
@@ -335,26 +337,47 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         pace = next;
     }
 
+    /** Makes the queue fair, or for null no longer. It must be empty, or be read from a snapshot and have no items on disk yet. */
+    public void resetTurns(@Nullable Turns empty) {
+        tracked = tracked.under(empty);
+    }
+
+    /** Changes the limits, tickets or paces of the groups of a fair queue. */
+    public void setTurns(Turns next) {
+        tracked.setTurns(next);
+    }
+
     // ---- single items; each is passed as it is here
 
     /** Delivers a ready item under a lease, which counts towards the queue's rate. */
     public void lease(StoredItem item, StoredItem leased, long stampNanos) {
         ledger.leased(item);
-        holdUntilDue(item, leased);
-        GroupLeases.endAfter(this, item, context.level);
+        if (turns() == null) {
+            holdUntilDue(item, leased);
+            GroupLeases.endAfter(this, item, context.level);
+        } else {
+            tracked.deliver(item, leased, stampNanos);
+        }
         pace = pace.delivered(settings.rate(), stampNanos);
     }
 
     /** Keeps an item from consumers until the time in its new record: that of an extended lease, or of a delay. */
     public void holdUntilDue(StoredItem item, StoredItem after) {
-        unlink(item);
-        tracked.addUnready(after);
+        relink(item, after, Standing.UNREADY);
     }
 
     /** Makes an item ready with a new record, at its old place in the order. */
     public void makeReady(StoredItem item, StoredItem after) {
-        unlink(item);
-        tracked.addReady(after);
+        relink(item, after, Standing.DELIVERABLE);
+    }
+
+    private void relink(StoredItem item, StoredItem after, Standing standing) {
+        if (turns() == null) {
+            unlink(item);
+            tracked.add(after, standing);
+        } else {
+            tracked.replace(item, after, standing);
+        }
     }
 
     /** Counts an attempt that has failed. */
@@ -381,8 +404,13 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     /** Delivers a ready tracked item without a lease, and returns its body. */
     public Body pop(StoredItem item, long stampNanos) {
         pace = pace.delivered(settings.rate(), stampNanos);
-        remove(item, Departure.POPPED);
-        GroupLeases.endAfter(this, item, context.level);
+        if (turns() == null) {
+            remove(item, Departure.POPPED);
+            GroupLeases.endAfter(this, item, context.level);
+        } else {
+            tracked.deliver(item, null, stampNanos);
+            depart(item, Departure.POPPED);
+        }
         context.totals.countUnsent(item.extras().attributeBytes());
         return item.content();
     }
@@ -404,7 +432,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     public long removeAll(Departure cause) {
         long count = itemCount();
         fresh = emptyList(context, pushed);
-        tracked = new TrackedItems();
+        tracked = tracked.cleared();
         sqs = sqs.isUsed() ? sqs.purged(pushed) : sqs;
         endSearch();
         countGroups();
@@ -456,7 +484,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         return EMPTY_BYTES
                 + HeapSize.bytes(label.utf8().length)
                 + (named == null ? 0 : 24 + 2 * HeapSize.WRAPPER + HeapSize.bytes(named.utf8().length))
-                + (settings.equals(QueueSettings.DEFAULT) ? 0 : 48)
+                + (settings.equals(QueueSettings.DEFAULT) ? 0 : 56)
                 + ledger.heldBytes()
                 + (settings.rate().limits() ? 56 : 0)
                 + ids.heldBytes()

@@ -13,9 +13,11 @@ import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshListView;
 import org.ftqueue.statemachine.queue.items.Groups;
 import org.ftqueue.statemachine.queue.items.ItemIds;
+import org.ftqueue.statemachine.queue.items.Pace;
 import org.ftqueue.statemachine.queue.items.PushKeysView;
 import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.items.TrackedItemsView;
+import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +61,16 @@ public interface QueueView {
 
     default Groups groups() {
         return tracked().groups();
+    }
+
+    /** Returns null unless the queue is fair. */
+    default @Nullable Turns turns() {
+        return tracked().turns();
+    }
+
+    /** Returns whether an item, as it is here, must wait for an earlier one of its group. In a fair queue none does. */
+    default boolean holdsBack(StoredItem item) {
+        return turns() == null && groups().holdBack(item.extras().group(), item.number());
     }
 
     /** Returns how many bytes were set aside, item by item, in the search that is going on. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.ordering.ChunkBytes;
@@ -15,9 +16,9 @@ import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshItems;
 import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.FreshList;
-import org.ftqueue.statemachine.queue.items.Group;
 import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.items.TrackedItems;
+import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.FailureNote;
 import org.ftqueue.statemachine.queue.store.ItemStore;
@@ -69,7 +70,9 @@ public final class Spills {
         } else if (!queues.follows(LevelRule.TRACKED_ITEMS_ON_DISK)) {
             throw new IOException("it needs level 4");
         } else if (command instanceof BacklogCommand.Relist relist) {
-            new Relisting(queue.freshToPage(), queue.trackedToPage(), relist).apply(store);
+            if (queue.turns() == null) {
+                new Relisting(queue.freshToPage(), queue.trackedToPage(), relist).apply(store);
+            }
         } else {
             queue.setMostHeldBack(((BacklogCommand.LimitSearch) command).mostHeldBack());
         }
@@ -123,9 +126,12 @@ public final class Spills {
     private void spillGroup(TrackedItems tracked, BacklogCommand.SpillGroup spill) {
         int chunkBytes = Math.min(spill.chunkBytes(), Item.MAX_BYTES);
         ItemPack pack = new ItemPack(store);
-        Group group = tracked.groups().get(spill.group());
+        Turns turns = tracked.turns();
+        LongUnaryOperator after = turns == null
+                ? tracked.groups().get(spill.group())::trackedAfter
+                : turns.get(spill.group())::trackedAfter;
         long last = Math.min(spill.last(), StoredItem.NO_NUMBER - 1);
-        for (long number = group.trackedAfter(spill.first() - 1); number <= last; number = group.trackedAfter(number)) {
+        for (long number = after.applyAsLong(spill.first() - 1); number <= last; number = after.applyAsLong(number)) {
             StoredItem item = tracked.existing(number);
             if (tracked.isWaiting(item) && !pack.add(item, ItemPack.Entry.timeOf(item), chunkBytes)) {
                 replace(tracked, pack);
@@ -211,14 +217,20 @@ public final class Spills {
             // It was planned while the part was in the list.
             return;
         }
-        queue.unlink(part);
         if (ofGroup) {
-            front.forEach(entry -> queue.trackedToPage().addReady(entry.tracked()));
-        } else if (!front.isEmpty()) {
+            List<StoredItem> items =
+                    new ArrayList<>(front.stream().map(ItemPack.Entry::tracked).toList());
+            items.addAll(load.picked());
+            queue.trackedToPage().replacePart(part, items, load.rest());
+            loaded(queue, part.chunk());
+            return;
+        }
+        queue.unlink(part);
+        if (!front.isEmpty()) {
             list.addLoaded(front.get(front.size() - 1).item().number(), FreshItems.of(front, store));
         }
         load.picked().forEach(queue.trackedToPage()::addReady);
-        load.rest().forEach(ofGroup ? queue.trackedToPage()::addPart : list::addCold);
+        load.rest().forEach(list::addCold);
         loaded(queue, part.chunk());
     }
 

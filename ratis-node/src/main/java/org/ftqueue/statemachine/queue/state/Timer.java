@@ -15,6 +15,9 @@ public enum Timer {
     KEY,
     /** The queue's rate allows a delivery again. */
     PACE,
+
+    /** The rate of a group of a fair queue allows a delivery again, or is forgotten. */
+    GROUP_PACE,
     /** An SQS move task or retention period has its next step. */
     SQS,
     /** The oldest done items have been kept for their time. */
@@ -28,6 +31,8 @@ public enum Timer {
             case EXPIRY -> queue.tracked().nextNanos(Due.EXPIRY);
             case KEY -> queue.keys().firstEndNanos();
             case PACE -> queue.pace().wakeAtNanos();
+            case GROUP_PACE ->
+                queue.turns() == null ? Deadline.NEVER : queue.turns().dueNanos();
             case DONE -> DoneItems.dueNanos(queue);
             case SQS -> queue.sqs().dueNanos();
         };
@@ -38,6 +43,7 @@ public enum Timer {
         return queue.tracked().size() > 0
                 || queue.keys().size() > 0
                 || queue.pace().wakeAtNanos() != Deadline.NEVER
+                || queue.turns() != null
                 || queue.sqs().isUsed()
                 || queue.holdsDone();
     }

@@ -53,6 +53,7 @@ final class Timers {
                 Math.min(of(Timer.PACE).nextNanos(), of(Timer.SQS).nextNanos()));
         next = Math.min(
                 next, Math.min(of(Timer.DONE).nextNanos(), queues.batches().nextNanos()));
+        next = Math.min(next, of(Timer.GROUP_PACE).nextNanos());
         return dayNanos == Deadline.NEVER
                 ? next
                 : Math.min(next, nowNanos + (dayNanos - queues.timeOfDay().nanos()));

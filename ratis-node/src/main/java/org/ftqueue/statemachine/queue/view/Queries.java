@@ -13,17 +13,21 @@ import org.ftqueue.api.Right;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.queue.command.Batches;
 import org.ftqueue.statemachine.queue.command.DeadLetters;
+import org.ftqueue.statemachine.queue.command.FairQueues;
 import org.ftqueue.statemachine.queue.command.Handler;
 import org.ftqueue.statemachine.queue.command.ItemReply;
 import org.ftqueue.statemachine.queue.command.QueueAccess;
 import org.ftqueue.statemachine.queue.command.Result;
 import org.ftqueue.statemachine.queue.command.ScheduledPushes;
+import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.Batch;
 import org.ftqueue.statemachine.queue.state.BatchTable;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.wire.queue.BatchCodec;
+import org.ftqueue.wire.queue.GroupCodec;
+import org.ftqueue.wire.queue.GroupOps;
 import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -74,6 +78,10 @@ public final class Queries {
                         (access, show) -> Batches.needs(access, Right.READ, show.name()),
                         this::showBatch),
                 new Handler<>(JobOps.LIST_BATCHES, (access, list) -> null, this::listBatches),
+                new Handler<>(
+                        GroupOps.LIST_GROUPS,
+                        (access, list) -> access.needs(Right.READ, list.queue()),
+                        (call, list) -> listGroups(list)),
                 new Handler<>(QueueOps.LIST, (access, list) -> null, this::list),
                 new Handler<>(QueueOps.LIST_DETAILS, (access, list) -> null, this::listDetails),
                 new Handler<>(QueueOps.LIST_SCHEDULES, (access, list) -> null, this::listSchedules),
@@ -170,6 +178,14 @@ public final class Queries {
             return BatchCodec.page(
                     new BatchInfo.Page(visible.stream().limit(most).toList(), visible.size() > most));
         });
+    }
+
+    private Result listGroups(Query.ListGroups list) {
+        QueueView queue = queues.read(list.queue());
+        Turns turns = queue == null ? null : queue.turns();
+        return turns == null
+                ? FairQueues.noFairQueue(list.queue(), queue)
+                : new Result.Scan(() -> GroupCodec.page(new GroupListing(turns).page(list)));
     }
 
     private QueueListing listing(Handler.Call call) {

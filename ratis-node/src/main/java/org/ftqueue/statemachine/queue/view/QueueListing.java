@@ -83,7 +83,8 @@ public record QueueListing(
                 queue.options(),
                 traffic.of(queue.id(), queue.pushed(), QueueCounts.poppedForRate(queue)),
                 queue.settings(),
-                queue.ledger().outcomes(DoneItems.countIn(done.get(-queue.id()))));
+                queue.ledger().outcomes(DoneItems.countIn(done.get(-queue.id()))),
+                queue.turns() == null ? 0 : queue.turns().groupsWithItems());
     }
 
     /** Items in its dead-letter queue, without those that are known to come from other queues. */

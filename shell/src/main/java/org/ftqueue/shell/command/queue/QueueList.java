@@ -125,6 +125,8 @@ final class QueueList extends ShellCommand {
         columns.replaceAll(column -> column.path().equals("keepDoneMillis") ? column.rank(4) : column);
         columns.addAll(OutcomeColumns.columns(
                 queues.stream().map(QueueDetails::outcomes).toList()));
+        columns.addAll(SettingsColumns.lastColumns(
+                queues.stream().map(QueueDetails::settings).toList()));
         return columns;
     }
 
@@ -135,6 +137,7 @@ final class QueueList extends ShellCommand {
         cells.addAll(TrafficColumns.cells(queue.traffic()));
         cells.addAll(SettingsColumns.cells(queue.settings()));
         cells.addAll(OutcomeColumns.cells(queue.outcomes()));
+        cells.addAll(SettingsColumns.lastCells(queue.settings()));
         return cells;
     }
 

@@ -117,6 +117,7 @@ final class QueueSet extends ShellCommand implements DashedWords {
                 done.position(),
                 done.requestId()));
         fields.addAll(SettingsColumns.fields(changes.appliedTo(now.settings()), visibility));
+        fields.addAll(SettingsColumns.lastFields(changes.appliedTo(now.settings())));
         return operations.print(done, Result.one(fields));
     }
 }

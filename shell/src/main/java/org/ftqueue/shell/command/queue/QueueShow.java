@@ -76,7 +76,11 @@ final class QueueShow extends ShellCommand implements DashedWords {
         List<Field> outcomes = OutcomeColumns.fields(details.outcomes());
         if (!shell.output().forPeople()) {
             fields.addAll(outcomes);
-        } else if (!details.outcomes().equals(QueueOutcomes.NONE)) {
+        }
+        fields.addAll(SettingsColumns.lastFields(details.settings()));
+        fields.add(new Field(
+                SettingsColumns.column("groups", details.settings().fairness().fair()), Cell.of(details.groups())));
+        if (shell.output().forPeople() && !details.outcomes().equals(QueueOutcomes.NONE)) {
             // One line has no space for both.
             shell.print(Result.one(fields));
             shell.output().tell("");

@@ -35,7 +35,10 @@ public final class RowOptions implements OptionRow.Values {
     private static OptionSpec.Builder option(OptionRow row, OptionRow.Flag flag) {
         OptionSpec.Builder option = OptionSpec.builder(flag.name()).description(flag.help());
         return switch (row.kind()) {
-            case SWITCH -> option.type(boolean.class).initialValue(false);
+            case SWITCH ->
+                takesOnOrOff(row)
+                        ? option.paramLabel("on|off").type(String.class).completionCandidates(List.of("on", "off"))
+                        : option.type(boolean.class).initialValue(false);
             case COUNT -> option.paramLabel("N").type(Long.class).converters(new NumberOrNone.OfQueue());
             case BYTES -> option.paramLabel("SIZE").type(Long.class).converters(new NumberOrNone.BytesOfQueue());
             case MILLIS -> {
@@ -47,6 +50,17 @@ public final class RowOptions implements OptionRow.Values {
             case RATE, TIME -> option.paramLabel(row.kind().name()).type(String.class);
             case ATTRIBUTES -> option.paramLabel("NAME=VALUE").type(List.class).auxiliaryTypes(String.class);
         };
+    }
+
+    private static boolean takesOnOrOff(OptionRow row) {
+        return row.flags().size() == 1 && SettingTable.rows().contains(row);
+    }
+
+    private static boolean isOn(String flag, String word) {
+        if (!word.equals("on") && !word.equals("off")) {
+            throw Failure.usage(flag + " takes on or off, not '" + word + "'");
+        }
+        return word.equals("on");
     }
 
     private static Duration durationOrNone(String text) {
@@ -121,7 +135,10 @@ public final class RowOptions implements OptionRow.Values {
     private Object parse(OptionRow row, String flag) {
         OptionSpec option = spec(flag);
         return switch (row.kind()) {
-            case SWITCH -> flag.equals(row.flags().get(0).name());
+            case SWITCH ->
+                takesOnOrOff(row)
+                        ? isOn(flag, option.getValue())
+                        : flag.equals(row.flags().get(0).name());
             case COUNT, BYTES -> limit(flag, option.<Long>getValue(), row.most());
             case MILLIS -> millis(flag, option.getValue(), Duration.ofMillis(row.most()));
             case RATE -> Rate.parse(option.getValue());

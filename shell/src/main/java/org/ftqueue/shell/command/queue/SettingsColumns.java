@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.queue;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
@@ -13,13 +14,33 @@ final class SettingsColumns {
     /** How many settings precede the visibility timeout. Later ones follow it, since a CSV column keeps its place. */
     private static final int BEFORE_VISIBILITY = 6;
 
+    private static final List<SettingTable.Setting> BEFORE_OUTCOMES = SettingTable.settings().stream()
+            .filter(setting -> !setting.row().level().isAbove(Level.FOURTH))
+            .toList();
+
+    /** These follow the outcomes, for the same reason. */
+    private static final List<SettingTable.Setting> LAST = SettingTable.settings().stream()
+            .filter(setting -> setting.row().level().isAbove(Level.FOURTH))
+            .toList();
+
     private SettingsColumns() {}
 
     /** Returns the columns for queues with these settings. */
     static List<Column> columns(List<QueueSettings> all) {
         List<Column> columns = new ArrayList<>();
         columns.add(column("paused", all.stream().anyMatch(QueueSettings::paused)));
-        for (SettingTable.Setting setting : SettingTable.settings()) {
+        columns.addAll(columns(BEFORE_OUTCOMES, all));
+        return columns;
+    }
+
+    /** Returns the columns of the settings from level 5 on. */
+    static List<Column> lastColumns(List<QueueSettings> all) {
+        return columns(LAST, all);
+    }
+
+    private static List<Column> columns(List<SettingTable.Setting> rows, List<QueueSettings> all) {
+        List<Column> columns = new ArrayList<>();
+        for (SettingTable.Setting setting : rows) {
             columns.add(column(setting.row().name(), all.stream().anyMatch(setting::isSetIn))
                     .titled(setting.row().title())
                     .rank(1));
@@ -30,7 +51,18 @@ final class SettingsColumns {
     /** Returns a cell for each of the {@link #columns}. */
     static List<Cell> cells(QueueSettings settings) {
         List<Cell> cells = new ArrayList<>(Cell.row(settings.paused()));
-        for (SettingTable.Setting setting : SettingTable.settings()) {
+        cells.addAll(cells(BEFORE_OUTCOMES, settings));
+        return cells;
+    }
+
+    /** Returns a cell for each of the {@link #lastColumns}. */
+    static List<Cell> lastCells(QueueSettings settings) {
+        return cells(LAST, settings);
+    }
+
+    private static List<Cell> cells(List<SettingTable.Setting> rows, QueueSettings settings) {
+        List<Cell> cells = new ArrayList<>();
+        for (SettingTable.Setting setting : rows) {
             Object value = setting.in(settings);
             cells.add(
                     switch (setting.row().kind()) {
@@ -44,13 +76,21 @@ final class SettingsColumns {
 
     /** Returns the columns of one queue with their cells. */
     static List<Field> fields(QueueSettings settings, VisibilityTimeout visibility) {
-        List<Column> columns = columns(List.of(settings));
-        List<Cell> cells = cells(settings);
+        List<Field> fields = fields(columns(List.of(settings)), cells(settings));
+        fields.add(BEFORE_VISIBILITY, visibility.field());
+        return fields;
+    }
+
+    /** Returns the {@link #lastColumns} of one queue with their cells. */
+    static List<Field> lastFields(QueueSettings settings) {
+        return fields(lastColumns(List.of(settings)), lastCells(settings));
+    }
+
+    private static List<Field> fields(List<Column> columns, List<Cell> cells) {
         List<Field> fields = new ArrayList<>();
         for (int i = 0; i < columns.size(); i++) {
             fields.add(new Field(columns.get(i), cells.get(i)));
         }
-        fields.add(BEFORE_VISIBILITY, visibility.field());
         return fields;
     }
 

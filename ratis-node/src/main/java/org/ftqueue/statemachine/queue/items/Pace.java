@@ -1,20 +1,25 @@
-package org.ftqueue.statemachine.queue.state;
+package org.ftqueue.statemachine.queue.items;
 
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Rate;
-import org.ftqueue.statemachine.queue.items.Deadline;
 
 /**
- * Holds the deliveries of one queue to its {@link Rate}, in replicated time (the generic cell rate algorithm, ITU-T I.371). Immutable.
+ * Holds the deliveries of one queue or group to its {@link Rate}, in replicated time (the generic cell rate algorithm, ITU-T I.371). Immutable.
  *
  * @param evenNanos   when the next delivery is due if all are evenly spaced; it may come {@link Rate#BURST_MILLIS} earlier
  * @param wakeAtNanos when waiting consumers are to be woken, since the last delivery used the rate up; or {@link Deadline#NEVER}
  */
 public record Pace(long evenNanos, long wakeAtNanos) {
     /** Of a queue without a rate. */
-    static final Pace FREE = new Pace(0, Deadline.NEVER);
+    public static final Pace FREE = new Pace(0, Deadline.NEVER);
 
     private static final long EARLY_NANOS = TimeUnit.MILLISECONDS.toNanos(Rate.BURST_MILLIS);
+
+    /** Returns one whose timer is set if {@code waits}. */
+    static Pace of(long evenNanos, boolean waits) {
+        Pace pace = new Pace(evenNanos, waits ? evenNanos - EARLY_NANOS : Deadline.NEVER);
+        return pace.equals(FREE) ? FREE : pace;
+    }
 
     /** Returns how many deliveries the rate allows now. */
     public long allowed(Rate rate, long stampNanos) {
@@ -26,7 +31,7 @@ public record Pace(long evenNanos, long wakeAtNanos) {
     }
 
     /** Returns it after one delivery. */
-    Pace delivered(Rate rate, long stampNanos) {
+    public Pace delivered(Rate rate, long stampNanos) {
         return rate.limits() ? at(Math.max(evenNanos, stampNanos) + spacingNanos(rate), stampNanos) : this;
     }
 
@@ -38,7 +43,7 @@ public record Pace(long evenNanos, long wakeAtNanos) {
     }
 
     /** Returns it after {@link #wakeAtNanos} has come. */
-    Pace woken() {
+    public Pace woken() {
         return new Pace(evenNanos, Deadline.NEVER);
     }
 

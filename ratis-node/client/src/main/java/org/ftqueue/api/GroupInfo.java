@@ -1,0 +1,63 @@
+package org.ftqueue.api;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One group of a fair queue.
+ *
+ * @param group     its name; empty for the items that have no group
+ * @param maxLeased the limit on its leased items, from the queue or an override; 0 for none
+ * @param rate      its rate, likewise
+ * @param heldBy    the limit that keeps it from delivering its ready items; empty if none does, or if it has no ready item
+ */
+public record GroupInfo(
+        Optional<Label> group,
+        long ready,
+        long leased,
+        long delayed,
+        int maxLeased,
+        Rate rate,
+        GroupOverrides overrides,
+        Optional<Limit> heldBy) {
+    /** A limit of a group. A group that has reached both is held by {@link #MAX_LEASED}. */
+    public enum Limit {
+        /** The limit on leased items. */
+        MAX_LEASED("maxLeased"),
+        /** The rate. */
+        RATE("rate");
+
+        private final String word;
+
+        Limit(String word) {
+            this.word = word;
+        }
+
+        /** Returns its name in JSON and tables. */
+        public String word() {
+            return word;
+        }
+    }
+
+    /** Returns its priority; 1 is first. */
+    public int priority() {
+        return overrides.priority().orElse(GroupOverrides.DEFAULT_PRIORITY);
+    }
+
+    /** Returns the number of its items in any state. */
+    public long items() {
+        return ready + leased + delayed;
+    }
+
+    /**
+     * The largest groups of a queue: those with the most {@link #items} first, and then by name. A group with overrides is listed
+     * also while it has no item.
+     *
+     * @param more whether further groups were left out
+     */
+    public record Page(List<GroupInfo> groups, boolean more) {
+        public Page {
+            groups = List.copyOf(groups);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package org.ftqueue.wire.queue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.ftqueue.api.GroupInfo;
+import org.ftqueue.api.GroupOverrides;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.Rate;
+import org.ftqueue.wire.QueueFields;
+import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.WireReader;
+import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.OptionRow.Kind;
+
+/** Encodes and decodes the overrides and the list of groups. Each decoder throws {@link WireException} for other bytes. */
+public final class GroupCodec {
+    private static final OptionRow MAX_LEASED =
+            OptionRow.of(1, Level.FIFTH, "maxLeased", "max leased", Kind.COUNT).atMost(QueueCommand.MAX_UNREADY);
+    private static final OptionRow RATE = OptionRow.of(2, Level.FIFTH, "rate", "rate", Kind.RATE);
+    private static final OptionRow PRIORITY =
+            OptionRow.of(3, Level.FIFTH, "priority", "priority", Kind.COUNT).atMost(Integer.MAX_VALUE);
+
+    /** In the order of their codes, from 1 on. */
+    private static final List<GroupInfo.Limit> LIMITS = List.of(GroupInfo.Limit.MAX_LEASED, GroupInfo.Limit.RATE);
+
+    private GroupCodec() {}
+
+    /** Writes overrides as tagged fields, and returns {@code out}. */
+    public static WireWriter overrides(WireWriter out, GroupOverrides overrides) {
+        overrides.maxLeased().ifPresent(most -> Tags.put(out, MAX_LEASED.tag(), most));
+        overrides.rate().ifPresent(rate -> Tags.put(out, RATE.tag(), RATE.kind(), rate));
+        overrides.priority().ifPresent(priority -> Tags.put(out, PRIORITY.tag(), priority));
+        return Tags.end(out);
+    }
+
+    /** Reads the overrides of a command or a snapshot. */
+    public static GroupOverrides overrides(WireReader in) {
+        return overrides(Tags.ofCommand(in, PRIORITY.tag()));
+    }
+
+    private static GroupOverrides overrides(Tags tags) {
+        return new GroupOverrides(
+                tags.smallNumber(MAX_LEASED), tags.value(RATE, Rate.class), tags.smallNumber(PRIORITY));
+    }
+
+    static String text(GroupOverrides overrides) {
+        List<String> parts = new ArrayList<>();
+        overrides.maxLeased().ifPresent(most -> parts.add(MAX_LEASED.title() + " " + most));
+        overrides.rate().ifPresent(rate -> parts.add(RATE.title() + " " + rate));
+        overrides.priority().ifPresent(priority -> parts.add(PRIORITY.title() + " " + priority));
+        return String.join("; ", parts);
+    }
+
+    /** Returns the reply of {@link GroupOps#LIST_GROUPS}. */
+    public static byte[] page(GroupInfo.Page page) {
+        WireWriter out = new WireWriter(256).flag(page.more()).u16(page.groups().size());
+        for (GroupInfo group : page.groups()) {
+            QueueFields.optionalLabel(out, group.group());
+            out.u64(group.ready()).u64(group.leased()).u64(group.delayed()).u32(group.maxLeased());
+            out.u32(group.rate().count()).u32((int) group.rate().periodMillis());
+            out.u8(group.heldBy().map(limit -> LIMITS.indexOf(limit) + 1).orElse(0));
+            overrides(out, group.overrides());
+        }
+        return out.toByteArray();
+    }
+
+    /** Decodes what {@link #page} returned. */
+    public static GroupInfo.Page decodePage(byte[] reply) {
+        return new WireReader(reply).whole("groups", in -> {
+            boolean more = in.flag("more");
+            return new GroupInfo.Page(in.list(in.u16("group count"), GroupCodec::group), more);
+        });
+    }
+
+    private static GroupInfo group(WireReader in) {
+        Optional<Label> name = QueueFields.optionalLabel(in);
+        long ready = in.count64("ready");
+        long leased = in.count64("leased");
+        long delayed = in.count64("delayed");
+        int maxLeased = in.count32("max leased", QueueCommand.MAX_UNREADY);
+        Rate rate = Tags.rate(in);
+        int heldBy = in.u8("held by");
+        if (heldBy > LIMITS.size()) {
+            throw new WireException("held by is " + heldBy + ", 0 to " + LIMITS.size() + " is allowed");
+        }
+        return new GroupInfo(
+                name,
+                ready,
+                leased,
+                delayed,
+                maxLeased,
+                rate,
+                overrides(Tags.ofReply(in, PRIORITY.tag())),
+                heldBy == 0 ? Optional.empty() : Optional.of(LIMITS.get(heldBy - 1)));
+    }
+}

@@ -1,0 +1,53 @@
+package org.ftqueue.wire.queue;
+
+import static org.ftqueue.api.Level.FIFTH;
+import static org.ftqueue.wire.QueueFields.label;
+import static org.ftqueue.wire.QueueFields.optionalLabel;
+import static org.ftqueue.wire.QueueFields.ref;
+
+import org.ftqueue.api.GroupInfo;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueCommand.SetGroup;
+import org.ftqueue.api.QueueCommand.UnsetGroup;
+import org.ftqueue.api.QueueRef;
+
+/** The operations on the groups of a fair queue. Thread-safe. */
+public final class GroupOps {
+    static final Rows ROWS = new Rows();
+
+    /** About the heap of the overrides of one group, without its name. */
+    private static final int OVERRIDE_BYTES = 200;
+
+    public static final Op<SetGroup, Void> SET_GROUP = ROWS.command(
+            new Op.Id(0x25, "set-group", FIFTH),
+            SetGroup.class,
+            (out, set) -> GroupCodec.overrides(
+                    ref(out, set.queue()).bytes8(set.group().utf8()), set.overrides()),
+            in -> new SetGroup(ref(in), label(in), GroupCodec.overrides(in)),
+            Rows.NOTHING,
+            set -> Growth.adds(set.queue(), OVERRIDE_BYTES, 0, 0, OVERRIDE_BYTES),
+            (set, payload) -> text(set.queue(), set.group(), payload) + ": " + GroupCodec.text(set.overrides()));
+
+    public static final Op<UnsetGroup, Long> UNSET_GROUP = ROWS.command(
+            new Op.Id(0x26, "unset-group", FIFTH),
+            UnsetGroup.class,
+            (out, unset) -> ref(out, unset.queue()).bytes8(unset.group().utf8()),
+            in -> new UnsetGroup(ref(in), label(in)),
+            Rows.NUMBER,
+            Growth.always(Growth.Kind.CLEARS, 0),
+            (unset, payload) -> text(unset.queue(), unset.group(), payload));
+
+    public static final Op<Query.ListGroups, GroupInfo.Page> LIST_GROUPS = ROWS.query(
+            new Op.Id(0x52, "groups", FIFTH),
+            Query.ListGroups.class,
+            (out, list) -> optionalLabel(ref(out, list.queue()).u16(list.count()), list.only()),
+            in -> new Query.ListGroups(ref(in), in.u16("count"), optionalLabel(in)),
+            GroupCodec::decodePage);
+
+    private GroupOps() {}
+
+    private static String text(QueueRef queue, Label group, boolean payload) {
+        return queue + (payload ? ", group '" + group + "'" : "");
+    }
+}

@@ -1,0 +1,87 @@
+package org.ftqueue.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.ftqueue.api.Fairness;
+import org.ftqueue.api.GroupInfo;
+import org.ftqueue.api.GroupOverrides;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Rate;
+import org.ftqueue.wire.queue.GroupCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
+import org.junit.jupiter.api.Test;
+
+/** The golden bytes of fair queues. {@link GoldenQueueTest} checks the requests. */
+class GoldenGroupsTest {
+    private static final QueueRef QUEUE = QueueRef.of(1);
+    private static final Label ACME = Label.of("acme");
+    private static final Rate RATE = Rate.perSecond(10);
+    private static final GroupOverrides TWO = GroupOverrides.NONE.withMaxLeased(2);
+
+    static Map<String, QueueCommand> commands() {
+        return Map.of(
+                "command-configure-fair",
+                QueueCommand.Configure.fairness(
+                        QUEUE,
+                        Fairness.Change.NONE
+                                .withFair(true)
+                                .withGroupMaxLeased(5)
+                                .withGroupRate(RATE)
+                                .withGroupMaxItems(1_000)),
+                "command-set-group",
+                new QueueCommand.SetGroup(QUEUE, ACME, TWO.withRate(RATE).withPriority(1)),
+                "command-unset-group",
+                new QueueCommand.UnsetGroup(QUEUE, ACME));
+    }
+
+    static Map<String, Query> queries() {
+        return Map.of("query-groups", new Query.ListGroups(QUEUE, 20, Optional.empty()));
+    }
+
+    @Test
+    void groups() {
+        GroupInfo held =
+                new GroupInfo(Optional.of(ACME), 7, 2, 1, 2, RATE, TWO, Optional.of(GroupInfo.Limit.MAX_LEASED));
+        GroupInfo free = new GroupInfo(Optional.empty(), 3, 0, 0, 5, RATE, GroupOverrides.NONE, Optional.empty());
+        Golden.assertGolden(
+                "reply-groups",
+                new GroupInfo.Page(List.of(held, free), true),
+                GroupCodec::page,
+                GroupCodec::decodePage);
+    }
+
+    @Test
+    void description() {
+        byte[] golden = Golden.bytes("reply-description-fair");
+        QueueDetails queue = QueueReplies.decodeDescription(golden);
+        assertThat(queue.settings().fairness()).isEqualTo(new Fairness(true, 5, RATE, 1_000));
+        assertThat(queue.groups()).isEqualTo(2);
+        assertThat(QueueReplies.description(queue)).isEqualTo(golden);
+    }
+
+    @Test
+    void atLevelFourTheSettingsAreMalformedInTheWordsOfThatRelease() {
+        assertThatThrownBy(() -> QueueOps.decodeCommand(Golden.bytes("command-configure-fair"), Level.FOURTH))
+                .hasMessage("tag 8 is unknown; 1 to 7 are allowed");
+    }
+
+    @Test
+    void aBadPriorityGetsOneLineAlsoFromTheWire() {
+        byte[] command = Golden.bytes("command-set-group");
+        command[command.length - 2] = 6;
+        assertThatThrownBy(() -> QueueOps.decodeCommand(command))
+                .isInstanceOf(WireException.class)
+                .hasMessage("a priority is 1 (first) to 5 (last), not 6");
+        assertThatThrownBy(() -> TWO.withPriority(0)).hasMessage("a priority is 1 (first) to 5 (last), not 0");
+    }
+}

@@ -1,0 +1,97 @@
+package org.ftqueue.statemachine.queue.items;
+
+import org.ftqueue.api.Label;
+import org.ftqueue.statemachine.machine.HeapSize;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One group of a fair queue. All but its ticket and its pace follows from its items. Immutable.
+ *
+ * @param name      null for the items without a group
+ * @param ready     the numbers of its ready {@link TrackedItems}
+ * @param firstPart the lowest number in its {@linkplain Groups#parts parts on disk}, or {@link StoredItem#NO_NUMBER}
+ * @param unready   how many items are leased or delayed
+ * @param ticket    orders the beginnings of the waits of all groups. A wait begins with a delivery, or with the first ready item
+ */
+public record FairGroup(
+        @Nullable Label name,
+        PackedRows ready,
+        long firstPart,
+        long partItems,
+        int unready,
+        int leased,
+        long ticket,
+        Pace pace) {
+    /** The record and its place by name. */
+    private static final long OBJECT_BYTES = 56 + HeapSize.TREE_NODE;
+
+    private static final long PACE_BYTES = 32;
+
+    /** What {@link #ready} takes with its first number. */
+    private static final long FIRST_NUMBER_BYTES = 104;
+
+    /** About what it takes for each further number, with its share of the nodes. */
+    private static final long NUMBER_BYTES = 8;
+
+    /** Returns a group without items. */
+    static FairGroup named(@Nullable Label name) {
+        return new FairGroup(name, PackedRows.empty(), StoredItem.NO_NUMBER, 0, 0, 0, 0, Pace.FREE);
+    }
+
+    public long readyCount() {
+        return ready.size + partItems;
+    }
+
+    public long itemCount() {
+        return readyCount() + unready;
+    }
+
+    /** Returns the lowest number of a ready item, or {@link StoredItem#NO_NUMBER}. */
+    public long first() {
+        return Math.min(ready.first, firstPart);
+    }
+
+    /** Returns the lowest number of a ready tracked item above this one, or {@link StoredItem#NO_NUMBER}. */
+    public long trackedAfter(long number) {
+        return ready.ceiling(number + 1);
+    }
+
+    /** Returns whether it has used up its rate, and waits for its timer. */
+    public boolean isPaced() {
+        return pace.wakeAtNanos() != Deadline.NEVER;
+    }
+
+    /** Returns whether nothing would be lost if it were forgotten. */
+    boolean isBlank() {
+        return itemCount() == 0 && pace.equals(Pace.FREE);
+    }
+
+    /** Returns it with one more item for the sign 1, and without that item for -1. */
+    FairGroup with(StoredItem item, Standing standing, int sign) {
+        if (standing == Standing.UNREADY) {
+            int leases = item.leaseHolds() ? sign : 0;
+            return new FairGroup(name, ready, firstPart, partItems, unready + sign, leased + leases, ticket, pace);
+        }
+        PackedRows numbers = sign > 0 ? ready.plus(Row.of(item.number())) : ready.minus(item.number());
+        return new FairGroup(name, numbers, firstPart, partItems, unready, leased, ticket, pace);
+    }
+
+    FairGroup withParts(long first, long moreItems) {
+        return new FairGroup(name, ready, first, partItems + moreItems, unready, leased, ticket, pace);
+    }
+
+    FairGroup withTurn(long nextTicket, Pace nextPace) {
+        return new FairGroup(name, ready, firstPart, partItems, unready, leased, nextTicket, nextPace);
+    }
+
+    /** Returns the bytes of heap that it takes, without its place in a line of {@link Turns}. */
+    long heldBytes() {
+        return OBJECT_BYTES + Group.heldBytes(name) + ready.heldBytes() + (pace.equals(Pace.FREE) ? 0 : PACE_BYTES);
+    }
+
+    /** Returns the bytes of heap that it gains when all its items have become ready. */
+    long reservedBytes() {
+        return unready * NUMBER_BYTES + (unready > 0 && ready.size == 0 ? FIRST_NUMBER_BYTES : 0);
+    }
+}

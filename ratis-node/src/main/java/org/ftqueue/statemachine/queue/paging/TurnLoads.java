@@ -1,0 +1,111 @@
+package org.ftqueue.statemachine.queue.paging;
+
+import java.util.Iterator;
+import java.util.Map;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.ordering.Backlog;
+import org.ftqueue.statemachine.queue.delivery.ReadyItems;
+import org.ftqueue.statemachine.queue.delivery.TurnsAhead;
+import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.Standing;
+import org.ftqueue.statemachine.queue.items.Turns;
+import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+
+/** Chooses which items of one frozen fair queue come back from disk. Used once. */
+final class TurnLoads {
+    /** The oldest items that one load brings for an SQS task. */
+    private static final int ITEMS_OF_TASK = 1_024;
+
+    /** A group whose jobs are the fastest gets several turns in a row, which the walk over all groups does not predict. */
+    private static final int ITEMS_OF_AWAITED_GROUP = 16;
+
+    private final QueueView queue;
+    private final Turns turns;
+    private final Loads loads;
+    private final GroupLoads ofGroups;
+    private final long aheadBytes;
+
+    TurnLoads(QueueView queue, Turns turns, Loads loads, long aheadBytes) {
+        this.queue = queue;
+        this.turns = turns;
+        this.loads = loads;
+        this.aheadBytes = aheadBytes;
+        this.ofGroups = new GroupLoads(queue, loads, aheadBytes);
+    }
+
+    /** Adds what a request waits for, and what consumers will get next. */
+    void add(Backlog.Want want, Moment now) {
+        long oldest = queue.tracked().lowestReadyNumber();
+        if (want.count() == Backlog.Want.OF_TASK) {
+            addAwaited(oldest, ITEMS_OF_TASK);
+            addOldest(oldest, ITEMS_OF_TASK);
+            return;
+        } else if (want.isUrgent()) {
+            int ofEach = 1 + want.count() / Math.max(1, turns.count(Turns.Line.TURN));
+            addAwaited(want.place(), want.place() == oldest ? want.count() : ofEach);
+            addAwaited(queue.tracked().nextInTurn(), ofEach);
+            addWalk(TurnsAhead.ofFirstPriority(turns), want.count(), ofEach);
+            if (want.place() == oldest) {
+                // The request may be a move.
+                addOldest(oldest, want.count());
+            }
+            StoredItem awaited = queue.tracked().get(want.place());
+            if (awaited != null) {
+                addWalk(TurnsAhead.of(turns.get(awaited.extras().group())), ITEMS_OF_AWAITED_GROUP, 1);
+            }
+        }
+        Upcoming near = Upcoming.withParts(queue, now, aheadBytes, Upcoming.Reach.NEAR);
+        if (want.isUrgent() || near.items().stream().anyMatch(StoredItem::isOnDisk)) {
+            Upcoming.of(queue, now, aheadBytes, Upcoming.Reach.LOADED).forEach(loads::addAhead);
+        }
+        ofGroups.addAhead(near.parts().iterator());
+    }
+
+    /** Adds the item that is in the missing chunk, to try that again. */
+    void addMissing() {
+        long next = queue.tracked().nextInTurn();
+        addAwaited(ReadyItems.isMissing(queue, next) ? next : queue.tracked().lowestReadyNumber(), 1);
+    }
+
+    /** Adds the item with this number if it is on disk; of a part, so many items. */
+    private void addAwaited(long number, int ofPart) {
+        StoredItem item = queue.tracked().get(number);
+        if (item != null) {
+            loads.addBody(item);
+        } else {
+            ofGroups.addNeeded(number, ofPart);
+        }
+    }
+
+    private void addWalk(Iterator<Long> numbers, int count, int ofPart) {
+        for (int left = count; left > 0 && hasSpace() && numbers.hasNext(); left--) {
+            long number = numbers.next();
+            StoredItem item = queue.tracked().get(number);
+            if (item != null) {
+                loads.addAhead(item);
+            } else if (!ReadyItems.isMissing(queue, number)) {
+                ofGroups.addNeeded(number, ofPart);
+            }
+        }
+    }
+
+    /** Adds the indexed ones among so many items from this number on, up to the next part. */
+    private void addOldest(long number, int count) {
+        Map.Entry<Long, ColdPart> part = queue.groups().parts().ceilingEntry(number);
+        long end = part == null ? StoredItem.NO_NUMBER : part.getKey();
+        Iterator<StoredItem> items = queue.tracked().from(Standing.HELD_BACK, number);
+        for (int left = count; left > 0 && hasSpace() && items.hasNext(); left--) {
+            StoredItem item = items.next();
+            if (item.number() > end) {
+                return;
+            }
+            loads.addAhead(item);
+        }
+    }
+
+    /** A reply carries no more. */
+    private boolean hasSpace() {
+        return loads.bytes() < QueueCommand.MAX_BATCH_BYTES;
+    }
+}

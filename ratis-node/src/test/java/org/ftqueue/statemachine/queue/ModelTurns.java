@@ -1,0 +1,183 @@
+package org.ftqueue.statemachine.queue;
+
+import static org.ftqueue.statemachine.queue.ModelQueue.BUCKET_NANOS;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.ftqueue.api.GroupInfo;
+import org.ftqueue.api.GroupOverrides;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.Rate;
+
+/** The groups of a fair {@link ModelQueue}. Leases and items are counted anew for each decision; an empty name is that of no group. */
+final class ModelTurns {
+    final Map<Label, GroupOverrides> overrides = new HashMap<>();
+    private final ModelQueue queue;
+
+    /** The groups that have ready items, the one with the longest wait first. */
+    private final Set<Optional<Label>> waiting = new LinkedHashSet<>();
+
+    /** When the token bucket of a group is full again. A delivery needs a bucket that is not in debt. */
+    private final Map<Optional<Label>, Long> fullAtNanos = new HashMap<>();
+
+    ModelTurns(ModelQueue queue) {
+        this.queue = queue;
+    }
+
+    void copyFrom(ModelTurns other) {
+        overrides.putAll(other.overrides);
+        waiting.addAll(other.waiting);
+        fullAtNanos.putAll(other.fullAtNanos);
+    }
+
+    private GroupOverrides own(Optional<Label> group) {
+        return group.map(overrides::get).orElse(GroupOverrides.NONE);
+    }
+
+    private int maxLeased(Optional<Label> group) {
+        return own(group).maxLeased().orElse(queue.settings.fairness().groupMaxLeased());
+    }
+
+    private Rate rate(Optional<Label> group) {
+        return own(group).rate().orElse(queue.settings.fairness().groupRate());
+    }
+
+    private long spacingNanos(Optional<Label> group) {
+        Rate rate = rate(group);
+        return rate.limits() ? (long) Math.ceil(rate.periodMillis() * 1e6 / rate.count()) : 0;
+    }
+
+    private boolean isInDebt(Optional<Label> group, long nowNanos) {
+        return fullAtNanos.getOrDefault(group, 0L) - nowNanos > BUCKET_NANOS;
+    }
+
+    private boolean isFull(Optional<Label> group, long leased) {
+        return maxLeased(group) > 0 && leased >= maxLeased(group);
+    }
+
+    boolean isFull(Optional<Label> group) {
+        return isFull(group, count(group, ItemState.LEASED));
+    }
+
+    private long count(Optional<Label> group, ItemState state) {
+        return queue.items.stream()
+                .filter(item -> item.state == state && item.group.equals(group))
+                .count();
+    }
+
+    /** Returns whether a push may add so many items to a group. */
+    boolean admits(Optional<Label> group, int added) {
+        long most = queue.settings.fairness().groupMaxItems();
+        return most == 0
+                || queue.items.stream().filter(item -> item.group.equals(group)).count() + added <= most;
+    }
+
+    // ---- turns
+
+    /** Must follow each event that can give a group its first ready item, or take its last one. */
+    void noteWaits() {
+        if (queue.isFair()) {
+            Set<Optional<Label>> ready =
+                    queue.ready().stream().map(item -> item.group).collect(Collectors.toCollection(LinkedHashSet::new));
+            waiting.retainAll(ready);
+            waiting.addAll(ready);
+        }
+    }
+
+    /** Returns at most so many items in the order in which they would be delivered now. */
+    List<ModelItem> next(long nowNanos, boolean leasing, long most) {
+        ModelTurns trial = new ModelTurns(queue);
+        trial.copyFrom(this);
+        Map<Optional<Label>, Deque<ModelItem>> ready = new HashMap<>();
+        Map<Optional<Label>, Long> leased = new HashMap<>();
+        for (ModelItem item : queue.items) {
+            leased.merge(item.group, item.state == ItemState.LEASED ? 1L : 0L, Long::sum);
+            if (item.state == ItemState.READY) {
+                ready.computeIfAbsent(item.group, group -> new ArrayDeque<>()).add(item);
+            }
+        }
+        List<ModelItem> items = new ArrayList<>();
+        while (items.size() < most) {
+            // Of equal groups, min returns the first.
+            Optional<Optional<Label>> first = trial.waiting.stream()
+                    .filter(group -> !ready.get(group).isEmpty())
+                    .filter(group -> !isFull(group, leased.get(group)) && !trial.isInDebt(group, nowNanos))
+                    .min(Comparator.<Optional<Label>>comparingInt(
+                                    group -> own(group).priority().orElse(3))
+                            .thenComparing(leased::get));
+            if (first.isEmpty()) {
+                break;
+            }
+            items.add(ready.get(first.get()).remove());
+            leased.merge(first.get(), leasing ? 1L : 0L, Long::sum);
+            trial.delivered(first.get(), nowNanos);
+        }
+        return items;
+    }
+
+    void delivered(Optional<Label> group, long nowNanos) {
+        waiting.remove(group);
+        waiting.add(group);
+        fullAtNanos.put(group, Math.max(fullAtNanos.getOrDefault(group, 0L), nowNanos) + spacingNanos(group));
+    }
+
+    /** A debt is at most one delivery of the new rate, and none without a rate. */
+    void limitsChanged(long nowNanos) {
+        fullAtNanos.replaceAll((group, nanos) -> !isInDebt(group, nowNanos)
+                ? nanos
+                : rate(group).limits() ? Math.min(nanos, nowNanos + BUCKET_NANOS + spacingNanos(group)) : 0);
+    }
+
+    void forgetPaces() {
+        fullAtNanos.clear();
+    }
+
+    // ---- listing
+
+    long groupsWithItems() {
+        return queue.isFair()
+                ? queue.items.stream().map(item -> item.group).distinct().count()
+                : 0;
+    }
+
+    GroupInfo.Page list(Query.ListGroups list, long nowNanos) {
+        Map<Optional<Label>, GroupInfo> all = new LinkedHashMap<>();
+        queue.items.forEach(item -> all.computeIfAbsent(item.group, group -> info(group, nowNanos)));
+        overrides.keySet().forEach(name -> all.computeIfAbsent(Optional.of(name), group -> info(group, nowNanos)));
+        List<GroupInfo> sorted = all.values().stream()
+                .filter(info -> list.only().isEmpty() || info.group().equals(list.only()))
+                .sorted(Comparator.<GroupInfo>comparingLong(info -> -info.items())
+                        .thenComparing(
+                                info -> info.group().orElse(null), Comparator.nullsFirst(Comparator.naturalOrder())))
+                .toList();
+        return new GroupInfo.Page(sorted.stream().limit(list.count()).toList(), sorted.size() > list.count());
+    }
+
+    private GroupInfo info(Optional<Label> group, long nowNanos) {
+        long ready = count(group, ItemState.READY);
+        Optional<GroupInfo.Limit> limit = isFull(group)
+                ? Optional.of(GroupInfo.Limit.MAX_LEASED)
+                : isInDebt(group, nowNanos) ? Optional.of(GroupInfo.Limit.RATE) : Optional.empty();
+        return new GroupInfo(
+                group,
+                ready,
+                count(group, ItemState.LEASED),
+                count(group, ItemState.DELAYED),
+                maxLeased(group),
+                rate(group),
+                own(group),
+                limit.filter(reached -> ready > 0));
+    }
+}
