@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.DivisionProperties;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.TimeDuration;
+import org.ftqueue.env.Clock;
 
 /**
  * Gives Ratis longer timeouts for the rounds of an election, by {@link ElectionPace}. Ratis 3.3.0 reads them from a private field at each
@@ -42,6 +43,7 @@ public final class CandidateTimeouts implements DivisionProperties {
         if (!division.getInfo().isCandidate() || !ElectionThreads.runsElection(Thread.currentThread())) {
             return configured.minRpcTimeout();
         }
+        pace.roundBegins(division.getInfo().getCurrentTerm(), Clock.system().monotonicNanos());
         long extra = pace.extraMillis();
         EXTRA_MILLIS.set(extra);
         return configured.minRpcTimeout().add(extra, TimeUnit.MILLISECONDS);

@@ -1,6 +1,7 @@
 package org.ftqueue.ordering.raft.rpc;
 
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.ratis.conf.Parameters;
 
@@ -19,6 +20,9 @@ public final class ElectionPace {
     /** Shorter fsyncs fit into the shortest default timeout. */
     private static final long NEGLIGIBLE_FSYNC_MILLIS = 50;
 
+    /** A busy machine can need half as long to store a vote on a fast disk. */
+    private static final long SLOW_VOTE_MILLIS = 150;
+
     private static final long MOST_MILLIS = 60_000;
     private static final long STEP_MILLIS = 2_000;
 
@@ -27,6 +31,11 @@ public final class ElectionPace {
 
     private final LongSupplier fsyncMillis;
     private volatile long backoffMillis;
+
+    /** The term in which this node last got a pre-vote, and when; -1 once that is used. Guarded by this. */
+    private long preVoteTerm = -1;
+
+    private long preVoteNanos;
 
     /** {@code fsyncMillis} returns how long an fsync takes on this node; any thread calls it, and it must not block. */
     public ElectionPace(LongSupplier fsyncMillis) {
@@ -47,6 +56,26 @@ public final class ElectionPace {
         long fsync = fsyncMillis.getAsLong();
         long forOwnDisk = fsync < NEGLIGIBLE_FSYNC_MILLIS ? 0 : Math.min(FSYNCS * fsync, MOST_MILLIS);
         return Math.max(forOwnDisk, backoffMillis);
+    }
+
+    /** Records that another node would vote for this one in the term after this. */
+    synchronized void gotPreVote(long term, long nowNanos) {
+        preVoteTerm = term;
+        preVoteNanos = nowNanos;
+    }
+
+    /**
+     * Records that this node begins to wait for answers. After a pre-vote it has stored its own vote meanwhile, which shows a disk that
+     * has become slow too recently to be measured.
+     */
+    synchronized void roundBegins(long term, long nowNanos) {
+        if (preVoteTerm >= 0 && term == preVoteTerm + 1) {
+            long storingMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos - preVoteNanos);
+            if (storingMillis >= SLOW_VOTE_MILLIS) {
+                backoffMillis = Math.max(backoffMillis, Math.min(FSYNCS * storingMillis, MOST_BACKOFF_MILLIS));
+            }
+            preVoteTerm = -1;
+        }
     }
 
     /** Records an election of this node that timed out before a majority had answered. */

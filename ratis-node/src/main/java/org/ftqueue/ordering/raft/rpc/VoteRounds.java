@@ -19,6 +19,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.Timestamp;
+import org.ftqueue.env.Clock;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.observe.EventLog;
 
@@ -67,7 +68,11 @@ final class VoteRounds implements PeerCalls {
             if (votesBeingStored.get() > 0) {
                 throw new IOException(server.getId() + " is storing its vote for another node");
             }
-            return await(division, request, call);
+            RequestVoteReplyProto reply = await(division, request, call);
+            if (reply.getServerReply().getSuccess()) {
+                pace.gotPreVote(request.getCandidateTerm(), Clock.system().monotonicNanos());
+            }
+            return reply;
         }
         Round round = join(request.getCandidateTerm());
         boolean answered = false;

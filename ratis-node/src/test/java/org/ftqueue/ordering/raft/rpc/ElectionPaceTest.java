@@ -27,4 +27,23 @@ class ElectionPaceTest {
         pace.elected();
         assertThat(pace.extraMillis()).isZero();
     }
+
+    @Test
+    void aSlowOwnVoteLengthensItsElectionBeforeAnyFsyncIsMeasured() {
+        ElectionPace fresh = new ElectionPace(() -> 1);
+        fresh.gotPreVote(3, 0);
+        fresh.roundBegins(3, 500_000_000);
+        assertThat(fresh.extraMillis()).as("another round of pre-votes").isZero();
+
+        fresh.gotPreVote(3, 0);
+        fresh.roundBegins(4, 20_000_000);
+        fresh.roundBegins(4, 900_000_000);
+        assertThat(fresh.extraMillis()).as("a fast vote").isZero();
+
+        fresh.gotPreVote(4, 0);
+        fresh.roundBegins(5, 300_000_000);
+        assertThat(fresh.extraMillis()).isEqualTo(1_200);
+        fresh.elected();
+        assertThat(fresh.extraMillis()).isZero();
+    }
 }
