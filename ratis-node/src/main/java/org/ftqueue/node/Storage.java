@@ -78,8 +78,11 @@ public final class Storage implements AutoCloseable {
      */
     void prepare(EventLog events) throws IOException {
         if (ForgottenMark.isIn(directory)) {
-            throw new NodeStartException(
-                    "node " + identity.id() + " does not start: " + ForgottenMark.explanation(directory));
+            if (StoppedLog.of(data.resolve("raft"), identity.group()).forgotten()) {
+                throw new NodeStartException(
+                        "node " + identity.id() + " does not start: " + ForgottenMark.explanation(directory));
+            }
+            ForgottenMark.delete(directory);
         }
         FileAccess.closeToOthers(data);
         for (CrashLeftover leftover : examineOrRefuse().remains()) {

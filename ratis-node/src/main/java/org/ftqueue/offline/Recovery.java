@@ -27,7 +27,6 @@ import org.ftqueue.node.RecoveryLeftovers;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.ordering.raft.StoppedLog;
-import org.ftqueue.ordering.raft.disk.ForgottenMark;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.ordering.raft.disk.StorageVerifier;
 import org.ftqueue.statemachine.Replica;
@@ -60,7 +59,7 @@ public final class Recovery implements AutoCloseable {
             Optional<String> damage) {
         /** Returns whether its node has exited because the others had forgotten entries that it had applied. */
         public boolean hasForgottenEntries() {
-            return ForgottenMark.isIn(log.directory());
+            return log.forgotten();
         }
     }
 

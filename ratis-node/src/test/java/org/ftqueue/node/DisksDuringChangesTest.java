@@ -21,6 +21,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.offline.Recovery;
 import org.ftqueue.ordering.raft.HangingDisk;
+import org.ftqueue.ordering.raft.StoppedLog;
 import org.ftqueue.ordering.raft.disk.ForgottenMark;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.junit.jupiter.api.Test;
@@ -134,7 +135,8 @@ class DisksDuringChangesTest {
             cluster.stop(N3);
             cluster.offerTo(N1);
             cluster.running().forEach(cluster::stop);
-            ForgottenMark.write(RaftDirectory.of(directory(N3).resolve("raft"), members.group()));
+            StoppedLog log = StoppedLog.of(directory(N3).resolve("raft"), members.group());
+            ForgottenMark.write(log.directory(), log.term(), log.index());
 
             assertThatThrownBy(() -> cluster.restart(N3))
                     .isInstanceOf(NodeStartException.class)
@@ -147,6 +149,20 @@ class DisksDuringChangesTest {
 
             cluster.restart(N3);
             await("the item", () -> cluster.status(N3).items() == 1);
+        }
+    }
+
+    @Test
+    void theMarkEndsWhenAnOlderReleaseHasContinuedTheLog() throws Exception {
+        try (ChangingCluster cluster = new ChangingCluster(data, false)) {
+            Membership members = cluster.found(1);
+            cluster.stop(N1);
+            StoppedLog log = StoppedLog.of(directory(N1).resolve("raft"), members.group());
+            ForgottenMark.write(log.directory(), log.term(), log.index() - 1);
+
+            cluster.restart(N1);
+
+            assertThat(ForgottenMark.isIn(log.directory())).isFalse();
         }
     }
 

@@ -14,6 +14,7 @@ import org.ftqueue.config.RaftConfig;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.raft.disk.DamagedTail;
+import org.ftqueue.ordering.raft.disk.ForgottenMark;
 import org.ftqueue.ordering.raft.disk.LogReader;
 import org.ftqueue.ordering.raft.disk.LogRecord;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
@@ -29,6 +30,7 @@ import org.ftqueue.wire.LogEntryCodec;
  * @param committedIndex up to here the node knows that a majority had the entries; it may have been more
  * @param group          who belonged to the group last, as far as the node knows
  * @param tail           a damaged end of the log, which is left out
+ * @param forgotten      whether its node has exited because the others had forgotten entries of this log
  */
 public record StoppedLog(
         RaftDirectory directory,
@@ -36,7 +38,8 @@ public record StoppedLog(
         long index,
         long committedIndex,
         Electorate group,
-        Optional<DamagedTail> tail) {
+        Optional<DamagedTail> tail,
+        boolean forgotten) {
     /** Returns the members, with those that an unfinished change adds or removes. */
     public List<Member> members() {
         return group.all();
@@ -67,7 +70,8 @@ public record StoppedLog(
                 ending.index,
                 ending.committed,
                 Electorate.read(directory, ending.members),
-                tail);
+                tail,
+                ForgottenMark.holdsFor(directory, ending.term, ending.index));
     }
 
     /**

@@ -182,7 +182,9 @@ class OldImageTest {
                 .contains("'ftq recover " + data.resolve(keeper.value()) + " --apply'");
         assertThat(cluster.halted).isEmpty();
         assertThat(end(directory)).isEqualTo(before);
-        assertThat(ForgottenMark.isIn(directory)).isTrue();
+        assertThat(ForgottenMark.holdsFor(directory, before.getTerm(), before.getIndex()))
+                .isTrue();
+        assertThat(ForgottenMark.holdsFor(directory, before.getTerm() + 1, 0)).isFalse();
     }
 
     private static TermIndex end(RaftDirectory directory) throws IOException {

@@ -147,7 +147,9 @@ public final class ForkGuard {
             RaftDirectory directory = new RaftDirectory(
                     division.getRaftStorage().getStorageDir().getRoot().toPath());
             try {
-                ForgottenMark.write(directory);
+                TermIndex end = Optional.ofNullable(division.getRaftLog().getLastEntryTermIndex())
+                        .orElseGet(division.getStateMachine()::getLastAppliedTermIndex);
+                ForgottenMark.write(directory, end.getTerm(), end.getIndex());
             } catch (IOException full) {
                 // The next start finds the same contradiction, and halts again.
             }
