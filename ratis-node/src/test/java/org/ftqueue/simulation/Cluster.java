@@ -212,6 +212,11 @@ final class Cluster {
             }
 
             @Override
+            public long fsyncMillis() {
+                return TimeUnit.NANOSECONDS.toMillis(slowNanos);
+            }
+
+            @Override
             public MajoritySpace followers() {
                 return spaceOfFollowers(node);
             }

@@ -3,6 +3,7 @@ package org.ftqueue.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -16,6 +17,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.statemachine.Rig;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many consumers share a backlog on disk, with next to no read-ahead, while each entry takes long. Waits are counted in entries. */
 class SlowLogTest {
@@ -26,6 +28,9 @@ class SlowLogTest {
 
     /** A request waits for the entry in flight and its own, twice, and may have to let another load end in between. */
     private static final int MOST_ENTRIES = 6;
+
+    /** With fsyncs of 400 ms, an election leaves so much of the ten seconds in which requests must be answered. */
+    private static final int MOST_ENTRIES_BESIDE_PUSHES = 10;
 
     enum Items {
         PLAIN,
@@ -57,6 +62,38 @@ class SlowLogTest {
         assertThat(waits).hasSize(CONSUMERS * ROUNDS).allMatch(wait -> wait / entryMillis <= MOST_ENTRIES);
     }
 
+    /** What is pushed goes to disk at once, so a pop of several items finds new ones there after its load. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void norBesideProducersOfShortQueues(int seed) {
+        fill(Items.PLAIN);
+        Dice dice = new Dice(seed);
+        List<Label> labels = IntStream.range(0, 4).mapToObj(Label::of).toList();
+        List<Client> clients =
+                IntStream.range(0, CONSUMERS).mapToObj(i -> newClient()).toList();
+        labels.forEach(label -> clients.get(0).insist(new QueueCommand.Create(label)));
+        cluster.slowDownEntries(400);
+
+        clients.forEach(client -> pushOrPop(client, labels, dice));
+        world.await(1_000_000, () -> waits.size() >= 2_000);
+
+        assertThat(waits).hasSizeGreaterThanOrEqualTo(2_000).allMatch(wait -> wait / 400 <= MOST_ENTRIES_BESIDE_PUSHES);
+    }
+
+    private void pushOrPop(Client client, List<Label> labels, Dice dice) {
+        long begun = world.millis();
+        QueueRef queue = QueueRef.of(labels.get(dice.below(labels.size())));
+        int count = 1 + dice.below(4);
+        client.send(
+                dice.percent(50)
+                        ? new QueueCommand.Push(queue, Collections.nCopies(count, Item.of("x".repeat(100))))
+                        : new QueueCommand.Pop(queue, count, false),
+                outcome -> {
+                    waits.add(world.millis() - begun);
+                    pushOrPop(client, labels, dice);
+                });
+    }
+
     private void pop(Client consumer, int count, int left) {
         long begun = world.millis();
         consumer.send(new QueueCommand.Pop(JOBS, count, false), outcome -> {
@@ -86,7 +123,7 @@ class SlowLogTest {
         }
         world.pass(10_000);
         assertThat(cluster.foremost().replica.backlog().view().figures().items())
-                .isGreaterThan(380);
+                .isEqualTo(400);
     }
 
     /** Returns a client that has its session. */

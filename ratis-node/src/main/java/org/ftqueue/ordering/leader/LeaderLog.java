@@ -16,6 +16,9 @@ public interface LeaderLog {
     /** Returns the round trip to the nearest majority; 0 if it is not known. Any thread. */
     long roundTripNanos();
 
+    /** Returns how long an fsync takes on this node. Any thread. */
+    long fsyncMillis();
+
     /** Returns what the disks of the followers allow. Any thread. */
     MajoritySpace followers();
 

@@ -90,7 +90,7 @@ public final class LeaderServices {
                 () -> latest != null && BulkEntries.fit(latest),
                 new ReadTurns(output, clock, task -> runtime.afterNanos().accept(task, READ_LOOK_NANOS)),
                 new LoadShedder(clock),
-                new ParkedRequests(clock),
+                new ParkedRequests(clock, log::fsyncMillis),
                 log::submit);
         this.pager = new Pager(
                 state.backlog(),

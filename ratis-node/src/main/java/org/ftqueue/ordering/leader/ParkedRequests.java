@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
@@ -24,15 +25,14 @@ final class ParkedRequests {
     /** Well before a client takes the node for silent, it hears BUSY and asks again by itself. */
     static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
 
-    /** On a slow disk, one attempt can use up that time. A request is then still there when its load comes. */
-    private static final int LEAST_ATTEMPTS = 3;
+    /** On a slow disk a load takes several entries, and a request that asked again would lose its place. The node keeps its clients then. */
+    private static final int PATIENT_FSYNCS = 15;
 
     private static final int MOST_REQUESTS = 10_000;
     private static final long MOST_BYTES = 4 << 20;
 
     /** Stands in for the client's callback from then on, so that the time of the first attempt is kept. */
-    private record Parked(Envelope envelope, Consumer<Outcome> client, long sinceNanos, int attempts)
-            implements Recipient {
+    private record Parked(Envelope envelope, Consumer<Outcome> client, long sinceNanos) implements Recipient {
         @Override
         public boolean waits() {
             return Recipient.waits(client);
@@ -45,6 +45,7 @@ final class ParkedRequests {
     }
 
     private final Clock clock;
+    private final LongSupplier fsyncMillis;
 
     // Guarded by this.
     private List<Parked> parked = new ArrayList<>();
@@ -52,7 +53,8 @@ final class ParkedRequests {
     private long bytes;
     private volatile boolean resumed;
 
-    ParkedRequests(Clock clock) {
+    ParkedRequests(Clock clock, LongSupplier fsyncMillis) {
+        this.fsyncMillis = fsyncMillis;
         this.clock = clock;
     }
 
@@ -67,13 +69,13 @@ final class ParkedRequests {
 
     private synchronized boolean park(Envelope envelope, Consumer<Outcome> answer, boolean notLoaded) {
         long nowNanos = clock.monotonicNanos();
-        Parked request = answer instanceof Parked again
-                ? new Parked(envelope, again.client(), again.sinceNanos(), again.attempts() + 1)
-                : new Parked(envelope, answer, nowNanos, 1);
+        Parked request = answer instanceof Parked again ? again : new Parked(envelope, answer, nowNanos);
+        long patienceNanos =
+                Math.max(PATIENCE_NANOS, TimeUnit.MILLISECONDS.toNanos(PATIENT_FSYNCS * fsyncMillis.getAsLong()));
         // Those that only follow another one leave room for the requests of other sessions.
         int share = notLoaded ? 1 : 2;
         if (!(notLoaded || sessions.contains(envelope.session()))
-                || (nowNanos - request.sinceNanos() >= PATIENCE_NANOS && request.attempts() > LEAST_ATTEMPTS)
+                || nowNanos - request.sinceNanos() >= patienceNanos
                 || parked.size() >= MOST_REQUESTS / share
                 || bytes >= MOST_BYTES / share) {
             return false;

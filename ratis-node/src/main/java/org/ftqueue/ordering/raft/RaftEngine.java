@@ -258,6 +258,11 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         }
 
         @Override
+        public long fsyncMillis() {
+            return progress.disk().fsyncMillis();
+        }
+
+        @Override
         public MajoritySpace followers() {
             return transfers.followers();
         }

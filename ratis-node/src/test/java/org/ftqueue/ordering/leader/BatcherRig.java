@@ -49,7 +49,7 @@ abstract class BatcherRig {
                 () -> bulkFits,
                 new ReadTurns(output, () -> nanos, soon::add),
                 new LoadShedder(() -> nanos),
-                new ParkedRequests(() -> nanos),
+                new ParkedRequests(() -> nanos, () -> 0),
                 batch -> {
                     mostInFlight.accumulateAndGet(inFlight.incrementAndGet(), Math::max);
                     submitted.add(batch);

@@ -165,7 +165,7 @@ class EntryBatcherTest extends BatcherRig {
         Batch batch = take();
         List<Runnable> background = new ArrayList<>();
         batch.later(0, () -> LOST);
-        batch.handOut(background::add, new ParkedRequests(Clock.system()));
+        batch.handOut(background::add, new ParkedRequests(Clock.system(), () -> 0));
         assertThat(slow.isDone()).isFalse();
         background.forEach(Runnable::run);
         assertThat(slow.get(0, TimeUnit.SECONDS)).isSameAs(LOST);

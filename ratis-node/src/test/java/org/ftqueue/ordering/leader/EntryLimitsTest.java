@@ -132,7 +132,7 @@ class EntryLimitsTest extends BatcherRig {
         for (int ordinal = 0; ordinal <= 40; ordinal++) {
             reads.now(ordinal, item);
         }
-        reads.handOut(Runnable::run, new ParkedRequests(Clock.system()));
+        reads.handOut(Runnable::run, new ParkedRequests(Clock.system(), () -> 0));
 
         assertThat(answers.subList(0, 32))
                 .allSatisfy(answer -> assertThat(answer.get()).isSameAs(item));

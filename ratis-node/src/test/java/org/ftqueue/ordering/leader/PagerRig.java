@@ -51,7 +51,7 @@ abstract class PagerRig {
     boolean reported = true;
     final HeapChunks chunks = new HeapChunks();
     final Replica replica = new Replica(Runnable::run, () -> nanos, chunks);
-    private final ParkedRequests parked = new ParkedRequests(() -> nanos);
+    private final ParkedRequests parked = new ParkedRequests(() -> nanos, () -> 0);
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private final ArrayDeque<Submitted> submitted = new ArrayDeque<>();
     PressureGauge gauge;

@@ -43,7 +43,7 @@ public final class PagingLeader {
     boolean diskFull;
 
     private long nanos;
-    private final ParkedRequests parked = new ParkedRequests(() -> nanos);
+    private final ParkedRequests parked = new ParkedRequests(() -> nanos, () -> 0);
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private final ArrayDeque<Submitted> submitted = new ArrayDeque<>();
     private final Pager pager;

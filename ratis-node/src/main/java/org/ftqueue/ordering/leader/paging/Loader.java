@@ -84,7 +84,7 @@ final class Loader {
             return;
         }
         if (nowNanos - windowEndNanos >= 0) {
-            windowEndNanos = nowNanos + WorkingSet.NEEDED_NANOS;
+            windowEndNanos = nowNanos + workingSet.neededNanos();
             windowBytes = 0;
         }
         boolean onlyForRequests = pressure.excessItemBytes() > 0 || pressure.hasReached(Threshold.REWRITES);
@@ -138,6 +138,7 @@ final class Loader {
             thread.order(loaded.commands(), applied -> {
                 flights.remove(flight);
                 use.loads--;
+                workingSet.loadTook(thread.nowNanos() - readNanos);
                 if (urgent) {
                     use.need(load, thread.nowNanos());
                 }

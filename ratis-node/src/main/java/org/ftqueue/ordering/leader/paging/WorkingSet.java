@@ -19,7 +19,7 @@ final class WorkingSet {
     private static final long USED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** What is known of one queue. */
-    static final class Use {
+    final class Use {
         private long usedNanos;
         long retryAtNanos;
         int loads;
@@ -42,7 +42,7 @@ final class WorkingSet {
 
         void need(Backlog.Load load, long nowNanos) {
             loadedNanos = nowNanos;
-            neededUntilNanos = nowNanos + NEEDED_NANOS;
+            neededUntilNanos = nowNanos + neededNanos;
             allNeededUntilNanos = load.searches() ? allNeededUntilNanos : neededUntilNanos;
         }
 
@@ -53,6 +53,18 @@ final class WorkingSet {
 
     /** The least recently used first. */
     private final Map<Integer, Use> uses = new LinkedHashMap<>();
+
+    private long neededNanos = NEEDED_NANOS;
+
+    /** Notes how long a load took through the log. On a slow disk, a request that needs another load takes as long to say so. */
+    void loadTook(long nanos) {
+        neededNanos = Math.max(NEEDED_NANOS, Math.min(2 * nanos, LONGEST_NEEDED_NANOS));
+    }
+
+    /** Returns how long the items stay that were loaded for a request. */
+    long neededNanos() {
+        return neededNanos;
+    }
 
     /** Notes that a request has used the queue. */
     void use(int queueId, long nowNanos) {
@@ -96,7 +108,7 @@ final class WorkingSet {
             Long age = readAges.floor(nowNanos - use.askedNanos);
             if (age != null && age <= LONGEST_NEEDED_NANOS && age >= nowNanos - use.loadedNanos - NEEDED_NANOS) {
                 use.neededUntilNanos =
-                        nowNanos - use.neededUntilNanos < 0 ? nowNanos + NEEDED_NANOS : use.neededUntilNanos;
+                        nowNanos - use.neededUntilNanos < 0 ? nowNanos + neededNanos : use.neededUntilNanos;
                 use.allNeededUntilNanos =
                         nowNanos - use.allNeededUntilNanos < 0 ? use.neededUntilNanos : use.allNeededUntilNanos;
             }

@@ -21,6 +21,8 @@ final class SpillPlan {
     /** Less than this is not worth a reference to a chunk. */
     private static final int LEAST_BYTES = 512;
 
+    private static final int KEPT_TAIL_BYTES = 4_096;
+
     /** Bounds the commands of one round where there are many short queues. */
     private static final int MOST_COMMANDS = 2_048;
 
@@ -61,7 +63,8 @@ final class SpillPlan {
             long tailBytes = tail.size() == 0 ? 0 : tail.heldBytes();
             // These items wait behind chunks anyway, and every snapshot would write them again.
             boolean goesAnyway = ((queue.holdsDone() || !queue.fresh().cold().isEmpty())
-                            && tailBytes >= Math.max(chunkBytes, LEAST_BYTES))
+                            && tailBytes >= Math.max(chunkBytes, LEAST_BYTES)
+                            && !keepsTail(queue, tailBytes))
                     || isLongBlockedRun(queue);
             if (goesAnyway) {
                 addParts(queue, FreshList.TAIL_KEY, tailBytes);
@@ -121,7 +124,13 @@ final class SpillPlan {
             }
             kept = withIt;
         }
-        return partsFrom(queue, FreshList.TAIL_KEY, list.movableBytes() - kept - goneBytes);
+        long tailBytes = list.movableBytes() - kept - goneBytes;
+        return partsFrom(queue, FreshList.TAIL_KEY, keepsTail(queue, tailBytes) ? 0 : tailBytes);
+    }
+
+    /** A request for several items may need a short tail too, and would wait for one load after the other. */
+    private boolean keepsTail(QueueView queue, long tailBytes) {
+        return tailBytes < KEPT_TAIL_BYTES && keepsList.test(queue.id());
     }
 
     private Candidate partsFrom(QueueView queue, long key, long bytes) {
