@@ -23,8 +23,16 @@ public record Fairness(boolean fair, int groupMaxLeased, Rate groupRate, long gr
     /** @throws IllegalArgumentException if a limit is out of range */
     public Fairness {
         Objects.requireNonNull(groupRate, "groupRate");
-        QueueSettings.requireMaxLeased(groupMaxLeased);
+        requireMaxLeased(groupMaxLeased);
         requireMaxItems(groupMaxItems);
+    }
+
+    /** Also for {@link QueueSettings}, which this class must not call: its constant needs {@link #NONE}. */
+    static void requireMaxLeased(int most) {
+        if (most < 0 || most > QueueCommand.MAX_UNREADY) {
+            throw new IllegalArgumentException(
+                    "the limit on leased items is 1 to " + QueueCommand.MAX_UNREADY + ", or 0 for none");
+        }
     }
 
     private static void requireMaxItems(long most) {
@@ -42,7 +50,7 @@ public record Fairness(boolean fair, int groupMaxLeased, Rate groupRate, long gr
 
         /** @throws IllegalArgumentException if a limit is out of range */
         public Change {
-            groupMaxLeased.ifPresent(QueueSettings::requireMaxLeased);
+            groupMaxLeased.ifPresent(Fairness::requireMaxLeased);
             groupMaxItems.ifPresent(Fairness::requireMaxItems);
         }
 

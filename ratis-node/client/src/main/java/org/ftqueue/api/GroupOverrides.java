@@ -29,7 +29,7 @@ public record GroupOverrides(OptionalInt maxLeased, Optional<Rate> rate, Optiona
 
     /** @throws IllegalArgumentException if the limit or the priority is out of range */
     public GroupOverrides {
-        maxLeased.ifPresent(QueueSettings::requireMaxLeased);
+        maxLeased.ifPresent(Fairness::requireMaxLeased);
         int given = priority.orElse(DEFAULT_PRIORITY);
         if (given < FIRST_PRIORITY || given > LAST_PRIORITY) {
             throw new IllegalArgumentException(

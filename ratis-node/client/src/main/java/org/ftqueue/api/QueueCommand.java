@@ -305,7 +305,7 @@ public sealed interface QueueCommand {
             if (maxItems.orElse(0) < 0 || maxBytes.orElse(0) < 0) {
                 throw new IllegalArgumentException("the limit of a queue is at least 1, or 0 for the cluster's limit");
             }
-            maxLeased.ifPresent(QueueSettings::requireMaxLeased);
+            maxLeased.ifPresent(Fairness::requireMaxLeased);
             keepDoneMillis.ifPresent(QueueSettings::requireKeepDone);
         }
 

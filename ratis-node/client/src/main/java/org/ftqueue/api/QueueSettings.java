@@ -31,7 +31,7 @@ public record QueueSettings(
         if (maxItems < 0 || maxBytes < 0) {
             throw new IllegalArgumentException("the limit of a queue is at least 1, or 0 for the cluster's limit");
         }
-        requireMaxLeased(maxLeased);
+        Fairness.requireMaxLeased(maxLeased);
         requireKeepDone(keepDoneMillis);
         Objects.requireNonNull(fairness, "fairness");
     }
@@ -56,13 +56,6 @@ public record QueueSettings(
     static void requireKeepDone(long millis) {
         if (millis < 0 || millis > PushOptions.MAX_MILLIS) {
             throw new IllegalArgumentException("done items are kept for at most 366 days, or 0 for not at all");
-        }
-    }
-
-    static void requireMaxLeased(int most) {
-        if (most < 0 || most > QueueCommand.MAX_UNREADY) {
-            throw new IllegalArgumentException(
-                    "the limit on leased items is 1 to " + QueueCommand.MAX_UNREADY + ", or 0 for none");
         }
     }
 
