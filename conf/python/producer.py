@@ -1,4 +1,4 @@
-"""Pushes 'job 0', 'job 1' and so on to the queue 'jobs', ten at a time. Argument: how many. See clients/python.md in the manual."""
+"""Pushes 'job 0', 'job 1' and so on to the queue 'jobs', ten at a time. Argument: how many. See clients/python.md."""
 
 import sys
 

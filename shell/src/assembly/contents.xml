@@ -17,6 +17,7 @@
       <outputDirectory>conf</outputDirectory>
       <excludes>
         <exclude>spring/target/**</exclude>
+        <exclude>**/__pycache__/**</exclude>
       </excludes>
     </fileSet>
     <fileSet>

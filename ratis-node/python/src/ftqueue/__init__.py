@@ -1,4 +1,4 @@
-"""Client of FTQueue, a replicated job queue. Start with `connect`, or with `connect_async` in a program that uses asyncio."""
+"""Client of FTQueue, a replicated job queue. Start with `Tasks`, `connect` or `connect_async`."""
 
 from . import commands
 from .batches import AsyncBatches, Batches
@@ -15,7 +15,9 @@ from .errors import (
     WorkerFaultError,
 )
 from .items import Failure, Item, Lease, Pushed, Schedule, ScheduleOptions
+from .jobs import Job, JobFailedError, ResultNotKeptError
 from .records import BatchInfo, BatchState, Holder, ItemState, QueueDetails, QueuedItem, QueueOutcomes, QueueSettings
+from .tasks import Task, Tasks, current_item
 from .worker import WorkItem
 
 __all__ = [
@@ -31,6 +33,8 @@ __all__ = [
     "Holder",
     "Item",
     "ItemState",
+    "Job",
+    "JobFailedError",
     "Lease",
     "Obstacle",
     "OutcomeUnknownError",
@@ -44,8 +48,11 @@ __all__ = [
     "Reason",
     "RejectedError",
     "Result",
+    "ResultNotKeptError",
     "Schedule",
     "ScheduleOptions",
+    "Task",
+    "Tasks",
     "Transaction",
     "UnavailableError",
     "WorkItem",
@@ -53,4 +60,5 @@ __all__ = [
     "commands",
     "connect",
     "connect_async",
+    "current_item",
 ]

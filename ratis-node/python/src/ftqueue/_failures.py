@@ -64,7 +64,7 @@ def _frames_of(raised: BaseException | None) -> tuple[str, ...]:
         for cause in _with_causes(raised)
         if not isinstance(cause, PermanentFailureError)
         for frame, line in traceback.walk_tb(cause.__traceback__)
-        if frame.f_globals.get("__package__") != __package__
+        if str(frame.f_globals.get("__package__")).partition(".")[0] != __package__
     ]
     return tuple(reversed(frames[-_MOST_FRAMES:]))
 

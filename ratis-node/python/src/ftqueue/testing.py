@@ -1,17 +1,20 @@
-"""Calls a handler in a test, without a cluster."""
+"""Calls a handler or runs tasks in a test, without a cluster."""
 
 import asyncio
 import inspect
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import replace
 from typing import Any, NamedTuple
 
 from . import _calls
+from ._memory_jobs import EnqueuedJob, MemoryJobs
 from ._results import Added
 from .items import Lease
+from .tasks import Tasks
 from .worker import WorkItem
 
-__all__ = ["Output", "PushedItem", "call", "call_async"]
+__all__ = ["EnqueuedJob", "MemoryJobs", "Output", "PushedItem", "call", "call_async", "in_memory"]
 
 
 class PushedItem(NamedTuple):
@@ -47,6 +50,24 @@ async def call_async(handler: Callable[[WorkItem], Awaitable[object]], body: byt
     await _calls.await_handler(handler, item)
     _calls.require_no_interrupt(item)
     return item.pushed
+
+
+@contextmanager
+def in_memory(tasks: Tasks) -> Iterator[MemoryJobs]:
+    """Keeps the jobs that are enqueued during the block, in any thread, until the test calls `run`."""
+
+    def run(body: bytes, fields: Mapping[str, Any]) -> bytes | None:
+        output = call(tasks.handle, body, **fields)
+        for each in output:
+            jobs.push(str(each.queue), each.body, each.options)
+        return output.result
+
+    former = tasks._store
+    jobs = tasks._store = MemoryJobs(run)
+    try:
+        yield jobs
+    finally:
+        tasks._store = former
 
 
 def _bytes(body: bytes | str) -> bytes:

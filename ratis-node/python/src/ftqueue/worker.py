@@ -13,6 +13,7 @@ from . import _tracing, commands
 from ._engine import Engine, ItemWait, complete
 from ._excuses import Excuses, uncounted_deliveries
 from ._failures import DescribedError, describe, stack_of, with_frames
+from ._task_bodies import NO_VALUE
 from ._work_item import WorkItem as WorkItem
 from ._work_options import WorkOptions as WorkOptions
 from .commands import Command
@@ -452,8 +453,8 @@ class Worker:
         finally:
             self._busy -= bool(pause)
 
-    def _note_result(self, item: Item, kept: bool | None, why: str = "its queue has no keep_done, or space is short") -> None:
-        if kept is False and not self._told_unkept:
+    def _note_result(self, item: WorkItem, kept: bool | None, why: str = "its queue has no keep_done, or space is short") -> None:
+        if kept is False and item._results.value != NO_VALUE and not self._told_unkept:
             self._told_unkept = True
             log.warning("the result of item %s was not kept: %s. This is logged once", _name(item), why)
 

@@ -1,0 +1,1 @@
+"""A shop that sends one receipt for each order."""

@@ -1,0 +1,26 @@
+"""Settings for a demonstration on one machine. The database is that of the relay: FTQ_DATABASE_URL."""
+
+import os
+from urllib.parse import unquote, urlsplit
+
+INSTALLED_APPS = ["shop", "ftqueue.django"]
+TASKS = {"default": {"BACKEND": "ftqueue.django.Backend", "OPTIONS": {"OUTBOX": True}}}
+
+_url = urlsplit(os.environ.get("FTQ_DATABASE_URL", ""))
+if not _url.hostname:
+    raise SystemExit("FTQ_DATABASE_URL names no database; set it to a URL like postgresql://USER:PASSWORD@localhost/shop")
+DATABASES = {
+    "default": {
+        "ENGINE": "django.db.backends." + ("postgresql" if _url.scheme.startswith("postgres") else "mysql"),
+        "HOST": _url.hostname,
+        "PORT": _url.port or "",
+        "NAME": _url.path[1:],
+        "USER": unquote(_url.username or ""),
+        "PASSWORD": unquote(_url.password or ""),
+        "CONN_MAX_AGE": 60,
+        "CONN_HEALTH_CHECKS": True,
+    }
+}
+
+ROOT_URLCONF = "shop.views"
+ALLOWED_HOSTS = ["127.0.0.1", "localhost"]

@@ -1,0 +1,117 @@
+"""A call of a task as JSON: `{"task": NAME, "args": [...], "kwargs": {...}}`. The name is looked up, and never imported."""
+
+import hashlib
+import inspect
+import json
+import math
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
+
+from . import commands
+from .errors import PermanentFailureError
+
+_MOST_DEPTH = 100
+_MOST_KEY_BYTES = 255
+
+#: The result of a task that returns None. It is stored too, so that a missing result is never mistaken for it.
+NO_VALUE = b"null"
+
+_encode = json.JSONEncoder(ensure_ascii=False, check_circular=False).encode
+
+
+class UnknownTaskError(LookupError):
+    """A job names a task that this worker does not have. Another version may have it, so the job is retried."""
+
+    def __init__(self, name: str) -> None:
+        super().__init__(f"this worker has no task {name[:200]!r}; deploy a version that has it, or import its module")
+
+
+class Call(NamedTuple):
+    """`id` is set by a producer that needs one before the cluster has the item."""
+
+    task: str
+    args: Sequence[Any]
+    kwargs: Mapping[str, Any]
+    id: str | None = None
+
+    def require_fit(self, signature: inspect.Signature) -> None:
+        """Raises TypeError unless the function accepts so many arguments, with these names."""
+        try:
+            signature.bind(*self.args, **self.kwargs)
+        except TypeError as error:
+            raise TypeError(f"the arguments do not fit task {self.task}({', '.join(signature.parameters)}): {error}") from None
+
+    def encode(self) -> bytes:
+        """Raises TypeError or ValueError for an argument that is not JSON."""
+        for name, value in (*enumerate(self.args, 1), *self.kwargs.items()):
+            if found := _not_json(value, 0):
+                remedy = "pass None, bool, int, float, str, list or dict, such as the id of an object"
+                raise TypeError(f"argument {name!r} of task {self.task} is not JSON: it has {found}; {remedy}")
+        fields = {"task": self.task, "args": self.args, "kwargs": self.kwargs}
+        return _utf8(fields if self.id is None else {**fields, "id": self.id})
+
+
+def decode(body: bytes) -> Call:
+    """Raises PermanentFailureError for a body that no version could run. Unknown fields are ignored."""
+    try:
+        fields = _decode(body.decode("utf-8-sig"))
+    except (ValueError, RecursionError) as error:
+        raise PermanentFailureError(f"the body is not JSON: {error}") from None
+    if isinstance(fields, dict):
+        call = Call(fields.get("task", ""), fields.get("args", []), fields.get("kwargs", {}), fields.get("id"))
+        if call.task and tuple(map(type, call[:3])) == (str, list, dict):
+            return call if isinstance(call.id, str) else call._replace(id=None)
+    raise PermanentFailureError('the body is not a call of a task; one looks like {"task": "NAME", "args": [], "kwargs": {}}')
+
+
+def encode_result(task: str, value: object) -> bytes:
+    """Raises PermanentFailureError if the value cannot be stored, since a retry would only repeat the task's effects."""
+    try:
+        if found := _not_json(value, 0):
+            raise ValueError(f"it has {found}, which is not JSON; return an id, or nothing")
+        return commands._result(_utf8(value))
+    except ValueError as error:
+        raise PermanentFailureError(f"task {task} has run, but its return value cannot be stored: {error}") from None
+
+
+def unique_key(task: str, key: str) -> str:
+    """Returns the key in the cluster. Tasks share queues, and equal keys of two tasks must not suppress each other."""
+    if not isinstance(key, str):
+        raise TypeError(f"a unique key must be a str, not {type(key).__name__}")
+    if not key:
+        raise ValueError("a unique key must not be empty")
+    scoped = f"{task}:{key}"
+    return scoped if len(scoped.encode()) <= _MOST_KEY_BYTES else hashlib.sha256(scoped.encode()).hexdigest()
+
+
+def _not_json(value: object, depth: int) -> str:
+    """Describes the first part that JSON cannot hold, or that it would change beyond making a list of a tuple."""
+    if value is None or isinstance(value, (str, int)):
+        return ""
+    if isinstance(value, float):
+        return "" if math.isfinite(value) else f"the float {value}"
+    if depth == _MOST_DEPTH:
+        return f"more than {_MOST_DEPTH} levels of nesting"
+    if isinstance(value, dict):
+        for key in value:
+            if not isinstance(key, str):
+                return f"a dict key of type {type(key).__name__}"
+        value = list(value.values())
+    if not isinstance(value, (list, tuple)) or hasattr(value, "_fields"):
+        return f"a value of type {type(value).__name__}"
+    for part in value:
+        if found := _not_json(part, depth + 1):
+            return found
+    return ""
+
+
+def _utf8(value: object) -> bytes:
+    # Only a lone surrogate has no UTF-8 form, and its Python escape is also its JSON escape.
+    return _encode(value).encode(errors="backslashreplace")
+
+
+def _refuse_constant(name: str) -> None:
+    raise ValueError(f"{name} is not a JSON value")
+
+
+_decode = json.JSONDecoder(parse_constant=_refuse_constant).decode

@@ -1,0 +1,143 @@
+"""Enqueues Django's tasks, and reads their results."""
+
+import uuid
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from django.apps import apps
+from django.core import checks
+from django.db import connections
+from django.tasks import Task, TaskResult
+from django.tasks.backends.base import BaseTaskBackend
+from django.tasks.exceptions import TaskResultDoesNotExist
+from django.tasks.signals import task_enqueued
+from django.utils import timezone
+
+from .. import _task_bodies, commands
+from .._task_bodies import Call
+from ..client import Client
+from ..errors import PermanentFailureError, Reason, RejectedError
+from ..records import QueuedItem
+from . import _outbox, _registry, _results
+from ._options import Options
+from ._push_options import push_options
+
+#: Begins the id of a job that waits for a commit. The cluster gives the real one.
+_UNCOMMITTED = "uncommitted-"
+
+
+class Backend(BaseTaskBackend):
+    """Inside `atomic()`, a task waits for the commit. With the option OUTBOX, it commits with the data."""
+
+    supports_defer = True
+    supports_async_task = True
+    #: A queue has one order. A worker can serve several queues in order.
+    supports_priority = False
+
+    def __init__(self, alias: str, params: Mapping[str, Any]) -> None:
+        super().__init__(alias, params)
+        self.settings = Options.shared(alias, self.options)
+        # The cluster finds a job by an id that it gives at the push, and the relay pushes after `enqueue` has returned.
+        self.supports_get_result = self.settings.keeps_done and not self.settings.outbox
+
+    @property
+    def client(self) -> Client:
+        """The client of this backend, which all threads of the process share."""
+        return self.settings.cluster.client
+
+    def validate_task(self, task: Task) -> None:
+        super().validate_task(task)
+        _registry.add(task)
+
+    def enqueue(self, task: Task, args: Sequence[Any], kwargs: Mapping[str, Any]) -> TaskResult:
+        """Raises at once for arguments or options that cannot work, also if the push waits for a commit."""
+        self.validate_task(task)
+        outbox, queue = self.settings.outbox, task.queue_name
+        id = uuid.uuid4().hex if outbox else _UNCOMMITTED + uuid.uuid4().hex
+        result = _results.new_result(task, self.alias, id, Call(task.module_path, args, kwargs))
+        call = Call(task.module_path, result.args, result.kwargs, id if outbox else None)
+        call._replace(args=[None, *args] if task.takes_context else args).require_fit(_registry.signature(task.func))
+        run_after = task.run_after
+        if run_after and timezone.is_naive(run_after):
+            run_after = timezone.make_aware(run_after)
+        body, options = call.encode(), push_options(task, run_after)
+        commands.push(queue, body, **options)
+
+        def push() -> None:
+            if outbox:
+                _outbox.insert(connections[outbox], queue, body, options)
+            else:
+                _results.update(result, id=self.settings.cluster.push(queue, body, options).ids[0])
+
+        def enqueued() -> None:
+            _results.update(result, enqueued_at=timezone.now())
+            task_enqueued.send(type(self), task_result=result)
+
+        if outbox and connections[outbox].in_atomic_block:
+            push()
+        else:
+            _after_commits(push)
+        _after_commits(enqueued)
+        return result
+
+    def get_result(self, result_id: str) -> TaskResult:
+        """Raises TaskResultDoesNotExist with the cause, or NotImplementedError with the option OUTBOX."""
+        if self.settings.outbox:
+            raise NotImplementedError("results cannot be read with the option OUTBOX; have the task save its outcome in a model")
+        item = self._status(result_id)
+        try:
+            call = _task_bodies.decode(item.body)
+        except PermanentFailureError:
+            raise TaskResultDoesNotExist(f"item {item.id} is not a task, or too large to be read with its result") from None
+        if not _registry.find(call.task):
+            _registry.discover(self.settings.imports)
+        task = _registry.find(call.task)
+        queue = item.failure.queue if item.state == "dead" and item.failure else item.queue
+        if not task or (self.queues and queue not in self.queues):
+            raise TaskResultDoesNotExist(f"item {item.id} is not a task of backend {self.alias!r}")
+        if item.state == "done" and item.result is None:
+            raise TaskResultDoesNotExist(f"job {item.id} is done, but space was too short to keep its result")
+        return _results.of_item(replace(task, backend=self.alias, queue_name=queue), self.alias, call, item)
+
+    def _status(self, id: str) -> QueuedItem:
+        if str(id).startswith(_UNCOMMITTED):
+            raise TaskResultDoesNotExist("this id was read before the commit; read the id of the TaskResult after the commit")
+        try:
+            commands._id(id)
+        except (TypeError, ValueError):
+            raise TaskResultDoesNotExist(f"{str(id)[:40]!r} is not the id of a job") from None
+        try:
+            # An id begins with that of its queue.
+            return self.client.status(int(id.partition("-")[0]), id)
+        except RejectedError as error:
+            if error.reason is Reason.ITEM_GONE:
+                raise TaskResultDoesNotExist(f"job {id} is no longer kept; set the option KEEP_DONE, or a longer one") from None
+            if error.reason in (Reason.NO_SUCH_ITEM, Reason.NO_SUCH_QUEUE):
+                raise TaskResultDoesNotExist(f"there is no job {id}") from None
+            raise
+
+    def check(self, **kwargs: Any) -> Iterator[checks.CheckMessage]:
+        """Asks neither the cluster nor the database."""
+        if not apps.is_installed("ftqueue.django"):
+            hint = "Add 'ftqueue.django' to INSTALLED_APPS."
+            yield checks.Warning("The command ftqueue_worker and the outbox's migration are missing.", hint, id="ftqueue.W001")
+        if self.settings.outbox and not _outbox.is_supported(connections[self.settings.outbox]):
+            hint = f"Remove OUTBOX from the OPTIONS of TASKS[{self.alias!r}], or name another database."
+            yield checks.Error("The outbox needs PostgreSQL, MySQL or MariaDB.", hint, id="ftqueue.E001")
+
+
+def _after_commits(action: Callable[[], None]) -> None:
+    """Runs the action when the `atomic` blocks that are open now have committed, on every database."""
+    waiting = [each for each in connections.all(initialized_only=True) if each.in_atomic_block]
+
+    def committed(connection: object) -> None:
+        waiting.remove(connection)
+        if not waiting:
+            action()
+
+    if not waiting:
+        action()
+    for connection in waiting:
+        connection.on_commit(partial(committed, connection))

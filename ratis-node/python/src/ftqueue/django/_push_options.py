@@ -1,0 +1,41 @@
+"""Turns the properties of a task into the options of a push."""
+
+from dataclasses import dataclass, fields, replace
+from datetime import datetime, timedelta, timezone
+from typing import Any
+
+from django.tasks import Task
+from django.tasks.exceptions import InvalidTask
+
+from .. import _task_bodies
+
+_LATEST = timedelta(days=366)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _TaskWithOptions(Task):
+    group: str | None = None
+    unique: str | None = None
+
+
+def using(task: Task, *, group: str | None = None, unique: str | None = None) -> Task:
+    """Returns a copy of the task with these options of `Client.push`, which `Task.using` lacks. Other backends ignore them."""
+    if not isinstance(task, _TaskWithOptions):
+        task = _TaskWithOptions(**{field.name: getattr(task, field.name) for field in fields(Task)})
+    return replace(task, **{name: value for name, value in (("group", group), ("unique", unique)) if value is not None})
+
+
+def push_options(task: Task, run_after: datetime | None) -> dict[str, Any]:
+    """`run_after` is that of the task, with a time zone."""
+    options: dict[str, Any] = {}
+    now = datetime.now(timezone.utc)
+    if run_after and run_after > now:
+        if run_after > now + _LATEST:
+            raise InvalidTask(f"run_after must be at most {_LATEST.days} days ahead, not {run_after}")
+        options["at"] = run_after
+    if isinstance(task, _TaskWithOptions):
+        if task.group is not None:
+            options["group"] = task.group
+        if task.unique is not None:
+            options["unique"] = _task_bodies.unique_key(task.module_path, task.unique)
+    return options

@@ -1,0 +1,42 @@
+"""The tasks that this process has defined. Django keeps no such list, and a name from a queue must never cause an import."""
+
+import inspect
+import sys
+from collections.abc import Iterable
+from functools import cache
+from importlib import import_module
+
+from django.tasks import Task
+from django.utils.module_loading import autodiscover_modules
+
+_tasks: dict[str, Task] = {}
+_queues: dict[tuple[str, str], None] = {}
+
+signature = cache(inspect.signature)
+
+
+def add(task: Task) -> None:
+    """Django has its backend validate each task that it creates, which calls this."""
+    _tasks[task.module_path] = task
+    _queues[task.backend, task.queue_name] = None
+
+
+def discover(modules: Iterable[str]) -> None:
+    """Imports the module `tasks` of each installed app, and these."""
+    autodiscover_modules("tasks")
+    for module in modules:
+        import_module(module)
+
+
+def find(path: str) -> Task | None:
+    """Also finds a task of another backend in a loaded module, since `using(backend=...)` can send that here."""
+    if path in _tasks:
+        return _tasks[path]
+    module, _, name = path.rpartition(".")
+    found = getattr(sys.modules.get(module), "__dict__", {}).get(name)
+    return found if isinstance(found, Task) else None
+
+
+def queues(backend: str) -> list[str]:
+    """Returns the queues that the tasks of a backend name."""
+    return [queue for alias, queue in list(_queues) if alias == backend]

@@ -1,0 +1,245 @@
+"""Functions as tasks: a decorator registers them, `enqueue` pushes a call as JSON, and a worker runs it."""
+
+from __future__ import annotations
+
+import asyncio
+import copy
+import inspect
+import sys
+from collections.abc import Callable, Coroutine, Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from datetime import datetime
+from functools import update_wrapper
+from pathlib import Path
+from typing import Any, Generic, ParamSpec, Protocol, TypeVar, overload
+
+from . import _task_bodies, commands
+from ._task_bodies import Call, UnknownTaskError
+from ._task_queues import TaskQueues
+from ._work_item import WorkItem, handled
+from .client import AsyncTransaction, Client, Transaction
+from .commands import Duration
+from .errors import PermanentFailureError, WorkerFaultError
+from .items import Pushed
+from .jobs import Job
+from .records import QueuedItem
+
+P = ParamSpec("P")
+R = TypeVar("R")
+
+
+class _Store(Protocol):
+    """Where jobs go: the cluster, or the memory of a test."""
+
+    def push(self, queue: str, body: bytes, options: Mapping[str, Any]) -> Pushed: ...
+
+    def status(self, queue: str, id: str, wait: Duration) -> QueuedItem: ...
+
+    def open_batch(self, name: str, queue: str, body: bytes) -> None: ...
+
+    def close_batch(self, name: str) -> None: ...
+
+
+class _Decorator(Protocol):
+    @overload
+    def __call__(self, function: Callable[P, Coroutine[Any, Any, R]], /) -> Task[P, R]: ...
+
+    @overload
+    def __call__(self, function: Callable[P, R], /) -> Task[P, R]: ...
+
+
+def current_item() -> WorkItem:
+    """Returns the item of the task or handler that runs in this thread. Raises RuntimeError elsewhere."""
+    if (item := handled.get()) is None:
+        raise RuntimeError("no job runs in this thread; in a test, run the task with ftqueue.testing.in_memory")
+    return item
+
+
+class Tasks:
+    """The tasks of an application. It connects when it is first used, and threads and forks may share it.
+
+    `addresses` and `options` are the arguments of `connect`. A worker gives its queues `keep_done` when it starts.
+    """
+
+    def __init__(
+        self, addresses: str | Iterable[str] | None = None, *, keep_done: Duration | None = None, **options: Any
+    ) -> None:
+        self._cluster = TaskQueues({"addresses": addresses, **options}, keep_done)
+        self._store: _Store = self._cluster
+        self._tasks: dict[str, Task[..., Any]] = {}
+
+    @property
+    def client(self) -> Client:
+        """The client that these tasks use."""
+        return self._cluster.client
+
+    @property
+    def queues(self) -> list[str]:
+        """The queues of all tasks, in the order of their first use."""
+        return list(dict.fromkeys(task.queue for task in self._tasks.values()))
+
+    @overload
+    def task(self, function: Callable[P, Coroutine[Any, Any, R]], /) -> Task[P, R]: ...
+
+    @overload
+    def task(self, function: Callable[P, R], /) -> Task[P, R]: ...
+
+    @overload
+    def task(self, /, *, queue: str = "default", name: str | None = None, max_deliveries: int | None = None) -> _Decorator: ...
+
+    def task(
+        self, function: Any = None, /, *, queue: str = "default", name: str | None = None, max_deliveries: int | None = None
+    ) -> Any:
+        """Registers a function under `name` (default: MODULE.FUNCTION). `max_deliveries` can be lower than that of the queue."""
+
+        def register(function: Callable[..., Any]) -> Task[..., Any]:
+            task: Task[..., Any] = Task(self, function, queue, name, max_deliveries)
+            former = self._tasks.get(task.name)
+            if former and not _is_redefinition(former.function, function):
+                raise ValueError(f"there is already a task {task.name!r}; give this one another name")
+            self._tasks[task.name] = task
+            return task
+
+        return register if function is None else register(function)
+
+    def handle(self, item: WorkItem) -> None:
+        """Runs the task that the item names, and sets the item's result. This is the handler of `work`."""
+        call = _task_bodies.decode(item.body)
+        if call.task not in self._tasks:
+            raise UnknownTaskError(call.task)
+        self._tasks[call.task]._run(call, item)
+
+    def work(self, queues: str | Sequence[str] | None = None, **options: Any) -> None:
+        """Runs jobs of `queues` (default: all), and creates those that are missing. The options are those of `Client.work`.
+
+        Several queues are served in turn, unless `fair` is False.
+        """
+        named = self.queues if queues is None else [queues] if isinstance(queues, str) else list(queues)
+        if not self._tasks:
+            raise ValueError("no task is registered; import the modules that define them")
+        self._cluster.work(named, self.handle, options)
+
+    def close(self) -> None:
+        """Closes the client. That also happens at exit. The next use connects again."""
+        self._cluster.close()
+
+
+class Task(Generic[P, R]):
+    """A registered function with the parameters P, whose jobs have the result R. Immutable."""
+
+    def __init__(
+        self, tasks: Tasks, function: Callable[..., Any], queue: str, name: str | None, max_deliveries: int | None
+    ) -> None:
+        if not callable(function):
+            raise TypeError(f"a task must be a function, not {type(function).__name__}; name a queue with task(queue=...)")
+        if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
+            raise TypeError("a generator cannot be a task, since a call does not run it; return a list")
+        if not isinstance(queue, str) or not isinstance(name, str | None):
+            raise TypeError("the queue and the name of a task must each be a str")
+        commands._label(queue)
+        if max_deliveries is not None:
+            commands._within("max_deliveries", max_deliveries, 1, 2**31 - 1)
+        update_wrapper(self, function, updated=())
+        self.function, self.queue, self.name = function, queue, name or _default_name(function)
+        self._tasks, self._max_deliveries, self._signature = tasks, max_deliveries, inspect.signature(function)
+        self._options: dict[str, Any] = {}
+
+    def __repr__(self) -> str:
+        return f"<task {self.name} of queue {self.queue!r}>"
+
+    def __call__(self, /, *args: P.args, **kwargs: P.kwargs) -> Any:
+        """Calls the function here, without a queue."""
+        return self.function(*args, **kwargs)
+
+    def using(
+        self,
+        *,
+        delay: Duration | None = None,
+        at: datetime | None = None,
+        ttl: Duration | None = None,
+        unique: str | None = None,
+        replace: bool | None = None,
+        group: str | None = None,
+        batch: str | None = None,
+        attributes: Mapping[str, str] | None = None,
+    ) -> Task[P, R]:
+        """Returns a copy that enqueues with these options of `Client.push`. A `unique` key holds for this task only."""
+        key = None if unique is None else _task_bodies.unique_key(self.name, unique)
+        given = {"delay": delay, "at": at, "ttl": ttl, "unique": key, "replace": replace, "group": group, "batch": batch}
+        changed = copy.copy(self)
+        changed._options = self._options | {name: value for name, value in given.items() if value is not None}
+        if attributes is not None:
+            changed._options["attributes"] = dict(attributes)
+        return changed
+
+    def body(self, /, *args: P.args, **kwargs: P.kwargs) -> bytes:
+        """Returns the call as the body of an item, for example for a schedule. Raises TypeError for wrong arguments."""
+        call = Call(self.name, args, kwargs)
+        call.require_fit(self._signature)
+        return call.encode()
+
+    def enqueue(self, /, *args: P.args, **kwargs: P.kwargs) -> Job[R]:
+        """Returns when the job is stored, and creates its queue if that is missing. Raises like `body` and `Client.push`."""
+        store = self._tasks._store
+        pushed = store.push(self.queue, self.body(*args, **kwargs), self._options)
+        return Job(store.status, self.queue, pushed.ids[0], pushed.stored)
+
+    async def enqueue_async(self, /, *args: P.args, **kwargs: P.kwargs) -> Job[R]:
+        """As `enqueue`, on a thread of the event loop's default executor."""
+        return await asyncio.to_thread(self.enqueue, *args, **kwargs)
+
+    def enqueue_with(self, commit: WorkItem | Transaction | AsyncTransaction, /, *args: P.args, **kwargs: P.kwargs) -> None:
+        """Enqueues together with the acknowledgement of an item, or with a transaction. The queue must exist."""
+        commit.push(self.queue, self.body(*args, **kwargs), **self._options)
+
+    @contextmanager
+    def after_batch(self, batch: str, /, *args: P.args, **kwargs: P.kwargs) -> Iterator[str]:
+        """Opens a batch whose follow-up is this call, and yields its name. The block closes it, unless the block raises."""
+        if self._options:
+            raise ValueError("the follow-up of a batch has no options; call after_batch without using")
+        store = self._tasks._store
+        store.open_batch(batch, self.queue, self.body(*args, **kwargs))
+        yield batch
+        store.close_batch(batch)
+
+    def job(self, id: str) -> Job[R]:
+        """Returns the handle of an earlier job of this task."""
+        commands._id(id)
+        return Job(self._tasks._store.status, self.queue, id)
+
+    def _run(self, call: Call, item: WorkItem) -> None:
+        call.require_fit(self._signature)
+        most = self._max_deliveries
+        if most and item.deliveries > most:
+            last = f"; the last failed with {item.failure.reason}" if item.failure else ""
+            raise PermanentFailureError(f"task {self.name} has used its {most} deliveries{last}")
+        # A task that ends with sys.exit(0) is done too.
+        item.result(_task_bodies.NO_VALUE)
+        try:
+            value = self.function(*call.args, **call.kwargs)
+            if inspect.iscoroutine(value):
+                value = asyncio.run(value)
+        except (PermanentFailureError, WorkerFaultError, ImportError):
+            raise
+        except Exception as error:
+            if item.deliveries == most and not item._interrupted:
+                raise PermanentFailureError(f"task {self.name} has used its {most} deliveries") from error
+            raise
+        item.result(_task_bodies.encode_result(self.name, value))
+
+
+def _default_name(function: Callable[..., Any]) -> str:
+    """A script that enqueues is `__main__`, but a worker imports it under the name of its file."""
+    module, name = function.__module__, getattr(function, "__qualname__", "<lambda>")
+    if name.endswith("<lambda>"):
+        raise ValueError("this task has no name of its own; give one with task(name=...)")
+    if module in ("__main__", "__mp_main__"):
+        main = sys.modules[module]
+        module = main.__spec__.name if main.__spec__ else Path(getattr(main, "__file__", module)).stem
+    return f"{module}.{name}"
+
+
+def _is_redefinition(former: Callable[..., Any], function: Callable[..., Any]) -> bool:
+    """Tells whether a module or a cell of a notebook was run again."""
+    places = {(each.__module__, getattr(each, "__qualname__", "<lambda>")) for each in (former, function)}
+    return len(places) == 1 and "<" not in places.pop()[1]

@@ -1,0 +1,115 @@
+"""Tasks on real nodes, with the worker's command."""
+
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import threading
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from ftqueue import JobFailedError, PermanentFailureError, ResultNotKeptError, Tasks, current_item
+from tests import LIMIT, REPOSITORY, SOURCE, eventually
+from tests.cluster.nodes import WithNodes
+
+QUICKLY = (0.01, 0.01)
+
+
+class TasksTest(WithNodes):
+    def setUp(self):
+        self.client, self.label = self.connect(), f"py-{uuid.uuid4().hex[:12]}"
+        self.tasks = self.new_tasks(keep_done=60)
+        self.double = self.define("double", lambda number: 2 * number)
+
+    def new_tasks(self, **options):
+        tasks = Tasks(timeout=LIMIT, **options)
+        self.addCleanup(tasks.close)
+        return tasks
+
+    def define(self, name, function, tasks=None, **options):
+        return (tasks or self.tasks).task(name=name, **{"queue": self.label} | options)(function)
+
+    def start(self, tasks=None, **options):
+        stop, thread = threading.Event(), ThreadPoolExecutor(1)
+        self.addCleanup(thread.shutdown)
+        self.addCleanup(stop.set)
+        thread.submit((tasks or self.tasks).work, stop=stop, backoff=QUICKLY, **options)
+
+    def test_a_job_before_the_first_worker_creates_its_queue_and_has_a_result(self):
+        job = self.double.enqueue(21)
+        self.assertRaisesRegex(TimeoutError, "still ready", job.result, wait=0.01)
+        self.start()
+        self.assertEqual((job.result(wait=LIMIT), self.double.job(job.id).result()), (42, 42))
+
+    def test_without_keep_done_the_result_names_the_remedy_and_none_is_not_missed(self):
+        tasks = self.new_tasks()
+        job = self.define("nothing", lambda: None, tasks).enqueue()
+        with self.assertNoLogs("ftqueue", "WARNING"):
+            tasks.work(until_empty=True)
+        self.assertRaisesRegex(ResultNotKeptError, "give keep_done", job.result)
+
+    def test_failures_are_retried_until_their_limit(self):
+        def flaky(good_delivery):
+            if not good_delivery:
+                raise PermanentFailureError("never")
+            return 1 // (current_item().deliveries == good_delivery)
+
+        task = self.define("flaky", flaky, max_deliveries=3)
+        third, fourth, never = task.enqueue(3), task.enqueue(4), task.enqueue(0)
+        self.start()
+        self.assertEqual(third.result(wait=LIMIT), 1)
+        self.assertRaisesRegex(JobFailedError, r"(?s)ZeroDivisionError.*at flaky \(", fourth.result, wait=LIMIT)
+        self.assertRaisesRegex(JobFailedError, "is dead: never", never.result, wait=LIMIT)
+        self.assertEqual(self.client.details(self.label).outcomes.failed, 2 + 3 + 1)
+
+    def test_old_workers_leave_new_jobs_to_new_workers_and_bury_garbage(self):
+        newer = self.new_tasks(keep_done=60)
+        jobs = [
+            self.define("triple", lambda number: 3 * number, newer).enqueue(1),
+            self.define("double", lambda number, plus: 2 * number + plus, newer).enqueue(1, plus=5),
+        ]
+        (garbage,) = self.client.push(self.label, "double(1)", ids=True).ids
+        self.tasks.work(count=3, parallel=3, backoff=QUICKLY)
+        self.assertEqual(self.client.status(self.label, garbage).state, "dead")
+        self.assertEqual([job.status().deliveries for job in jobs], [1, 1])
+        self.start(newer)
+        self.assertEqual([job.result(wait=LIMIT) for job in jobs], [3, 7])
+
+    def test_delays_groups_and_unique_keys_of_two_tasks(self):
+        later = self.double.using(delay=600, group="acme").enqueue(1).status()
+        self.assertEqual((later.state, later.group), ("delayed", "acme"))
+        for key in ("7", "7" * 300):
+            first, second = (self.double.using(unique=key).enqueue(7) for _ in range(2))
+            other = self.define(f"other{len(key)}", lambda: 0).using(unique=key).enqueue()
+            self.assertEqual((first.stored, second.stored, second.id, other.stored), (True, False, first.id, True))
+
+    def test_a_batch_with_members_from_a_task_and_a_transaction(self):
+        counts = []
+        report = self.define("report", lambda: counts.append(current_item().attributes["done"]), queue=f"{self.label}-reports")
+        member = self.double.using(batch=self.label)
+        split = self.define("split", lambda: member.enqueue_with(current_item(), 1))
+        with report.after_batch(self.label) as batch:
+            split.using(batch=batch).enqueue()
+            with self.client.transaction() as transaction:
+                member.enqueue_with(transaction, 2)
+        self.start(parallel=2)
+        self.assertEqual(eventually(lambda: counts), ["3"])
+
+    def test_the_example_of_the_manual_runs_on_threads_and_in_processes(self):
+        page = (REPOSITORY / "ratis-node/docs/clients/tasks.md").read_text(encoding="utf-8").replace('"mail"', f'"{self.label}"')
+        module, producer, test = re.findall(r"(?s)```py\n(.*?)```", page)
+        command = re.search(r"(?m)^python (-m ftqueue work .*)$", page)[1]
+        with tempfile.TemporaryDirectory() as directory:
+            Path(directory, "shop.py").write_text(module)
+            where = {"cwd": directory, "env": os.environ | {"PYTHONPATH": str(SOURCE)}, "text": True}
+            subprocess.run([sys.executable, "-c", f"{test}\ntest_send()"], check=True, timeout=LIMIT, **where)
+            for words in (command, command.replace("--parallel", "--processes")):
+                with subprocess.Popen([sys.executable, *words.split()], stderr=subprocess.PIPE, **where) as worker:
+                    try:
+                        printed = subprocess.check_output([sys.executable, "-c", producer], timeout=LIMIT, **where)
+                    finally:
+                        worker.terminate()
+                    self.assertRegex(worker.stderr.read(), f"^.* INFO ftqueue: the worker takes jobs from {self.label}\n$")
+                self.assertEqual((printed, worker.returncode), ("sent order 7\n", 0))

@@ -1,0 +1,27 @@
+"""A site with a backend that pushes, and one for the outbox of each database. The tests and their child processes share it."""
+
+import os
+from urllib.parse import urlsplit
+
+
+def database(engine, variable, user):
+    url = urlsplit(os.environ[variable].removeprefix("jdbc:"))
+    place = {"NAME": url.path[1:], "USER": user, "HOST": url.hostname, "PORT": url.port}
+    return {"ENGINE": f"django.db.backends.{engine}", "CONN_MAX_AGE": int(os.environ.get("CONN_MAX_AGE", "0")), **place}
+
+
+def backend(*queues, **options):
+    return {"BACKEND": "ftqueue.django.Backend", "QUEUES": queues, "OPTIONS": options}
+
+
+DATABASES = {"default": database("postgresql", "POSTGRES_URL", "postgres"), "mysql": database("mysql", "MYSQL_URL", "root")}
+TASKS = {
+    "default": backend("default", "urgent", KEEP_DONE=600),
+    "postgresql": backend("default", OUTBOX=True),
+    "mysql": backend("default", OUTBOX="mysql"),
+    "immediate": {"BACKEND": "django.tasks.backends.immediate.ImmediateBackend"},
+}
+INSTALLED_APPS = ["ftqueue.django", "tests.django_tasks"]
+ROOT_URLCONF = "tests.django_tasks.urls"
+ALLOWED_HOSTS = ["127.0.0.1"]
+SECRET_KEY = "test"
