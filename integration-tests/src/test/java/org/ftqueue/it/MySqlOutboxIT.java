@@ -17,6 +17,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.it.process.MySql;
@@ -218,6 +219,41 @@ class MySqlOutboxIT extends ServerOutboxCases {
         pool.close();
         server.killAndRestart();
         pool = newPool();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"latin1", "utf8mb3"})
+    void aPoolWithASmallerCharacterSetLosesNoCharacter(String characterSet) throws Exception {
+        try (InMemoryFtq ftq = new InMemoryFtq();
+                HikariDataSource own = newPool()) {
+            // MariaDB's driver refuses latin1 by itself.
+            own.setDataSource(characterSet.equals("latin1") ? withMySqlsDriver() : server.dataSource());
+            own.setConnectionInitSql("SET NAMES " + characterSet);
+            ftq.create("ü🎈");
+            try (Connection connection = own.getConnection()) {
+                Outbox.push(connection, "ö🎉", "waits");
+                Outbox.push(connection, Label.of("ü🎈"), new byte[1], PushOptions.NONE.inBatch(Label.of("ä🎈")));
+            }
+            Sql.run(pool, "INSERT INTO ftq_outbox (queue, body, group_key) VALUES ('ü🎈', 'ß🎈', 'é🎈')");
+            OutboxRelay relay = new OutboxRelay(own, ftq.client());
+            relay.flush();
+            assertThat(ftq.texts("ü🎈")).containsExactly("ß🎈");
+            assertThat(ftq.items("ü🎈").get(0).group()).contains(Label.of("é🎈"));
+            assertThat(relay.refusals()).containsOnlyKeys("ö🎉", "batch 'ä🎈'");
+            assertThat(relay.awaitBatch(Label.of("ä🎈"), Duration.ZERO)).isFalse();
+        }
+    }
+
+    @Test
+    void aFailureThatLastsStaysTheSameOnEachConnection() throws Exception {
+        Sql.run(pool, "CREATE USER IF NOT EXISTS stranger@localhost");
+        try (InMemoryFtq ftq = new InMemoryFtq();
+                OutboxRelay relay =
+                        new OutboxRelay(MySql.source(server.url().replace("root", "stranger")), ftq.client())) {
+            relay.start();
+            await().until(() -> relay.failure().isPresent());
+            assertThat(relay.failure().orElseThrow()).contains("Access denied").doesNotContain("conn=");
+        }
     }
 
     @Test

@@ -22,6 +22,7 @@ class ChildProcessesTest {
         Map<String, String> variables = Map.of(
                 "FTQ_ACCESS_KEY", "worker.key",
                 "FTQ_PASSWORD", "open sesame",
+                "FTQ_DATABASE_URL", "mysql://shop:sesame@db/shop",
                 "FTQ_TLS_KEY", "-----BEGIN EC PRIVATE KEY-----\nAAAA\n-----END EC PRIVATE KEY-----",
                 "FTQ_MISTYPED", AccessKey.PREFIX + "0123",
                 "FTQ_CERTIFICATE", "ca.crt",
@@ -29,7 +30,7 @@ class ChildProcessesTest {
                 "DEPLOY_KEY", "-----BEGIN PRIVATE KEY-----");
 
         assertThat(ChildProcesses.secrets(variables))
-                .containsOnlyKeys("FTQ_ACCESS_KEY", "FTQ_PASSWORD", "FTQ_TLS_KEY", "FTQ_MISTYPED");
+                .containsOnlyKeys("FTQ_ACCESS_KEY", "FTQ_PASSWORD", "FTQ_DATABASE_URL", "FTQ_TLS_KEY", "FTQ_MISTYPED");
     }
 
     @Test

@@ -9,12 +9,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.ftqueue.api.Label;
 import org.ftqueue.client.FtqClient;
@@ -22,6 +24,7 @@ import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.WorkOptions;
 import org.ftqueue.client.Worker;
+import org.ftqueue.it.process.DatabaseServer;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.Postgres;
 import org.ftqueue.outbox.Outbox;
@@ -62,16 +65,16 @@ public final class OutboxSpeed {
         }
     }
 
-    private interface InTransaction {
+    interface InTransaction {
         void run(Connection connection) throws SQLException;
     }
 
-    private record Jobs(DataSource database, InTransaction beforeCommit, Runnable afterCommit) {
+    record Jobs(DataSource database, InTransaction beforeCommit, Runnable afterCommit) {
         /** Stores an order with its job, and returns the time at which the commit began. */
         long place() throws SQLException {
             long commitNanos;
             try (Connection connection = database.getConnection();
-                    PreparedStatement order = connection.prepareStatement("INSERT INTO orders DEFAULT VALUES")) {
+                    PreparedStatement order = connection.prepareStatement("INSERT INTO orders VALUES (DEFAULT)")) {
                 connection.setAutoCommit(false);
                 order.executeUpdate();
                 beforeCommit.run(connection);
@@ -83,22 +86,46 @@ public final class OutboxSpeed {
         }
     }
 
-    /** The argument is the number of jobs. */
+    /** The arguments are the number of jobs, and {@code --mariadb} for {@link OutboxDatabases}. */
     public static void main(String[] arguments) throws Exception {
-        int count = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 30_000;
+        Optional<Integer> given = Stream.of(arguments)
+                .filter(word -> !word.startsWith("--"))
+                .findFirst()
+                .map(Integer::valueOf);
+        if (List.of(arguments).contains("--mariadb")) {
+            OutboxDatabases.compare(given.orElse(5_000));
+            return;
+        }
+        int count = given.orElse(30_000);
         try (Postgres postgres = new Postgres();
-                HikariDataSource pool = new HikariDataSource()) {
-            pool.setDataSource(postgres.dataSource());
-            pool.setMaximumPoolSize(WORKERS + PRODUCERS);
-            try (Connection connection = pool.getConnection();
-                    Statement statement = connection.createStatement()) {
-                statement.execute("CREATE TABLE orders (id BIGSERIAL PRIMARY KEY)");
-            }
+                HikariDataSource pool = shop(postgres)) {
             System.out.println(
                     "| system | jobs a second | idle: median, ms | idle: longest, ms |\n|---|---:|---:|---:|");
             double ratio = ftqueue(pool, count) / jobRunr(pool, count);
             System.out.printf(Locale.ROOT, "%nFTQueue has %.1f times the rate of JobRunr.%n", ratio);
         }
+    }
+
+    /** Creates the table of orders, and returns a pool that the caller closes. */
+    static HikariDataSource shop(DatabaseServer server) throws SQLException {
+        try (Connection connection = server.dataSource().getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE orders (id "
+                    + (server instanceof Postgres ? "BIGSERIAL" : "BIGINT AUTO_INCREMENT") + " PRIMARY KEY)");
+        }
+        HikariDataSource pool = new HikariDataSource();
+        pool.setDataSource(server.dataSource());
+        pool.setMaximumPoolSize(WORKERS + PRODUCERS);
+        return pool;
+    }
+
+    static Worker worker(FtqClient client) {
+        return client.work(WorkOptions.of("receipts").withParallel(WORKERS), item -> {}, new WorkListener() {
+            @Override
+            public void done(WorkItem item) {
+                FINISHED.release();
+            }
+        });
     }
 
     private static double ftqueue(DataSource database, int count) throws Exception {
@@ -108,13 +135,7 @@ public final class OutboxSpeed {
                 OutboxRelay relay = new OutboxRelay(database, client)) {
             client.create(Label.of("receipts")).join();
             relay.start();
-            Worker worker =
-                    client.work(WorkOptions.of("receipts").withParallel(WORKERS), item -> {}, new WorkListener() {
-                        @Override
-                        public void done(WorkItem item) {
-                            FINISHED.release();
-                        }
-                    });
+            Worker worker = worker(client);
             try (worker) {
                 return measure(
                         "FTQueue",
@@ -159,7 +180,8 @@ public final class OutboxSpeed {
         return rate;
     }
 
-    private static double rate(Jobs jobs, int count) throws Exception {
+    /** Returns the jobs a second, which a {@link #worker} must finish. */
+    static double rate(Jobs jobs, int count) throws Exception {
         ExecutorService producers = Executors.newFixedThreadPool(PRODUCERS);
         try {
             long startNanos = System.nanoTime();

@@ -7,18 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import javax.sql.DataSource;
 import org.mariadb.jdbc.MariaDbDataSource;
 
 /**
  * A new server of Debian's MariaDB on loopback, with the database {@code shop}. With {@code -Dftq.mysqld=PROGRAM} it is that MySQL
- * instead. It reads no option file, so MariaDB's default character set is latin1. For one thread.
+ * instead. For one thread.
  */
 public final class MySql implements DatabaseServer {
-    private static final String MYSQLD = System.getProperty("ftq.mysqld", "");
-    private static final Path MARIADBD = Path.of("/usr/sbin/mariadbd");
+    private static final Path SCRIPT =
+            Path.of(System.getProperty("ftq.repository"), "integration-tests/src/main/sh/mysql-server");
 
     private final Path directory = Files.createTempDirectory("ftq-mysql");
     private final int port = FreePorts.take(1).remove();
@@ -26,38 +24,16 @@ public final class MySql implements DatabaseServer {
 
     /** Returns when the server accepts connections. */
     public MySql() throws IOException {
-        if (!MYSQLD.isEmpty()) {
-            Program.run(command(MYSQLD, "--initialize-insecure"));
-        } else if (Files.exists(MARIADBD)) {
-            Program.run(command("mariadb-install-db", "--auth-root-authentication-method=normal", "--skip-test-db"));
-        } else {
-            throw new IOException("there is no " + MARIADBD + "; install Debian's package mariadb-server");
-        }
         server = start();
-    }
-
-    /** The server ends with the thread that started it, also if this JVM is killed. */
-    private String[] command(String program, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                "setpriv",
-                "--pdeathsig=KILL",
-                program,
-                "--no-defaults",
-                "--user=" + System.getProperty("user.name"),
-                "--datadir=" + directory.resolve("data")));
-        command.addAll(List.of(arguments));
-        return command.toArray(String[]::new);
     }
 
     private Process start() throws IOException {
         Path log = directory.resolve("log");
-        Process started = new ProcessBuilder(command(
-                        MYSQLD.isEmpty() ? MARIADBD.toString() : MYSQLD,
-                        "--bind-address=127.0.0.1",
-                        "--port=" + port,
-                        "--socket=" + directory.resolve("socket"),
-                        "--loose-mysqlx=OFF"))
-                .directory(directory.toFile())
+        Process started = new ProcessBuilder(
+                        SCRIPT.toString(),
+                        directory.toString(),
+                        String.valueOf(port),
+                        System.getProperty("ftq.mysqld", ""))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();

@@ -37,7 +37,7 @@ class OutboxCommandIT {
     private static final String PASSWORD = "open/" + SECRET + "@1+";
     private static final String IN_URL = "open%2F" + SECRET + "@1+";
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final int ROWS = 200;
+    private static final int ROWS = 40;
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

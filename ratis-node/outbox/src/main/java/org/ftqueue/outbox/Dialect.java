@@ -1,7 +1,11 @@
 package org.ftqueue.outbox;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
 
 /** The SQL that differs between the supported databases. */
 enum Dialect {
@@ -93,6 +97,33 @@ enum Dialect {
             case MYSQL -> "TIMESTAMPDIFF(MICROSECOND, min(created_at), UTC_TIMESTAMP(6))";
             case H2 -> "DATEDIFF(MICROSECOND, min(created_at), CURRENT_TIMESTAMP)";
         };
+    }
+
+    /**
+     * Returns a text column as a query must select it for {@link #text}. MySQL gets and gives text as bytes: it would put '?' for each
+     * character that the connection's character set lacks.
+     */
+    String selected(String column) {
+        return this == MYSQL ? "CAST(" + column + " AS BINARY)" : column;
+    }
+
+    /** Reads a column that was {@link #selected}; returns null for NULL. */
+    @Nullable
+    String text(ResultSet row, String label) throws SQLException {
+        if (this != MYSQL) {
+            return row.getString(label);
+        }
+        byte[] bytes = row.getBytes(label);
+        return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    /** Sets a parameter, whose index counts from 1. */
+    void setText(PreparedStatement statement, int index, @Nullable String text) throws SQLException {
+        if (this == MYSQL && text != null) {
+            statement.setBytes(index, text.getBytes(StandardCharsets.UTF_8));
+        } else {
+            statement.setString(index, text);
+        }
     }
 
     /** Returns what a SELECT without a table needs before its WHERE. */

@@ -200,10 +200,12 @@ public final class OutboxRelay implements AutoCloseable {
             return done;
         } catch (SQLException | RuntimeException | Error e) {
             activeAtNanos = clock.monotonicNanos();
-            if (!e.toString().equals(failure)) {
-                LOG.log(System.Logger.Level.WARNING, "the outbox relay cannot move rows, and keeps trying: " + e);
+            // MariaDB's driver names the connection, which would make each attempt a new failure.
+            String cause = e.toString().replaceAll("\\(conn=\\d+\\) ", "");
+            if (!cause.equals(failure)) {
+                LOG.log(System.Logger.Level.WARNING, "the outbox relay cannot move rows, and keeps trying: " + cause);
             }
-            failure = e.toString();
+            failure = cause;
             return false;
         }
     }

@@ -9,6 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -91,13 +92,13 @@ final class OutboxTable {
     static void insert(
             Connection transaction, long token, String queue, @Nullable String batch, boolean closes, byte[] push)
             throws SQLException {
-        try (PreparedStatement insert =
-                transaction.prepareStatement("INSERT INTO ftq_outbox (token, queue, push, batch, closes) "
-                        + Dialect.of(transaction).values("?, ?, ?, ?, ?"))) {
+        Dialect dialect = Dialect.of(transaction);
+        try (PreparedStatement insert = transaction.prepareStatement(
+                "INSERT INTO ftq_outbox (token, queue, push, batch, closes) " + dialect.values("?, ?, ?, ?, ?"))) {
             insert.setLong(1, token);
-            insert.setString(2, queue);
+            dialect.setText(insert, 2, queue);
             insert.setBytes(3, push);
-            insert.setString(4, batch);
+            dialect.setText(insert, 4, batch);
             insert.setBoolean(5, closes);
             insert.executeUpdate();
         }
@@ -156,10 +157,10 @@ final class OutboxTable {
     /** Unlike PostgreSQL's setting, this one cannot be changed for a single transaction. */
     private void warnOfLostCommits() throws SQLException {
         int setting = statements
-                .query("SELECT @@global.innodb_flush_log_at_trx_commit FROM ftq_outbox_identity", row -> row.getInt(1))
-                .stream()
-                .findAny()
-                .orElse(1);
+                .query(
+                        "SELECT @@global.innodb_flush_log_at_trx_commit, count(*) FROM ftq_outbox_identity",
+                        row -> row.getInt(1))
+                .get(0);
         if (setting == 0 || setting == 2) {
             OutboxRelay.LOG.log(
                     System.Logger.Level.WARNING,
@@ -217,10 +218,14 @@ final class OutboxTable {
     /** Returns held rows in the order of their batches' names, from after this name on. */
     List<Held> heldAfter(String batch, int limit) throws SQLException {
         return statements.query(
-                "SELECT id, token, batch, refusal FROM ftq_outbox WHERE held = TRUE AND batch > ? AND "
+                "SELECT id, token, " + dialect().selected("batch")
+                        + " AS name, refusal FROM ftq_outbox WHERE held = TRUE AND batch > ? AND "
                         + dialect().onPrimary() + " ORDER BY held, batch, id LIMIT "
                         + limit,
-                row -> new Held(new RowKey(row.getLong(1), row.getLong(2)), row.getString(3), row.getString(4)),
+                row -> new Held(
+                        new RowKey(row.getLong(1), row.getLong(2)),
+                        Objects.requireNonNull(dialect().text(row, "name")),
+                        row.getString(4)),
                 batch);
     }
 
@@ -240,7 +245,8 @@ final class OutboxTable {
     private List<Listed> list(String where, int columnBytes, boolean durable, Object... parameters)
             throws SQLException {
         boolean withReadable = readable;
-        String sql = "SELECT id, token, queue, batch, held, " + commandColumns(withReadable, columnBytes)
+        String sql = "SELECT id, token, held, " + dialect().selected("queue") + " AS queue, "
+                + dialect().selected("batch") + " AS batch, " + commandColumns(withReadable, columnBytes)
                 + " FROM ftq_outbox o WHERE " + where + " AND " + dialect().onPrimary() + " ORDER BY id LIMIT "
                 + ROUND_ROWS;
         Statements.Reader<Optional<Listed>> reader =
@@ -263,20 +269,22 @@ final class OutboxTable {
     }
 
     /** A column over the limit is NULL. {@code longest} is NULL if the row needs the readable columns, and they are left out. */
-    private static String commandColumns(boolean withReadable, int columnBytes) {
+    private String commandColumns(boolean withReadable, int columnBytes) throws SQLException {
+        Dialect dialect = dialect();
         String bounded = Stream.concat(
                         Stream.of("push"), withReadable ? ReadableRow.LARGE_COLUMNS.stream() : Stream.empty())
-                .map(name ->
-                        "CASE WHEN OCTET_LENGTH(" + name + ") <= " + columnBytes + " THEN " + name + " END AS " + name)
+                .map(name -> "CASE WHEN OCTET_LENGTH(" + name + ") <= " + columnBytes + " THEN "
+                        + dialect.selected(name) + " END AS " + name)
                 .collect(Collectors.joining(", "));
         String longest = ReadableRow.LARGE_COLUMNS.stream()
                 .map(name -> "COALESCE(OCTET_LENGTH(" + name + "), 0)")
                 .collect(Collectors.joining(", ", "COALESCE(OCTET_LENGTH(push), GREATEST(", "))"));
-        return bounded + ", " + (withReadable ? ReadableRow.SMALL_COLUMNS + ", " + longest : "OCTET_LENGTH(push)")
+        return bounded + ", "
+                + (withReadable ? ReadableRow.smallColumns(dialect) + ", " + longest : "OCTET_LENGTH(push)")
                 + " AS longest";
     }
 
-    private static Listed listed(ResultSet row, int columnBytes) throws SQLException {
+    private Listed listed(ResultSet row, int columnBytes) throws SQLException {
         RowKey key = new RowKey(row.getLong("id"), row.getLong("token"));
         long longest = row.getLong("longest");
         if (longest > columnBytes && longest <= COLUMN_BYTES) {
@@ -289,18 +297,18 @@ final class OutboxTable {
         } else {
             try {
                 byte[] encoded = row.getBytes("push");
-                push = encoded == null ? QueueOps.encode(new ReadableRow(row).command()) : encoded;
+                push = encoded == null ? QueueOps.encode(new ReadableRow(dialect(), row).command()) : encoded;
             } catch (IllegalArgumentException e) {
                 fault = String.valueOf(e.getMessage());
             }
         }
         // A row with '' as its batch is malformed, and waits in its queue.
-        String batch = row.getString("batch");
+        String batch = dialect().text(row, "batch");
         return new Listed(
                 key,
                 Optional.of(new Row(
                         key,
-                        row.getString("queue"),
+                        Objects.requireNonNull(dialect().text(row, "queue")),
                         push,
                         "".equals(batch) ? null : batch,
                         row.getBoolean("held"),

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Item;
@@ -19,24 +20,23 @@ final class ReadableRow {
     /** The columns whose length the table does not bound. */
     static final List<String> LARGE_COLUMNS = List.of("body", "body_bytes", "attributes");
 
-    private static final List<String> OPTIONAL_COLUMNS = List.of(
-            "delay_ms",
-            "due_at_ms",
-            "ttl_ms",
-            "group_key",
-            "unique_key",
-            "dedup_key",
-            "dedup_ms",
-            "follow_up_queue",
-            "within_ms");
+    private static final List<String> NAME_COLUMNS = List.of("group_key", "unique_key", "dedup_key", "follow_up_queue");
+    private static final List<String> NUMBER_COLUMNS =
+            List.of("delay_ms", "due_at_ms", "ttl_ms", "dedup_ms", "within_ms");
 
-    /** The other columns that {@link #command} reads, beside {@code queue} and {@code batch}. */
-    static final String SMALL_COLUMNS = "closes, replaces, " + String.join(", ", OPTIONAL_COLUMNS);
-
+    private final Dialect dialect;
     private final ResultSet row;
 
-    ReadableRow(ResultSet row) {
+    ReadableRow(Dialect dialect, ResultSet row) {
+        this.dialect = dialect;
         this.row = row;
+    }
+
+    /** Returns the part of a SELECT for the other columns that {@link #command} reads, beside {@code queue} and {@code batch}. */
+    static String smallColumns(Dialect dialect) {
+        return NAME_COLUMNS.stream()
+                .map(name -> dialect.selected(name) + " AS " + name)
+                .collect(Collectors.joining(", ", "closes, replaces, ", ", " + String.join(", ", NUMBER_COLUMNS)));
     }
 
     /** @throws IllegalArgumentException if the row is malformed */
@@ -59,10 +59,10 @@ final class ReadableRow {
 
     private Label batchWithOnly(String verb, Set<String> allowed) throws SQLException {
         String kind = "a row that " + verb + " a batch ";
-        require(row.getString("queue").equals(OutboxTable.NO_QUEUE), kind + "must have '' as its queue");
+        require(OutboxTable.NO_QUEUE.equals(dialect.text(row, "queue")), kind + "must have '' as its queue");
         require(has("batch"), kind + "must name it in batch");
         require(!row.getBoolean("replaces"), kind + "must not set replaces");
-        for (List<String> columns : List.of(LARGE_COLUMNS, OPTIONAL_COLUMNS)) {
+        for (List<String> columns : List.of(LARGE_COLUMNS, NAME_COLUMNS, NUMBER_COLUMNS)) {
             for (String column : columns) {
                 require(allowed.contains(column) || !has(column), kind + "must not set " + column);
             }
@@ -75,7 +75,7 @@ final class ReadableRow {
         require(has("unique_key") || !row.getBoolean("replaces"), "replaces needs unique_key");
         long delayMillis = millis("delay_ms", 0).orElse(0L);
         require(delayMillis == 0 || !has("due_at_ms"), "delay_ms and due_at_ms exclude each other");
-        String attributes = row.getString("attributes");
+        String attributes = dialect.text(row, "attributes");
         return new PushOptions(
                 delayMillis,
                 label("dedup_key"),
@@ -90,7 +90,7 @@ final class ReadableRow {
     }
 
     private byte[] body() throws SQLException {
-        String text = row.getString("body");
+        String text = dialect.text(row, "body");
         require((text == null) == has("body_bytes"), "exactly one of body and body_bytes must be set");
         byte[] body = text == null ? row.getBytes("body_bytes") : Item.of(text);
         require(body.length <= Item.MAX_BYTES, "the body has more than " + Item.MAX_BYTES + " bytes");
@@ -99,7 +99,7 @@ final class ReadableRow {
 
     private Optional<Label> label(String column) throws SQLException {
         try {
-            return Optional.ofNullable(row.getString(column)).map(Label::of);
+            return Optional.ofNullable(dialect.text(row, column)).map(Label::of);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(column + " must have 1 to " + Label.MAX_BYTES + " bytes of UTF-8", e);
         }

@@ -62,7 +62,8 @@ final class Schema {
 
     void addColumns() throws SQLException {
         if (statements.dialect() == Dialect.MYSQL
-                || answers("SELECT " + ReadableRow.SMALL_COLUMNS + " FROM ftq_outbox WHERE 1 = 0")) {
+                || answers(
+                        "SELECT " + ReadableRow.smallColumns(statements.dialect()) + " FROM ftq_outbox WHERE 1 = 0")) {
             return;
         }
         try {

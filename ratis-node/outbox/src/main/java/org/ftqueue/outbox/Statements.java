@@ -104,14 +104,19 @@ final class Statements {
             Connection connection, int timeoutSeconds, String sql, Reader<T> reader, Object... parameters)
             throws SQLException {
         if (dialect() == Dialect.MYSQL) {
-            // For the next statement only. REPEATABLE READ would lock gaps, and READ UNCOMMITTED would see rows that
+            // For the next statement that uses a table. REPEATABLE READ would lock gaps, and READ UNCOMMITTED would see
+            // rows that
             // roll back.
             execute(connection, "SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
         }
         try (PreparedStatement statement = connection.prepareStatement(dialect().ofRelay(sql))) {
             statement.setQueryTimeout(timeoutSeconds);
             for (int i = 0; i < parameters.length; i++) {
-                statement.setObject(i + 1, parameters[i]);
+                if (parameters[i] instanceof String text) {
+                    dialect().setText(statement, i + 1, text);
+                } else {
+                    statement.setObject(i + 1, parameters[i]);
+                }
             }
             List<T> found = new ArrayList<>();
             boolean hasRows = statement.execute();

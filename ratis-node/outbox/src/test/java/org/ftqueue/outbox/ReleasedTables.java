@@ -25,7 +25,7 @@ import org.ftqueue.testing.InMemoryFtq;
 
 /** The outbox tables that each release left, as SQL scripts with one row of each kind. Methods block. */
 final class ReleasedTables {
-    private static final List<String> RELEASES = List.of("0.4.0");
+    private static final List<String> RELEASES = List.of("0.4.0", "0.5.0");
     private static final Label BATCH = Label.of("import");
     private static final Label LATE_BATCH = Label.of("late");
     private static final Attributes ATTRIBUTES = new Attributes(Map.of("note", "Grüße 🎈"));
@@ -54,8 +54,12 @@ final class ReleasedTables {
             Outbox.openBatch(connection, new BatchDefinition(BATCH, Label.of("then"), Item.of("follow-up")));
             push(connection, "members", "member", PushOptions.NONE.inBatch(BATCH));
             Outbox.closeBatch(connection, BATCH);
-            return resource("schema.sql")
-                    + inserts(connection, "ftq_outbox", "token, queue, push, refusal, batch, closes, held")
+            Sql.run(connection, "INSERT INTO ftq_outbox (queue, body, group_key) VALUES ('readable', 'text', 'ann')");
+            return Outbox.schema("h2")
+                    + inserts(
+                            connection,
+                            "ftq_outbox",
+                            "token, queue, push, refusal, batch, closes, held, body, group_key")
                     + inserts(connection, "ftq_outbox_identity", "id, checkpoint_queue, place");
         }
     }
@@ -69,7 +73,7 @@ final class ReleasedTables {
                 statement.execute("DROP TABLE IF EXISTS ftq_outbox, ftq_outbox_identity");
                 String script = resource("released-" + release + ".sql");
                 statement.execute(Dialect.of(connection) == Dialect.H2 ? script : forPostgres(script));
-                ftq.create("jobs", "later", "members", "missing", "then");
+                ftq.create("jobs", "later", "members", "missing", "then", "readable");
                 ftq.client()
                         .transaction(List.of(new QueueCommand.OpenBatch(
                                 new BatchDefinition(LATE_BATCH, Label.of("then"), Item.of("late")))))
@@ -90,6 +94,7 @@ final class ReleasedTables {
                 assertThat(ftq.items("later"))
                         .singleElement()
                         .matches(item -> item.dueAt().isPresent());
+                assertThat(ftq.texts("readable")).isEqualTo(release.equals("0.4.0") ? List.of() : List.of("text"));
                 assertThat(ftq.texts("missing")).containsExactly("refused");
                 assertThat(ftq.texts("members")).containsExactlyInAnyOrder("held", "member");
                 assertThat(ftq.batch("import").state().word()).isEqualTo("closed");

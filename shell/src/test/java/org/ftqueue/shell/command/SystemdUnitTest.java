@@ -70,6 +70,22 @@ class SystemdUnitTest {
         assertThat(start.unmatched()).isEmpty();
     }
 
+    @Test
+    void theRelayGetsItsUrlAsACredential() throws Exception {
+        String unit = Files.readString(UNIT.resolveSibling("ftq-outbox@.service"));
+        String line = unit.split("\nExecStart=/usr/local/ftqueue/bin/ftq |\n\n# 143", -1)[1];
+        String options = unit.split("FTQ_RELAY_OPTIONS=|\n#   4", -1)[1];
+
+        ParseResult relay = TestEnvironment.tree()
+                .parseArgs(line.replace("$FTQ_RELAY_OPTIONS", options).split(" "))
+                .subcommand()
+                .subcommand();
+        assertThat(relay.commandSpec().qualifiedName()).isEqualTo("ftq outbox relay");
+        assertThat(relay.matchedOptionValue("--database-file", Path.of(""))).hasToString("%d/database.url");
+        assertThat(relay.hasMatchedOption("--http")).isTrue();
+        assertThat(unit).contains("\nLoadCredential=database.url:");
+    }
+
     /** As the page about certificates has it, and with the variable of a key that there is. */
     @Test
     void theNodeGetsItsCertificate() throws Exception {

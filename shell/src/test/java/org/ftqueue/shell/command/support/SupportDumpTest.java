@@ -41,6 +41,7 @@ class SupportDumpTest {
         TestEnvironment world = new TestEnvironment(directory.resolve("state"))
                 .variable("FTQ_CONNECT", "h:1")
                 .variable("FTQ_TOKEN", "hunter2")
+                .variable("FTQ_DATABASE_URL", "mysql://u:a/hunter@db/shop")
                 .variable("HOME_OF_SECRETS", "hunter3");
         Subject subject =
                 Subject.ofFile(world.build(), local.clusterFile(), Optional.empty(), Optional.of(cluster.choice()));
@@ -57,7 +58,8 @@ class SupportDumpTest {
                 .startsWith("{\"nodes\":[{\"id\":\"n1\",\"role\":\"none\",\"state\":\"unreachable\",")
                 .contains("{\"id\":\"n2\",", "{\"id\":\"n3\",");
         assertThat(texts.get("queues.json")).isEqualTo("missing: no node answers\n");
-        assertThat(texts.get("environment.txt")).isEqualTo("FTQ_CONNECT=h:1\nFTQ_TOKEN=[redacted]\n");
+        assertThat(texts.get("environment.txt"))
+                .isEqualTo("FTQ_CONNECT=h:1\nFTQ_DATABASE_URL=set\nFTQ_TOKEN=[redacted]\n");
         assertThat(texts.values()).noneMatch(text -> text.contains("hunter"));
     }
 
