@@ -17,4 +17,9 @@ record ItemLoad(String name, int connections, int outstanding, int itemBytes, in
             new ItemLoad("push 256 KiB, 64 clients", 64, 64, 256 << 10, 0),
             new ItemLoad("take and acknowledge 1 KiB, 64 workers", 64, 64, 1 << 10, 100_000),
             new ItemLoad("take and acknowledge 16 KiB, 64 workers", 64, 64, 16 << 10, 20_000));
+
+    /** Returns the flag that chooses it. */
+    String part() {
+        return backlog > 0 ? "--workers" : itemBytes >= 1 << 10 ? "--large" : "--small";
+    }
 }

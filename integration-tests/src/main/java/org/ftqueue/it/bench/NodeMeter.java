@@ -44,6 +44,15 @@ final class NodeMeter {
                 .sum();
     }
 
+    /** Returns the CPU time that all nodes have used. */
+    double cpuMicros() {
+        return cluster.nodes().stream()
+                .map(node -> ProcessHandle.of(cluster.pid(node)).orElseThrow().info())
+                .mapToDouble(process ->
+                        (double) process.totalCpuDuration().orElseThrow().toNanos() / 1e3)
+                .sum();
+    }
+
     /** Returns the index of the last log entry that the leader has applied. */
     long entries() {
         return cluster.status(cluster.awaitLeader()).orElseThrow().appliedIndex();

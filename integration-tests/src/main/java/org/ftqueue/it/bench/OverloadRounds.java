@@ -32,9 +32,11 @@ final class OverloadRounds {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
     private final OutageRun run;
+    private final NodeMeter meter;
 
     OverloadRounds(OutageRun run) {
         this.run = run;
+        this.meter = new NodeMeter(run.cluster());
     }
 
     /** A request is short and moves items, so that making four times too many takes little CPU time from the nodes. */
@@ -55,7 +57,15 @@ final class OverloadRounds {
             for (int inFlight : List.of(1_024, 256, 1_024, 4_096)) {
                 best = Math.max(best, rate(request, inFlight, seconds / 2));
             }
-            run.row("best rate | %,.0f requests a second | ", best);
+            double microsBefore = meter.cpuMicros();
+            LongAdder answers = new LongAdder();
+            rate(
+                    slot -> request.apply(slot).whenComplete((answer, failure) -> answers.increment()),
+                    4_096,
+                    seconds / 2);
+            run.row(
+                    "best rate | %,.0f requests a second, %.0f µs of the nodes for an answer | ",
+                    best, (meter.cpuMicros() - microsBefore) / (double) answers.sum());
             offer(request, best, seconds);
             // Each ends after the backlog of its connection.
             CompletableFuture.allOf(
@@ -85,9 +95,10 @@ final class OverloadRounds {
         LongAdder refused = new LongAdder();
         LongAdder unknown = new LongAdder();
         for (int round = 1; round <= ROUNDS; round++) {
-            long begun = System.nanoTime();
+            GarbageFreeClock clock = new GarbageFreeClock();
+            double microsBefore = meter.cpuMicros();
             int sent = 0;
-            for (double passed = 0; passed < seconds; passed = OutageRun.secondsSince(begun)) {
+            for (double passed = 0; passed < seconds; passed = clock.seconds()) {
                 while (sent < FACTOR * best * passed) {
                     var unused = request.apply(sent++)
                             .thenApply(Answer::outcome)
@@ -98,14 +109,18 @@ final class OverloadRounds {
                 }
                 TimeUnit.MILLISECONDS.sleep(10);
             }
-            double possible = best * OutageRun.secondsSince(begun);
+            double possible = best * clock.seconds();
+            double answers = (double) applied.sumThenReset();
             run.row(
-                    "round %d at %.1f times that (%,d refused, %,d unknown) | %.2f of the best | 0.8, no decline",
+                    "round %d at %.1f times that (%,d refused, %,d unknown, load paused %.1f s) | %.2f of the best,"
+                            + " %.0f µs of the nodes for an answer | 0.8, no decline",
                     round,
                     sent / possible,
                     refused.sumThenReset(),
                     unknown.sumThenReset(),
-                    (double) applied.sumThenReset() / possible);
+                    clock.pausedSeconds(),
+                    answers / possible,
+                    (meter.cpuMicros() - microsBefore) / answers);
         }
     }
 

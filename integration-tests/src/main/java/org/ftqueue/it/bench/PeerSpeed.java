@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.ftqueue.it.bench.peer.Peer;
 import org.ftqueue.it.process.Distribution;
@@ -26,20 +27,27 @@ public final class PeerSpeed {
     /**
      * Prints a table, and exits with code 1 if an operation failed.
      *
-     * @param args rounds for each load, rounds of warm-up for each load
+     * @param args rounds for each load, rounds of warm-up for each load, flags
      */
     public static void main(String[] args) throws Exception {
-        int rounds = args.length > 0 ? Integer.parseInt(args[0]) : 5;
-        int warmUpRounds = args.length > 1 ? Integer.parseInt(args[1]) : 2;
+        List<Double> numbers = Parts.numbers(args);
+        int rounds = !numbers.isEmpty() ? numbers.get(0).intValue() : 5;
+        int warmUpRounds = numbers.size() > 1 ? numbers.get(1).intValue() : 2;
+        Predicate<String> runs = Parts.chosen(args, "--small", "--large", "--workers");
         Distribution distribution = Distribution.ofSystemProperty();
         PeerSpeed speed = new PeerSpeed();
         try {
             speed.systems.put(FtqSystem.NAME, new FtqSystem(distribution));
-            for (Peer peer : Peer.installed(Peer.RABBITMQ, Peer.NATS, Peer.ZOOKEEPER, Peer.ETCD)) {
+            Distribution.baseline().ifPresent(other -> speed.systems.put("baseline", new FtqSystem(other)));
+            for (Peer peer : List.of(args).contains("--no-peers")
+                    ? List.<Peer>of()
+                    : Peer.installed(Peer.RABBITMQ, Peer.KAFKA, Peer.NATS, Peer.ZOOKEEPER, Peer.ETCD)) {
                 speed.systems.put(peer.toString(), peer.start(distribution));
             }
             for (ItemLoad load : ItemLoad.ALL) {
-                speed.report(load, speed.measure(load, warmUpRounds, rounds));
+                if (runs.test(load.part())) {
+                    speed.report(load, speed.measure(load, warmUpRounds, rounds));
+                }
             }
         } finally {
             System.out.print("\n" + speed.table);

@@ -11,7 +11,8 @@ public enum Peer {
     ZOOKEEPER("ZooKeeper"),
     ETCD("etcd", "etcd"),
     RABBITMQ("RabbitMQ", "rabbitmq-server"),
-    NATS("NATS", "nats-server");
+    NATS("NATS", "nats-server"),
+    KAFKA("Kafka");
 
     private final String title;
     private final String[] programs;
@@ -39,20 +40,21 @@ public enum Peer {
             case ETCD -> new EtcdSystem(PeerNetwork.direct());
             case RABBITMQ -> new RabbitSystem();
             case NATS -> new NatsSystem();
+            case KAFKA -> new KafkaSystem(distribution);
         };
     }
 
     /**
      * Starts new servers that reach each other through links.
      *
-     * @throws UnsupportedOperationException for NATS
+     * @throws UnsupportedOperationException for NATS and Kafka
      */
     public LinkedSystem startLinked(Distribution distribution) throws Exception {
         return switch (this) {
             case ZOOKEEPER -> new ZooKeeperSystem(distribution, PeerNetwork.linked());
             case ETCD -> new EtcdSystem(PeerNetwork.linked());
             case RABBITMQ -> new RabbitSystem(PeerNetwork.linked());
-            case NATS -> throw new UnsupportedOperationException(this + " cannot be started with links");
+            case NATS, KAFKA -> throw new UnsupportedOperationException(this + " cannot be started with links");
         };
     }
 
