@@ -83,11 +83,14 @@ public final class ForeignServers implements AutoCloseable {
     }
 
     public void awaitListening(int port) {
-        Awaitility.await("a server on port " + port).ignoreExceptions().until(() -> {
-            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-                return socket.isConnected();
-            }
-        });
+        Awaitility.await("a server on port " + port)
+                .atMost(Duration.ofMinutes(2))
+                .ignoreExceptions()
+                .until(() -> {
+                    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                        return socket.isConnected();
+                    }
+                });
     }
 
     /** Waits until one of the servers on these ports leads, and returns its place in the list. A failed question is asked again. */

@@ -3,6 +3,7 @@ package org.ftqueue.it.bench.peer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -102,6 +103,7 @@ final class KafkaSystem implements MeasuredSystem {
 
     private static void createTopic(KafkaObject admin, String name) throws Exception {
         Awaitility.await("all of Kafka's nodes")
+                .atMost(Duration.ofMinutes(2))
                 .until(() -> await(admin.get("describeCluster").get("nodes")) instanceof Collection<?> nodes
                         && nodes.size() == NODES);
         Object topic = KafkaObject.create("clients.admin.NewTopic", name, PARTITIONS, (short) NODES);
