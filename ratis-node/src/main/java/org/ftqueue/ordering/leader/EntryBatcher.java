@@ -296,7 +296,8 @@ public final class EntryBatcher {
         EntryAdmission entry = admission.begin();
         reads.begin();
         builder.start(times.stampNanos(), times.dayMillis());
-        List<Consumer<Outcome>> answers = new ArrayList<>(waitingCount.get());
+        // A request is counted after it was added, so the count is below 0 if it was taken in between.
+        List<Consumer<Outcome>> answers = new ArrayList<>(Math.max(0, waitingCount.get()));
         int taken = 0;
         long takenBytes = 0;
         Waiting next;

@@ -44,7 +44,7 @@ final class Loader {
     /** While disk and heap are both full, the size of the state from which nothing is loaded. */
     private long loadsEndAtBytes = Long.MAX_VALUE;
 
-    private long windowEndNanos;
+    private long windowBeganNanos;
     private long windowBytes;
 
     Loader(Backlog backlog, PagerThread thread, WorkingSet workingSet, Runnable resumeParked, Runnable lookAgain) {
@@ -53,7 +53,7 @@ final class Loader {
         this.workingSet = workingSet;
         this.resumeParked = resumeParked;
         this.lookAgain = lookAgain;
-        this.windowEndNanos = thread.nowNanos();
+        this.windowBeganNanos = thread.nowNanos();
     }
 
     void clear() {
@@ -83,8 +83,8 @@ final class Loader {
         if (wants.isEmpty()) {
             return;
         }
-        if (nowNanos - windowEndNanos >= 0) {
-            windowEndNanos = nowNanos + workingSet.neededNanos();
+        if (nowNanos - windowBeganNanos >= WorkingSet.NEEDED_NANOS) {
+            windowBeganNanos = nowNanos;
             windowBytes = 0;
         }
         boolean onlyForRequests = pressure.excessItemBytes() > 0 || pressure.hasReached(Threshold.REWRITES);

@@ -58,7 +58,7 @@ final class WorkingSet {
 
     /** Notes how long a load took through the log. On a slow disk, a request that needs another load takes as long to say so. */
     void loadTook(long nanos) {
-        neededNanos = Math.max(NEEDED_NANOS, Math.min(2 * nanos, LONGEST_NEEDED_NANOS));
+        neededNanos = Math.max(NEEDED_NANOS, Math.min(2 * nanos, USED_NANOS));
     }
 
     /** Returns how long the items stay that were loaded for a request. */

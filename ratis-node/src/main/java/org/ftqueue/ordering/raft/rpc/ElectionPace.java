@@ -84,9 +84,8 @@ public final class ElectionPace {
     }
 
     /** Records that some node has won an election. */
-    void elected() {
-        if (backoffMillis != 0) {
-            backoffMillis = 0;
-        }
+    synchronized void elected() {
+        backoffMillis = 0;
+        preVoteTerm = -1;
     }
 }

@@ -43,7 +43,9 @@ class ElectionPaceTest {
         fresh.gotPreVote(4, 0);
         fresh.roundBegins(5, 300_000_000);
         assertThat(fresh.extraMillis()).isEqualTo(1_200);
+        fresh.gotPreVote(5, 0);
         fresh.elected();
-        assertThat(fresh.extraMillis()).isZero();
+        fresh.roundBegins(6, 3_600_000_000_000L);
+        assertThat(fresh.extraMillis()).as("long after another node has won").isZero();
     }
 }
