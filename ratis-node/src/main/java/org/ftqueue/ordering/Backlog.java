@@ -39,8 +39,9 @@ public interface Backlog {
      * @param anyChunk     whether the state has ever made a chunk
      * @param anyWant      whether {@link #takeWants} has something
      * @param manyWait     whether so many items wait behind their groups that they must go to disk, however little heap they take
+     * @param anyFair      whether a queue may be fair, so that a push may take a record for each of its items
      */
-    record Memory(long movableBytes, boolean anyChunk, boolean anyWant, boolean manyWait) {}
+    record Memory(long movableBytes, boolean anyChunk, boolean anyWant, boolean manyWait, boolean anyFair) {}
 
     /**
      * Says that a request has used a queue with items on disk.

@@ -28,7 +28,34 @@ record Conditions(
         int roundTripMillis,
         Set<Fault> faults,
         int randomCommands,
-        List<Jobs> jobs) {
+        List<Jobs> jobs,
+        Tenants tenants) {
+
+    /** Conditions without fair queues. */
+    Conditions(
+            int heapMebibytes,
+            int diskMebibytes,
+            int itemMemoryKibibytes,
+            int groupReferenceKibibytes,
+            int entriesInFlight,
+            int snapshotEveryEntries,
+            int roundTripMillis,
+            Set<Fault> faults,
+            int randomCommands,
+            List<Jobs> jobs) {
+        this(
+                heapMebibytes,
+                diskMebibytes,
+                itemMemoryKibibytes,
+                groupReferenceKibibytes,
+                entriesInFlight,
+                snapshotEveryEntries,
+                roundTripMillis,
+                faults,
+                randomCommands,
+                jobs,
+                Tenants.NONE);
+    }
 
     /** What goes wrong now and then, until the faults stop. */
     enum Fault {
@@ -103,7 +130,7 @@ record Conditions(
             Handling drain,
             Tracking tracking) {
 
-        static Jobs draw(Label queue, Dice dice) {
+        static Jobs draw(Label queue, Dice dice, Tenants tenants) {
             List<Handling> workers = Stream.generate(() -> dice.percent(50)
                             ? dice.oneOf(Handling.RETRY, Handling.REJECT, Handling.ABANDON, Handling.ABSENT)
                             : dice.oneOf(Handling.values()))
@@ -114,7 +141,7 @@ record Conditions(
                     dice.oneOf(50, 300, 1_000, 2_000, 3_000),
                     dice.oneOf(10, 100, 100, 800, 1_500),
                     dice.oneOf(10, 30, 50),
-                    dice.oneOf(0, 0, 0, 3, 20, 200),
+                    tenants.fair() ? tenants.groups() : dice.oneOf(0, 0, 0, 3, 20, 200),
                     dice.oneOf(0, 0, 0, 500, 20_000),
                     dice.oneOf(0, 0, 0, 0, 1_000, 30_000, 3_600_000, 3_600_000),
                     dice.oneOf(1, 2, 3),
@@ -144,11 +171,11 @@ record Conditions(
         }
     }
 
-    static Conditions draw(Dice dice) {
+    static Conditions draw(Dice dice, Tenants tenants) {
         Set<Fault> faults = EnumSet.allOf(Fault.class);
         faults.removeIf(fault -> dice.percent(65));
         List<Jobs> jobs = IntStream.rangeClosed(1, dice.oneOf(1, 1, 1, 2))
-                .mapToObj(number -> Jobs.draw(Label.of("jobs" + number), dice))
+                .mapToObj(number -> Jobs.draw(Label.of("jobs" + number), dice, tenants))
                 .toList();
         return new Conditions(
                 dice.oneOf(2, 4, 64),
@@ -160,7 +187,8 @@ record Conditions(
                 dice.oneOf(0, 2, 8),
                 faults,
                 dice.oneOf(0, 50, 300),
-                jobs);
+                jobs,
+                tenants);
     }
 
     HeapBudget heap() {

@@ -61,6 +61,9 @@ final class Drain {
     /** Also asks for the outcomes, and for the status of one item of each page. */
     private void list(Conditions.Jobs jobs, ItemFilter filter, long bytes) {
         operator.call(new QueueCommand.Query.Describe(jobs.ref()));
+        if (world.conditions.tenants().fair()) {
+            operator.call(new QueueCommand.Query.ListGroups(jobs.ref(), 50, Optional.empty()));
+        }
         long readBefore = cluster.readBytes();
         List<ItemId> ids = new ArrayList<>();
         QueueCommand.Query.Items first =
@@ -146,7 +149,10 @@ final class Drain {
 
     /** The counters are those of the cluster, and the pager may tidy any queue meanwhile. */
     private Check costCheck(Check otherwise) {
-        return world.conditions.jobs().stream().allMatch(Conditions.Jobs::isPlain) ? Check.PLAIN_COST : otherwise;
+        return !world.conditions.tenants().fair()
+                        && world.conditions.jobs().stream().allMatch(Conditions.Jobs::isPlain)
+                ? Check.PLAIN_COST
+                : otherwise;
     }
 
     /** Removes the other queues, the largest first. */

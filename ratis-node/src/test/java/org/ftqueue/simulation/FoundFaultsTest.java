@@ -24,6 +24,6 @@ class FoundFaultsTest {
         "182495410541, the model knows that the leader has stopped a search"
     })
     void theSeedPasses(long seed, String claim) {
-        assertThat(Run.of(seed).complete().violations()).as(claim).isEmpty();
+        assertThat(Run.of(seed, Tenants.NONE).complete().violations()).as(claim).isEmpty();
     }
 }

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ftqueue.Slow;
 import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.Fairness;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -113,6 +114,18 @@ class FullClusterTest {
                 .isTrue();
         assertThat(full.items()).isEqualTo(items - 2);
         assertThat(full.succeeds(new QueueCommand.Purge(JOBS))).isTrue();
+        full.assertDrainable();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFairQueueThatHasFilledTheClusterIsNamedAndCanBeDrained(Resource resource) {
+        FullCluster full = new FullCluster(
+                resource,
+                QueueCommand.Configure.fairness(
+                        JOBS, Fairness.Change.NONE.withFair(true).withGroupMaxLeased(20)));
+        assertThat(full.refusal.hint()).contains("queue 'jobs' holds most");
+        full.client.insist(new QueueCommand.Push(SMALL, List.of(new byte[10])));
         full.assertDrainable();
     }
 

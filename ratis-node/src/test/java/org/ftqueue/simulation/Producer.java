@@ -62,12 +62,17 @@ final class Producer extends Actor {
     }
 
     private SqsCommands.Message message(int number) {
+        // The listener sends the group of a standard queue as an attribute.
+        boolean standard = jobs.groups() > 0 && world.conditions.tenants().fair();
         return new SqsCommands.Message(
                 body(number),
-                Attributes.NONE,
+                standard
+                        ? Attributes.NONE.with(
+                                SqsCommands.GROUP_ID, group(number).toString())
+                        : Attributes.NONE,
                 jobs.itemBytes(),
                 jobs.delayMillis() / 1_000,
-                jobs.groups() == 0 ? Optional.empty() : Optional.of(group(number)),
+                jobs.groups() == 0 || standard ? Optional.empty() : Optional.of(group(number)),
                 "",
                 false);
     }
@@ -81,7 +86,7 @@ final class Producer extends Actor {
     }
 
     private Label group(int number) {
-        return Label.of("g" + number % jobs.groups());
+        return Label.of("g" + number / world.conditions.tenants().runItems() % jobs.groups());
     }
 
     private void answered(int count, Outcome outcome) {

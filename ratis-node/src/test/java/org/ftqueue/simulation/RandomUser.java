@@ -24,7 +24,7 @@ final class RandomUser extends Actor {
 
     @Override
     void act() {
-        QueueCommand command = commands.command(Level.NEWEST);
+        QueueCommand command = commands.command(world.conditions.tenants().fair() ? Level.NEWEST : Level.FOURTH);
         if (sent++ >= world.conditions.randomCommands()) {
             stop();
         } else if (command instanceof QueueCommand.SetLimits || world.dice.percent(25)) {

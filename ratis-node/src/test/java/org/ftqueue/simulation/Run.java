@@ -36,6 +36,7 @@ final class Run {
 
     private static final int BYTES_PER_TIMED_ITEM = 48;
     private static final int BYTES_PER_LEASE = 1_500;
+    private static final int BYTES_PER_FAIR_GROUP = 400;
 
     /** A short key in two trees, and the index entry of its item. */
     private static final int BYTES_PER_UNIQUE_KEY = 250;
@@ -69,8 +70,13 @@ final class Run {
             Conditions conditions, Map<Check, String> violations, Set<String> reached, long entries, int fingerprint) {}
 
     static Run of(long seed) {
+        // With dice of their own, so that a seed without fair queues is the same run whatever is drawn for them.
+        return of(seed, Tenants.draw(new Dice(~seed)));
+    }
+
+    static Run of(long seed, Tenants tenants) {
         Dice dice = new Dice(seed);
-        return new Run(dice, Conditions.draw(dice));
+        return new Run(dice, Conditions.draw(dice, tenants));
     }
 
     Run(Dice dice, Conditions conditions) {
@@ -135,6 +141,7 @@ final class Run {
                     jobs.maxLeased()));
             operator.insist(
                     QueueCommand.Configure.keepDone(jobs.ref(), jobs.tracking().keepDoneMillis()));
+            conditions.tenants().setUp(jobs.queue()).forEach(operator::insist);
             if (jobs.scheduled()) {
                 operator.insist(new QueueCommand.AddSchedule(scheduleOf(jobs), false));
             }
@@ -234,6 +241,7 @@ final class Run {
                 + usage.tokenBytes()
                 + conditions.itemMemoryBytes()
                 + BYTES_PER_LEASE * model.leasedItems()
+                + BYTES_PER_FAIR_GROUP * model.fairGroups()
                 + BYTES_PER_UNIQUE_KEY * model.uniqueKeys()
                 + BYTES_PER_TIMED_ITEM * model.timedItems();
         if (usage.heldBytes() > allowed) {
@@ -257,6 +265,7 @@ final class Run {
             drain.list(jobs);
             // A refusal here is no fault by itself: the consumer is only slower then.
             operator.call(QueueCommand.Configure.pace(jobs.ref(), Rate.NONE, 0));
+            conditions.tenants().liftLimits(jobs.ref()).forEach(operator::call);
             drain.consume(jobs);
         }
         Set<Label> kept = new TreeSet<>(Set.of(BatchUser.FOLLOW_UPS));

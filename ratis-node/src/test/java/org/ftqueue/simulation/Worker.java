@@ -199,7 +199,7 @@ final class Worker extends Actor {
 
         /** Only the node knows how far a search has come. A wait does not show it once elections have held replicated time up. */
         private boolean isSearching() {
-            if (jobs.groups() == 0) {
+            if (jobs.groups() == 0 || world.conditions.tenants().fair()) {
                 return false;
             }
             WaitState state = waiter.check();

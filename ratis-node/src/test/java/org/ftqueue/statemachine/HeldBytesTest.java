@@ -24,6 +24,8 @@ import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Fairness;
+import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
@@ -43,6 +45,7 @@ import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Rate;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.SqsCommands;
@@ -245,6 +248,31 @@ class HeldBytesTest {
                 test.apply(new Take(List.of(JOBS), 1, HOUR));
             });
         }
+        for (int length : new int[] {4, Label.MAX_BYTES}) {
+            Consumer<HeldBytesTest> fair = test -> test.apply(QueueCommand.Configure.fairness(
+                    JOBS, Fairness.Change.NONE.withFair(true).withGroupRate(new Rate(1, HOUR))));
+            Consumer<HeldBytesTest> groups = fair.andThen(test -> times(
+                    MANY,
+                    i -> test.apply(new Push(JOBS, items(1, 1), PushOptions.NONE.inGroup(Label.of(name(i, length)))))));
+            all.put("fair groups named by " + length, groups);
+            all.put(
+                    "emptied fair groups named by " + length,
+                    groups.andThen(test -> test.apply(new Pop(JOBS, MANY, false))));
+            all.put(
+                    "overrides of groups named by " + length,
+                    fair.andThen(test -> times(
+                            MANY,
+                            i -> test.apply(new QueueCommand.SetGroup(
+                                    JOBS,
+                                    Label.of(name(i, length)),
+                                    GroupOverrides.NONE.withMaxLeased(1).withRate(Rate.perSecond(1)))))));
+        }
+        all.put(
+                "empty fair queues",
+                test -> times(
+                        MANY,
+                        i -> test.apply(QueueCommand.Configure.fairness(
+                                test.create(name(i, 8)), Fairness.Change.NONE.withFair(true)))));
         all.put("moved items between deleted ones", test -> {
             QueueRef other = test.create("other");
             test.push(JOBS, MANY, 1);
@@ -327,13 +355,25 @@ class HeldBytesTest {
             times(MANY, i -> apply(new QueueCommand.Reject(new Lease(1, i, 1))));
         }
         create("jobs");
-        rig.host
-                .backlog()
-                .view()
-                .spills(1 << 30, 1 << 30, 1_000, id -> 0, id -> false)
-                .forEach(spill -> rig.one(Envelope.backlog(spill)));
+        spillAll(1_000);
 
         assertThat(rig.host.backlog().memory().movableBytes()).isZero();
+        Size.of(rig).assertCountedSince(empty);
+        Size.of(Rig.restored(rig.snapshot())).assertCountedSince(empty);
+    }
+
+    @Test
+    void fairGroupsOnDisk() throws IOException {
+        rig.one(Rig.raiseLevel());
+        session = rig.open();
+        create("jobs");
+        Size empty = Size.of(rig);
+        apply(QueueCommand.Configure.fairness(JOBS, Fairness.Change.NONE.withFair(true)));
+        times(
+                3 * MANY,
+                i -> apply(new Push(JOBS, items(1, 100), PushOptions.NONE.inGroup(Label.of(name(i % MANY, 8))))));
+        create("jobs");
+        spillAll(1 << 20);
         Size.of(rig).assertCountedSince(empty);
         Size.of(Rig.restored(rig.snapshot())).assertCountedSince(empty);
     }
@@ -364,6 +404,14 @@ class HeldBytesTest {
             }
         }
         assertThat(compared).isPositive();
+    }
+
+    private void spillAll(int chunkBytes) {
+        rig.host
+                .backlog()
+                .view()
+                .spills(1 << 30, 1 << 30, chunkBytes, id -> 0, id -> false)
+                .forEach(spill -> rig.one(Envelope.backlog(spill)));
     }
 
     /** Half of them have run, and failed. */

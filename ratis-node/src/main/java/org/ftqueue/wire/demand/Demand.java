@@ -2,10 +2,14 @@ package org.ftqueue.wire.demand;
 
 import java.util.List;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Machine;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.wire.ChatCodec;
+import org.ftqueue.wire.QueueFields;
 import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.queue.Growth;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -21,6 +25,12 @@ public record Demand(Kind kind, long mostBytes) {
 
     /** Upper bound for the record of a leased, delayed or moved item, with a holder of the usual length. */
     private static final int ITEM_RECORD_BYTES = 512;
+
+    /** Upper bound for the record of an item that was never delivered. */
+    private static final int NEW_ITEM_RECORD_BYTES = 256;
+
+    /** Upper bound for a group of a fair queue. */
+    private static final int GROUP_BYTES = 700;
 
     /** Upper bound for a new session, the key of a push, a queue or an account. */
     private static final int RECORD_BYTES = 2 << 10;
@@ -66,6 +76,43 @@ public record Demand(Kind kind, long mostBytes) {
             // Grants and keys are few, and an admin must never be locked out.
             case ACCESS -> SMALL;
         };
+    }
+
+    /**
+     * Returns this demand of the request for a cluster that has a fair queue. There each pushed item takes a record, and each push may add
+     * a group; the bytes of a request do not tell whether its queue is fair.
+     */
+    public Demand withFairQueues(Envelope envelope) {
+        if (kind != Kind.ADDITION || envelope.kind() != Envelope.Kind.COMMAND || envelope.machine() != Machine.QUEUE) {
+            return this;
+        }
+        try {
+            return new Demand(kind, mostBytes + fairBytes(envelope.command()));
+        } catch (WireException malformed) {
+            return this;
+        }
+    }
+
+    private static long fairBytes(byte[] command) {
+        if (QueueOps.PUSH.begins(command)) {
+            WireReader in = new WireReader(command, 1, command.length - 1);
+            QueueFields.ref(in);
+            return fairBytes(in.u16("item count"), 1);
+        }
+        long bytes = 0;
+        for (QueueCommand step : QueueOps.steps(QueueOps.decodeCommand(command))) {
+            QueueCommand plain = step instanceof QueueCommand.PushForIds forIds ? forIds.push() : step;
+            if (plain instanceof QueueCommand.Push push) {
+                bytes += fairBytes(push.items().size(), 1);
+            } else if (plain instanceof SqsCommands.SqsSend send) {
+                bytes += fairBytes(send.messages().size(), send.messages().size());
+            }
+        }
+        return bytes;
+    }
+
+    private static long fairBytes(long items, long groups) {
+        return items * NEW_ITEM_RECORD_BYTES + groups * GROUP_BYTES;
     }
 
     private static Demand ofQueue(byte[] bytes, int largestItemBytes) {

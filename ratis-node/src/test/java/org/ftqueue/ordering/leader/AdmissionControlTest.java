@@ -81,7 +81,8 @@ class AdmissionControlTest {
     private final class ItemsOnly implements StateMemory {
         @Override
         public Usage usage() {
-            return new Usage(heldMebibytes * MEBIBYTE, 0, 0, 0, 1, true, new Backlog.Memory(0, false, false, false));
+            return new Usage(
+                    heldMebibytes * MEBIBYTE, 0, 0, 0, 1, true, new Backlog.Memory(0, false, false, false, false));
         }
 
         @Override

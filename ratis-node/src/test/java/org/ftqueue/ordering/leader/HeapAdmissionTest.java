@@ -18,6 +18,7 @@ import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Fairness;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -52,6 +53,33 @@ class HeapAdmissionTest extends HeapAdmissionRig {
 
         assertThat(outcomes).anyMatch(outcome -> is(outcome, Reason.NO_SPACE));
         assertThat(new Client().send(new QueueCommand.Purge(JOBS))).isInstanceOf(Outcome.Applied.class);
+    }
+
+    /** Each request has 40 KB, and its items take 2 MB. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBurstOfShortItemsForAFairQueueIsRefusedInTime(boolean grouped) {
+        begin(3);
+        one(Rig.raiseLevel());
+        new Client().send(QueueCommand.Configure.fairness(JOBS, Fairness.Change.NONE.withFair(true)));
+        List<Client> producers =
+                IntStream.range(0, 30).mapToObj(i -> new Client()).toList();
+        List<byte[]> items = Collections.nCopies(QueueCommand.MAX_BATCH, new byte[0]);
+
+        List<Outcome> outcomes = together(
+                producers.size(),
+                i -> producers
+                        .get(i)
+                        .next(
+                                new QueueCommand.Push(
+                                        JOBS,
+                                        items,
+                                        grouped ? PushOptions.NONE.inGroup(Label.of(i)) : PushOptions.NONE),
+                                true));
+
+        assertThat(outcomes).anyMatch(outcome -> is(outcome, Reason.NO_SPACE));
+        assertThat(mostHeld).isLessThan(HEAP.secondLimitBytes());
+        assertThat(new Client().send(new QueueCommand.Pop(JOBS, 10, false))).isInstanceOf(Outcome.Applied.class);
     }
 
     @Test

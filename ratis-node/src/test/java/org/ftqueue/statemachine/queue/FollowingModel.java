@@ -390,12 +390,21 @@ public final class FollowingModel {
 
     /** Returns the number of items in all queues that wait or have waited there for a time or for their group. */
     public long timedItems() {
-        return allItems()
-                .filter(item -> item.state == ItemState.DELAYED
-                        || item.expiresNanos != ModelItem.NEVER
-                        || item.hasWaited
-                        || (item.group.isPresent() && item.origin.isEmpty()))
+        return state.queues.values().stream()
+                .flatMap(queue -> queue.items.stream()
+                        .filter(item -> queue.isFair()
+                                || item.state == ItemState.DELAYED
+                                || item.expiresNanos != ModelItem.NEVER
+                                || item.hasWaited
+                                || (item.group.isPresent() && item.origin.isEmpty())))
                 .count();
+    }
+
+    /** Returns the number of groups with items in all fair queues. */
+    public long fairGroups() {
+        return state.queues.values().stream()
+                .mapToLong(queue -> queue.turns.groupsWithItems())
+                .sum();
     }
 
     /** Returns about the length of the failures of all dead letters. */

@@ -48,7 +48,6 @@ import org.ftqueue.api.QueueCommand.TakeItems;
 import org.ftqueue.api.QueueCommand.Transaction;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.QueuedItem.Failure;
 import org.ftqueue.api.QueuedItem.Holder;
@@ -68,7 +67,7 @@ import org.jspecify.annotations.Nullable;
 public final class QueueModel {
     final ModelState state = new ModelState();
     final ModelRecords records = new ModelRecords(state);
-    private final ModelFairness fairness = new ModelFairness(state);
+    private final ModelSettings settings = new ModelSettings(state);
 
     /** No leader runs them here; {@code SchedulesTest} does. */
     private final Map<String, ScheduleDefinition> schedules = new TreeMap<>();
@@ -176,11 +175,11 @@ public final class QueueModel {
                 return Expected.NOTHING;
             });
         } else if (command instanceof Configure change) {
-            return on(change.queue(), queue -> configure(queue, change));
+            return on(change.queue(), queue -> settings.configure(queue, change));
         } else if (command instanceof Pause pause) {
-            return on(pause.queue(), queue -> setPaused(queue, true));
+            return on(pause.queue(), queue -> settings.setPaused(queue, true));
         } else if (command instanceof Resume resume) {
-            return on(resume.queue(), queue -> setPaused(queue, false));
+            return on(resume.queue(), queue -> settings.setPaused(queue, false));
         } else if (command instanceof QueueCommand.SkipLost skip) {
             // No chunk is lost in these runs.
             return on(skip.queue(), queue -> Expected.number(0));
@@ -199,9 +198,9 @@ public final class QueueModel {
         } else if (command instanceof QueueCommand.RemoveBatch remove) {
             return state.batches.remove(remove.name());
         } else if (command instanceof QueueCommand.SetGroup set) {
-            return fairness.set(set);
+            return settings.set(set);
         } else if (command instanceof QueueCommand.UnsetGroup unset) {
-            return fairness.unset(unset);
+            return settings.unset(unset);
         } else if (command instanceof ForgetKey forget) {
             return on(forget.queue(), queue -> forget(queue, forget.key()));
         } else if (command instanceof DeleteItems delete) {
@@ -242,39 +241,6 @@ public final class QueueModel {
         }
         state.queues.remove(queue.id);
         return Expected.number(queue.items.size());
-    }
-
-    private Expected configure(ModelQueue queue, Configure change) {
-        if (change.keepDoneMillis().orElse(0) > 0 && state.dayMillis == 0) {
-            return Expected.refusal(Reason.NOT_YET);
-        }
-        Optional<Reason> refusal = fairness.configure(queue, change.fairness());
-        if (refusal.isPresent()) {
-            return Expected.refusal(refusal.get());
-        }
-        QueueSettings old = queue.settings;
-        queue.options = change.options().orElse(queue.options);
-        queue.settings = new QueueSettings(
-                old.paused(),
-                change.dropExpired().orElse(old.dropExpired()),
-                change.maxItems().orElse(old.maxItems()),
-                change.maxBytes().orElse(old.maxBytes()),
-                change.rate().orElse(old.rate()),
-                change.maxLeased().orElse(old.maxLeased()),
-                change.keepDoneMillis().orElse(old.keepDoneMillis()),
-                old.fairness());
-        queue.done.expire(queue.settings.keepDoneMillis(), state.nowMillis());
-        queue.fill(state.nowNanos);
-        queue.tokenNanos = queue.settings.rate().limits()
-                ? Math.max(queue.tokenNanos, -queue.spacingNanos())
-                : ModelQueue.BUCKET_NANOS;
-        return Expected.NOTHING;
-    }
-
-    private static Expected setPaused(ModelQueue queue, boolean paused) {
-        boolean changes = queue.settings.paused() != paused;
-        queue.settings = queue.settings.withPaused(paused);
-        return Expected.number(changes ? 1 : 0);
     }
 
     private boolean remembers(ModelQueue queue, Label key) {
@@ -587,7 +553,7 @@ public final class QueueModel {
         } else if (query instanceof Query.Limits) {
             return Expected.reply(QueueReplies.limitsReply(state.limits));
         } else if (query instanceof Query.ListGroups list) {
-            return fairness.list(list);
+            return settings.list(list);
         } else if (query instanceof Query.Size size) {
             return on(size.queue(), queue -> Expected.number(queue.ready().size()));
         }

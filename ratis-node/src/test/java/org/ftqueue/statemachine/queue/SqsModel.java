@@ -61,12 +61,22 @@ final class SqsModel {
             QueueCommand.Push push = new QueueCommand.Push(
                     QueueRef.of(send.queue()),
                     List.of(message.body()),
-                    message.group().map(options::inGroup).orElse(options));
-            ids.addAll(ItemCodec.decodePushed(
-                            model.apply(new QueueCommand.PushForIds(push)).reply())
-                    .ids());
+                    message.group()
+                            .or(() -> tenantOf(send, message))
+                            .map(options::inGroup)
+                            .orElse(options));
+            QueueModel.Expected answer = model.apply(new QueueCommand.PushForIds(push));
+            if (answer.reason() == null) {
+                ids.addAll(ItemCodec.decodePushed(answer.reply()).ids());
+            }
         }
         return ids;
+    }
+
+    private Optional<Label> tenantOf(SqsSend send, SqsCommands.Message message) {
+        return Optional.ofNullable(message.attributes().values().get(SqsCommands.GROUP_ID))
+                .filter(id -> model.state.find(QueueRef.of(send.queue())).isFair())
+                .map(Label::of);
     }
 
     private void receive(SqsReceive receive, List<Delivery> deliveries) {

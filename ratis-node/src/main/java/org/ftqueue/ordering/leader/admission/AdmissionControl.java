@@ -106,6 +106,9 @@ public final class AdmissionControl implements EntryAdmission.Source {
 
         private Decision decideNow(Envelope request) {
             Demand demand = Demand.of(request, Math.max(largestItemBytes, longestCommandBytes));
+            if (pressure.usage().backlog().anyFair()) {
+                demand = demand.withFairQueues(request);
+            }
             Decision objection = log.objection(pressure, request, demand, loggedBytes);
             if (objection != null) {
                 return objection;

@@ -94,9 +94,10 @@ public final class FairQueues {
     }
 
     /** Returns null if a push may add so many items to this group; null stands for the items without a group. */
-    static @Nullable Result pushRefusal(QueueView queue, Turns turns, @Nullable Label name, int added) {
+    static @Nullable Result pushRefusal(QueueView queue, @Nullable Label name, int added, int mostGroups) {
+        Turns turns = queue.turns();
         long most = queue.settings().fairness().groupMaxItems();
-        if (most == 0 && turns.groupsWithItems() < Fairness.MAX_GROUPS) {
+        if (turns == null || (most == 0 && turns.groupsWithItems() < mostGroups)) {
             return null;
         }
         long items = turns.get(name).itemCount();
@@ -108,12 +109,12 @@ public final class FairQueues {
                             + "' has " + Capacity.items(items) + ", and " + added + " more would exceed its limit of "
                             + most + "; push again when workers have finished some, or raise --group-max-items");
         }
-        return items > 0 || turns.groupsWithItems() < Fairness.MAX_GROUPS
+        return items > 0 || turns.groupsWithItems() < mostGroups
                 ? null
                 : new Result.Rejected(
                         Reason.LIMIT_EXCEEDED,
                         turns.groupsWithItems() + " groups of queue '" + queue.label()
-                                + "' have items, and the limit is " + Fairness.MAX_GROUPS
+                                + "' have items, and the limit is " + mostGroups
                                 + "; push again when workers have emptied some");
     }
 }

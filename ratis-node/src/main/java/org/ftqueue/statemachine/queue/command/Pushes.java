@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.api.Fairness;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
@@ -17,7 +18,6 @@ import org.ftqueue.api.Right;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
-import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
@@ -177,9 +177,8 @@ public final class Pushes {
         }
         refusal = limitRefusal(queue, push);
         refusal = refusal == null && options.unique().isPresent() ? UniquePushes.limitRefusal(queue) : refusal;
-        Turns turns = queue.turns();
-        if (refusal == null && turns != null) {
-            refusal = FairQueues.pushRefusal(queue, turns, options.group().orElse(null), count);
+        if (refusal == null) {
+            refusal = FairQueues.pushRefusal(queue, options.group().orElse(null), count, Fairness.MAX_GROUPS);
         }
         if (refusal != null) {
             return refusal;

@@ -56,7 +56,7 @@ public final class Turns {
 
     private static final long OBJECT_BYTES = 320;
     private static final long PLACE_BYTES = 32 + HeapSize.TREE_NODE;
-    private static final long OVERRIDE_BYTES = HeapSize.TREE_NODE + 136;
+    private static final long OVERRIDE_BYTES = HeapSize.TREE_NODE + 104;
 
     /** The key of the items without a group. No label is empty. */
     private static final byte[] NO_NAME = {};

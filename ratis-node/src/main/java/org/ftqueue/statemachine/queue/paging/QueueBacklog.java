@@ -22,7 +22,8 @@ public record QueueBacklog(QueueTable queues, ItemStore store, Chunks chunks, Lo
                 queues.movableBytes(),
                 queues.lastChunkNumber() > 0,
                 !queues.wants().isEmpty(),
-                queues.totals().waitingItems() > GroupSearch.MANY_WAITING);
+                queues.totals().waitingItems() > GroupSearch.MANY_WAITING,
+                queues.anyFair());
     }
 
     @Override

@@ -340,6 +340,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     /** Makes the queue fair, or for null no longer. It must be empty, or be read from a snapshot and have no items on disk yet. */
     public void resetTurns(@Nullable Turns empty) {
         tracked = tracked.under(empty);
+        context.anyFair |= empty != null;
     }
 
     /** Changes the limits, tickets or paces of the groups of a fair queue. */

@@ -18,6 +18,9 @@ public final class QueueContext {
     BatchTable batches = BatchTable.EMPTY;
     EndWatcher watcher = EndWatcher.NONE;
 
+    /** Whether a queue has been fair since this process began. No part of the state. */
+    boolean anyFair;
+
     /** Any thread may read it. */
     volatile Level level = Level.FIRST;
 

@@ -245,6 +245,11 @@ public final class QueueTable {
         return queues.movableBytes();
     }
 
+    /** Returns false if it is certain that no queue is fair. No part of the state. */
+    public boolean anyFair() {
+        return context.anyFair;
+    }
+
     public Wants wants() {
         return wants;
     }

@@ -108,6 +108,7 @@ public final class Claims {
 
     private List<Claim> all() {
         operations.forEach(this::count);
+        steps.forEach(this::countInFairQueue);
         if (settlesLostLease && !leases) {
             return List.of(Claim.withoutQueue(Purpose.LOST_LEASE));
         }
@@ -147,6 +148,16 @@ public final class Claims {
         }
     }
 
+    /** Each item of a fair queue takes a record, and its push may add a group. */
+    private void countInFairQueue(QueueCommand step) {
+        QueueCommand plain = step instanceof QueueCommand.PushForIds forIds ? forIds.push() : step;
+        if (plain instanceof QueueCommand.Push push) {
+            QueueView queue = queues.read(push.queue());
+            requestBytes +=
+                    queue == null || queue.turns() == null ? 0 : (push.items().size() + 1L) * RECORD_BYTES;
+        }
+    }
+
     private void claim(Growth growth) {
         switch (growth.kind()) {
             case CLEARS -> {}
@@ -181,7 +192,7 @@ public final class Claims {
             claims.add(Claim.withoutQueue(Purpose.NEW_QUEUE));
         } else if (growth.addedBytes() > 0 && addedBytes > freedBytes) {
             charge(freedBytes > 0 ? Purpose.REWRITE : Purpose.DATA, queue, 0);
-        } else if (growth.itemRecords() > 0) {
+        } else if (growth.itemRecords() > 0 || queue.turns() != null) {
             charge(Purpose.RESULT_RECORDS, queue, 0);
         }
     }

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
+import org.ftqueue.api.Fairness;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.Label;
@@ -119,6 +120,31 @@ class SqsActionsTest implements SqsBackend {
         assertThat(receive())
                 .extracting(message -> message.object("Attributes").text("AWSTraceHeader"))
                 .containsExactly("first", "own");
+    }
+
+    @Test
+    void inAFairQueueMessageGroupIdsTakeTurnsAndALateDeleteWorks() {
+        submit(QueueCommand.Configure.fairness(
+                        QueueRef.of(Label.of("q")),
+                        Fairness.Change.NONE.withFair(true).withGroupMaxItems(3)))
+                .join();
+        Stream.of("a", "a", "a", "b", "b")
+                .forEach(group ->
+                        ask("SendMessage", Map.of("QueueUrl", "q", "MessageBody", "x", "MessageGroupId", group)));
+        assertFails(
+                SqsError.OVER_LIMIT, "SendMessage", Map.of("QueueUrl", "q", "MessageBody", "x", "MessageGroupId", "a"));
+        ask("SendMessage", Map.of("QueueUrl", "q", "MessageBody", "x"));
+
+        List<Parameters> first = receive();
+        assertThat(first)
+                .extracting(message -> message.object("Attributes").text("MessageGroupId"))
+                .containsExactly("a", "b", "", "a", "b", "a");
+        Map<String, Object> handle =
+                Map.of("QueueUrl", "q", "ReceiptHandle", first.get(3).text("ReceiptHandle"), "VisibilityTimeout", "0");
+        ask("ChangeMessageVisibility", handle);
+        assertThat(receive()).hasSize(1);
+        ask("DeleteMessage", handle);
+        assertThat(machine.itemCount()).isEqualTo(5);
     }
 
     @Test

@@ -4,18 +4,53 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GroupOverrides;
+import org.ftqueue.api.QueueCommand.Configure;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueCommand.SetGroup;
 import org.ftqueue.api.QueueCommand.UnsetGroup;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.Reason;
 import org.ftqueue.statemachine.queue.QueueModel.Expected;
 import org.ftqueue.wire.queue.GroupCodec;
 
-/** What the {@link QueueModel} does for the settings, the overrides and the list of groups. */
-record ModelFairness(ModelState state) {
+/** What the {@link QueueModel} does for the settings of queues, and for the overrides and the list of groups. */
+record ModelSettings(ModelState state) {
+    Expected configure(ModelQueue queue, Configure change) {
+        if (change.keepDoneMillis().orElse(0) > 0 && state.dayMillis == 0) {
+            return Expected.refusal(Reason.NOT_YET);
+        }
+        Optional<Reason> refusal = configure(queue, change.fairness());
+        if (refusal.isPresent()) {
+            return Expected.refusal(refusal.get());
+        }
+        QueueSettings old = queue.settings;
+        queue.options = change.options().orElse(queue.options);
+        queue.settings = new QueueSettings(
+                old.paused(),
+                change.dropExpired().orElse(old.dropExpired()),
+                change.maxItems().orElse(old.maxItems()),
+                change.maxBytes().orElse(old.maxBytes()),
+                change.rate().orElse(old.rate()),
+                change.maxLeased().orElse(old.maxLeased()),
+                change.keepDoneMillis().orElse(old.keepDoneMillis()),
+                old.fairness());
+        queue.done.expire(queue.settings.keepDoneMillis(), state.nowMillis());
+        queue.fill(state.nowNanos);
+        queue.tokenNanos = queue.settings.rate().limits()
+                ? Math.max(queue.tokenNanos, -queue.spacingNanos())
+                : ModelQueue.BUCKET_NANOS;
+        return Expected.reply(new byte[0]);
+    }
+
+    Expected setPaused(ModelQueue queue, boolean paused) {
+        boolean changes = queue.settings.paused() != paused;
+        queue.settings = queue.settings.withPaused(paused);
+        return Expected.number(changes ? 1 : 0);
+    }
+
     /** Changes the settings of the queue, unless it returns the reason of a rejection. */
-    Optional<Reason> configure(ModelQueue queue, Fairness.Change change) {
+    private Optional<Reason> configure(ModelQueue queue, Fairness.Change change) {
         boolean fair = change.fair().orElse(queue.isFair());
         Fairness old = fair ? queue.settings.fairness() : Fairness.NONE;
         Fairness wanted = new Fairness(
