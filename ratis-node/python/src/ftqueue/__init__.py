@@ -5,6 +5,7 @@ from .batches import AsyncBatches, Batches
 from .client import AsyncClient, AsyncTransaction, Client, Result, Transaction, connect, connect_async
 from .errors import (
     FtqError,
+    GroupFull,
     Obstacle,
     OutcomeUnknownError,
     PermanentFailureError,
@@ -16,7 +17,7 @@ from .errors import (
 )
 from .items import Failure, Item, Lease, Pushed, Schedule, ScheduleOptions
 from .jobs import Job, JobFailedError, ResultNotKeptError
-from .records import BatchInfo, BatchState, Holder, ItemState, QueueDetails, QueuedItem, QueueOutcomes, QueueSettings
+from .records import BatchInfo, BatchState, GroupInfo, Holder, ItemState, QueueDetails, QueuedItem, QueueOutcomes, QueueSettings
 from .tasks import Task, Tasks, current_item
 from .worker import WorkItem
 
@@ -30,6 +31,8 @@ __all__ = [
     "Client",
     "Failure",
     "FtqError",
+    "GroupFull",
+    "GroupInfo",
     "Holder",
     "Item",
     "ItemState",

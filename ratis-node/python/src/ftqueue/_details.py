@@ -3,9 +3,9 @@
 import re
 
 from ._wire import Reader
-from .errors import Detail, Obstacle, QueueFull, Reason
+from .errors import Detail, GroupFull, Obstacle, QueueFull, Reason
 
-_QUEUE_FULL = 16
+_QUEUE_FULL, _GROUP_FULL = 16, 20
 _HINT_ENDS = {
     Obstacle.PAUSED: r"' is paused; 'ftq queue resume' lets it deliver again$",
     Obstacle.RATE: r"' has reached its rate, \S+$",
@@ -15,6 +15,10 @@ _HINT_ENDS = {
     Obstacle.STALLED: r"'ftq queue skip-lost' deletes them$",
 }
 _FULL_HINT = r"queue '(.*)' holds (\d+) (item|byte)s? of at most (\d+); (\d+) more do not fit$"
+_GROUP_FULL_HINT = (
+    r"(?:the unnamed group|group '(.*)') of queue '(.*)' has (\d+) items?, and (\d+) more would exceed its limit of (\d+); "
+    r"push again when workers have finished some, or raise --group-max-items$"
+)
 
 
 def read_rejection(data: bytes) -> tuple[Reason, str]:
@@ -26,6 +30,8 @@ def decode(data: bytes) -> Detail:
     reader = Reader(data)
     if (kind := reader.number(1)) == _QUEUE_FULL:
         return QueueFull(reader.text(2), bool(reader.number(1)), reader.number(8), reader.number(8), reader.number(8))
+    if kind == _GROUP_FULL:
+        return GroupFull(reader.text(2), reader.text(2), reader.number(8), reader.number(8), reader.number(8))
     return next((each for each in Obstacle if each.value == kind), None)
 
 
@@ -34,4 +40,6 @@ def of_hint(reason: Reason, hint: str) -> Detail:
         return next((each for each, end in _HINT_ENDS.items() if re.search(end, hint)), None)
     if reason is Reason.LIMIT_EXCEEDED and (full := re.search(_FULL_HINT, hint)):
         return QueueFull(full[1], full[3] == "byte", int(full[2]), int(full[4]), int(full[5]))
+    if reason is Reason.LIMIT_EXCEEDED and (full := re.search(_GROUP_FULL_HINT, hint)):
+        return GroupFull(full[2], full[1] or "", int(full[3]), int(full[5]), int(full[4]))
     return None

@@ -2,12 +2,12 @@
 
 import struct
 from datetime import timedelta
-from typing import get_args
+from typing import Literal, get_args
 
 from . import _replies
 from ._replies import _item_id, _span, _text, _time
 from ._wire import Reader
-from .records import BatchInfo, BatchState, Holder, ItemState, QueueDetails, QueuedItem, QueueOutcomes, QueueSettings
+from .records import BatchInfo, BatchState, GroupInfo, Holder, ItemState, QueueDetails, QueuedItem, QueueOutcomes, QueueSettings
 
 #: In the order of their codes, which begin at 1.
 ITEM_STATES: tuple[ItemState, ...] = get_args(ItemState)
@@ -16,10 +16,14 @@ _BATCH_STATES: tuple[BatchState, ...] = get_args(BatchState)
 _QUEUE_COUNTS = struct.Struct(">8QI")
 _TRAFFIC_AND_FLAGS = struct.Struct(">IqqBB")
 _BATCH_COUNTS = struct.Struct(">B3Q")
-# The tags of a queue, of an item and of a batch.
+_GROUP_COUNTS = struct.Struct(">3Q3IB")
+_HELD_BY: tuple[Literal["max_leased", "rate"] | None, ...] = (None, "max_leased", "rate")
+# The tags of a queue, of an item, of a batch and of a group.
 _MAX_ITEMS, _MAX_BYTES, _RATE, _MAX_LEASED, _KEEP_DONE, _OUTCOMES = 1, 2, 3, 4, 5, 32
+_FAIR, _GROUP_MAX_LEASED, _GROUP_RATE, _GROUP_MAX_ITEMS, _GROUPS = 6, 7, 8, 9, 33
 _PUSHED_AT, _DUE_AT, _EXPIRES_AT, _HOLDER, _FAILURE, _GROUP, _BATCH, _DONE_AT, _RESULT_BYTES = range(1, 10)
 _FOLLOW_UP, _WHY_BLOCKED = 1, 2
+_PRIORITY = 3
 
 
 def details(reply: bytes) -> QueueDetails:
@@ -34,6 +38,11 @@ def batch(reply: bytes) -> BatchInfo:
     return read_batch(Reader(reply))
 
 
+def groups(reply: bytes) -> list[GroupInfo]:
+    reader = Reader(reply, 1)
+    return [_group(reader) for _ in range(reader.number(2))]
+
+
 def states(reply: bytes) -> list[ItemState | None]:
     return [ITEM_STATES[code - 1] if code else None for code in Reader(reply).sized(2)]
 
@@ -44,7 +53,7 @@ def read_queue(reader: Reader) -> QueueDetails:
     dead_letters = reader.text()
     waiting, pushes, pops, paused, drop_expired = reader.fields(_TRAFFIC_AND_FLAGS)
     tags = reader.tags()
-    rate, period_millis = struct.unpack(">II", tags[_RATE]) if _RATE in tags else (0, 1000)
+    (rate, per), (group_rate, group_per) = _rate(tags, _RATE), _rate(tags, _GROUP_RATE)
     return QueueDetails(
         id=queue_id,
         label=label,
@@ -67,11 +76,17 @@ def read_queue(reader: Reader) -> QueueDetails:
             max_items=_number(tags, _MAX_ITEMS),
             max_bytes=_number(tags, _MAX_BYTES),
             rate=rate,
-            per=timedelta(milliseconds=period_millis),
+            per=per,
             max_leased=_number(tags, _MAX_LEASED),
             keep_done=_span(tags.get(_KEEP_DONE, b"")),
+            fair=bool(_number(tags, _FAIR)),
+            group_max_leased=_number(tags, _GROUP_MAX_LEASED),
+            group_rate=group_rate,
+            group_per=group_per,
+            group_max_items=_number(tags, _GROUP_MAX_ITEMS),
         ),
         outcomes=QueueOutcomes(*struct.unpack_from(">6Q", tags[_OUTCOMES])) if _OUTCOMES in tags else QueueOutcomes(),
+        groups=_number(tags, _GROUPS),
     )
 
 
@@ -119,6 +134,28 @@ def read_batch(reader: Reader) -> BatchInfo:
         follow_up=_item_id(*_replies.LEASE.unpack(tags[_FOLLOW_UP])) if _FOLLOW_UP in tags else None,
         failure=_text(tags, _WHY_BLOCKED) or "",
     )
+
+
+def _group(reader: Reader) -> GroupInfo:
+    name, (ready, leased, delayed, max_leased, rate, period_millis, held_by) = reader.text(), reader.fields(_GROUP_COUNTS)
+    overrides = reader.tags()
+    return GroupInfo(
+        group=name or None,
+        ready=ready,
+        leased=leased,
+        delayed=delayed,
+        priority=_number(overrides, _PRIORITY) or 3,
+        max_leased=max_leased,
+        rate=rate,
+        per=timedelta(milliseconds=period_millis),
+        held_by=_HELD_BY[held_by],
+        overridden=bool(overrides),
+    )
+
+
+def _rate(tags: dict[int, bytes], tag: int) -> tuple[int, timedelta]:
+    count, period_millis = struct.unpack(">II", tags[tag]) if tag in tags else (0, 1000)
+    return count, timedelta(milliseconds=period_millis)
 
 
 def _holder(reader: Reader) -> Holder:

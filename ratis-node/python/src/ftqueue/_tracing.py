@@ -23,7 +23,7 @@ def traced(of_item: Mapping[str, str], build: Callable[..., Command[Any]], /, *a
         push = build(*args, **options)
     except ValueError:
         return plain
-    return _Traced(push.encoded, push.decode, push.adds, plain)
+    return _Traced(push.encoded, push.decode, push.adds, plain, group=push.group)
 
 
 def transaction(steps: Sequence[Command[Any]]) -> Command[list[Any]]:

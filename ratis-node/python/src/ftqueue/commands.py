@@ -10,7 +10,7 @@ import re
 import socket
 import struct
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from functools import partial
 from typing import Any, Generic, TypeVar
@@ -18,7 +18,7 @@ from typing import Any, Generic, TypeVar
 from . import _record_replies, _replies
 from ._wire import sized
 from .items import Item, Lease, Pushed, Schedule
-from .records import BatchInfo, ItemState, QueueDetails, QueuedItem
+from .records import BatchInfo, GroupInfo, ItemState, QueueDetails, QueuedItem
 
 T = TypeVar("T", covariant=True)
 Queue = str | int
@@ -42,6 +42,8 @@ class Command(Generic[T]):
     decode: Callable[[bytes], T]
     #: Of a push: its queue, and how many items and bytes it adds there.
     adds: tuple[Queue, int, int] = ("", 0, 0)
+    #: Of a push: its group, or an empty text.
+    group: str = field(default="", kw_only=True)
 
     @property
     def is_query(self) -> bool:
@@ -111,7 +113,7 @@ def push(
 
     The items become ready after `delay`, or `at` a time of day. They become dead letters if no worker takes them within `ttl`.
     A second push with the same `key` within `key_for` stores nothing. With `ids`, the reply has the id of each item.
-    Of the items of one `group`, one is leased at a time, in the order of their pushes.
+    Of the items of one `group`, one is leased at a time, in the order of their pushes. In a fair queue, it is the tenant.
     Nothing is stored while an item with the key `unique` waits for its first delivery. With `replace`, that item gets this body
     and these attributes, and keeps its time. The items become members of `batch`.
     """
@@ -140,7 +142,8 @@ def push(
         raise ValueError("bodies and attributes of one push have at most 1,065,024 bytes; push fewer items at once")
     values = (_unless_zero(delay_millis), key_bytes, _unless_zero(key_millis), pairs, due, _unless_zero(ttl_millis), group_bytes)
     later = (_optional(unique, "unique key"), b"\x01" if replace else b"", _optional(batch, "batch name"))
-    return Command((b"\x11" if ids else b"\x10") + target + _tags(values + later) + bodies, _replies.pushed, adds)
+    encoded = (b"\x11" if ids else b"\x10") + target + _tags(values + later) + bodies
+    return Command(encoded, _replies.pushed, adds, group=group_bytes.decode())
 
 
 def set_pace(queue: Queue, *, rate: int | None = None, per: Duration = 1, max_leased: int | None = None) -> Command[None]:
@@ -165,11 +168,17 @@ def configure(
     per: Duration = 1,
     max_leased: int | None = None,
     keep_done: Duration | None = None,
+    fair: bool | None = None,
+    group_max_leased: int | None = None,
+    group_rate: int | None = None,
+    group_per: Duration = 1,
+    group_max_items: int | None = None,
 ) -> Command[None]:
     """Changes the given settings of a queue, as `ftq queue set` does. 0 lifts a limit; an empty `dead_letters` is LABEL.dead.
 
     Acknowledged items and their results are kept for `keep_done`; 0 deletes them. The command needs both `max_deliveries` and
     `dead_letters`, or neither. The method of a client reads the missing one first.
+    The groups of a `fair` queue take turns, and only they can have limits. `fair` changes only while the queue is empty.
     """
     options = b""
     if max_deliveries is not None and dead_letters is not None:
@@ -177,19 +186,55 @@ def configure(
         options += b"\x00" if dead_letters == "" else _label(dead_letters)
     elif max_deliveries is not None or dead_letters is not None:
         raise ValueError("give both max_deliveries and dead_letters, or use the client's configure")
-    period_millis = _within("per in milliseconds", _millis("per", per), 1000, 86_400_000)
+    if not isinstance(fair, bool | None):
+        raise TypeError(f"fair must be True or False, not {fair!r}")
     values = (
         options,
         b"" if drop_expired is None else bytes([bool(drop_expired)]),
         _limit("max_items", max_items, 2**63 - 1),
         _limit("max_bytes", max_bytes, 2**63 - 1),
-        b"" if rate is None else struct.pack(">II", _within("rate", rate, 0, 1_000_000), period_millis if rate else 1000),
+        _rate(rate, per),
         _limit("max_leased", max_leased, 1_000_000),
         b"" if keep_done is None else struct.pack(">Q", _millis("keep_done", keep_done)),
+        b"" if fair is None else bytes([fair]),
+        _limit("group_max_leased", group_max_leased, 1_000_000),
+        _rate(group_rate, group_per, "group_"),
+        _limit("group_max_items", group_max_items, 2**63 - 1),
     )
     if not any(values):
         raise ValueError("give at least one setting, such as max_deliveries or keep_done")
     return Command(b"\x19" + _reference(queue) + _tags(values), _replies.nothing)
+
+
+def set_group(
+    queue: Queue,
+    group: str,
+    *,
+    max_leased: int | None = None,
+    rate: int | None = None,
+    per: Duration = 1,
+    priority: int | None = None,
+) -> Command[None]:
+    """Overrides limits or the priority of one group of a fair queue, also for its backlog. Its other overrides stay.
+
+    A limit of 0 is no limit, whatever the other groups have. Priority 1 is first and 5 is last (default: 3).
+    """
+    rank = b"" if priority is None else struct.pack(">Q", _within("priority", priority, 1, 5))
+    values = (_limit("max_leased", max_leased, 1_000_000), _rate(rate, per), rank)
+    if not any(values):
+        raise ValueError("give max_leased, rate or priority")
+    return Command(b"\x25" + _reference(queue) + _label(group, "group") + _tags(values), _replies.nothing)
+
+
+def unset_group(queue: Queue, group: str) -> Command[bool]:
+    """Removes all overrides of one group of a fair queue. Returns False if it had none."""
+    return Command(b"\x26" + _reference(queue) + _label(group, "group"), _replies.changed)
+
+
+def groups(queue: Queue, count: int = 20, *, group: str | None = None) -> Command[list[GroupInfo]]:
+    """Returns up to `count` groups of a fair queue that have items or overrides, the largest first; or only `group`."""
+    fields = struct.pack(">H", _within("count", count, 1, 1000)) + sized(1, _optional(group, "group"))
+    return Command(b"\x52" + _reference(queue) + fields, _record_replies.groups)
 
 
 def details(queue: Queue) -> Command[QueueDetails]:
@@ -433,6 +478,11 @@ def _limit(what: str, value: int | None, most: int) -> bytes:
     return b"" if value is None else struct.pack(">Q", _within(what, value, 0, most))
 
 
+def _rate(count: int | None, per: Duration, prefix: str = "") -> bytes:
+    millis = _within(f"{prefix}per in milliseconds", _millis(f"{prefix}per", per), 1000, 86_400_000)
+    return b"" if count is None else struct.pack(">II", _within(f"{prefix}rate", count, 0, 1_000_000), millis if count else 1000)
+
+
 def _id(text: str) -> bytes:
     if not isinstance(text, str):
         raise TypeError(f"an item id must be a str such as '3-1042', not {type(text).__name__}")
@@ -499,7 +549,7 @@ def _attributes(attributes: Mapping[str, str]) -> bytes:
         raise ValueError("an attribute has a name of 1 to 256 characters out of A-Z a-z 0-9 _ . - and a str as its value")
     fields = [text.encode() for pair in sorted(attributes.items()) for text in pair]
     _within("the size of all attributes in bytes", sum(map(len, fields)), 0, 16_384)
-    return b"".join(sized(2, field) for field in fields)
+    return b"".join(sized(2, each) for each in fields)
 
 
 def _cut(text: str, most_bytes: int) -> bytes:

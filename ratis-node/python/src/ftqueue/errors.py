@@ -69,7 +69,18 @@ class QueueFull:
     added: int
 
 
-Detail = Obstacle | QueueFull | None
+@dataclass(frozen=True)
+class GroupFull:
+    """The detail of a LIMIT_EXCEEDED for items that do not fit into their group of a fair queue; `group` can be empty."""
+
+    label: str
+    group: str
+    held: int
+    limit: int
+    added: int
+
+
+Detail = Obstacle | QueueFull | GroupFull | None
 
 
 class FtqError(Exception):

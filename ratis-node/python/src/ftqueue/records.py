@@ -1,4 +1,4 @@
-"""What the cluster reports about queues, items and batches. Later versions may add fields."""
+"""What the cluster reports about queues, groups, items and batches. Later versions may add fields."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -39,6 +39,11 @@ class QueueSettings:
     per: timedelta
     max_leased: int
     keep_done: timedelta
+    fair: bool = False
+    group_max_leased: int = 0
+    group_rate: int = 0
+    group_per: timedelta = timedelta(seconds=1)
+    group_max_items: int = 0
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -66,6 +71,27 @@ class QueueDetails:
     paused: bool
     settings: QueueSettings
     outcomes: QueueOutcomes
+    #: Groups that have items; 0 unless the queue is fair.
+    groups: int = 0
+
+
+@dataclass(frozen=True, kw_only=True)
+class GroupInfo:
+    """One group of a fair queue. Its limits are those in force, from the queue or an override; 0 is no limit."""
+
+    #: None for the items that have no group.
+    group: str | None
+    ready: int
+    leased: int
+    delayed: int
+    priority: int
+    max_leased: int
+    rate: int
+    per: timedelta
+    #: The limit of the group that holds back its ready items.
+    held_by: Literal["max_leased", "rate"] | None
+    #: Whether `set_group` has given it settings of its own.
+    overridden: bool
 
 
 @dataclass(frozen=True)

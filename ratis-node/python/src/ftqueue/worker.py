@@ -19,6 +19,7 @@ from ._work_options import WorkOptions as WorkOptions
 from .commands import Command
 from .errors import (
     FtqError,
+    GroupFull,
     OutcomeUnknownError,
     PermanentFailureError,
     QueueFull,
@@ -553,5 +554,8 @@ def _can_wait(item: WorkItem, error: RejectedError) -> bool:
     """Tells whether the results were refused for lack of space or a right, and would fit into empty queues."""
     if isinstance(full := error.detail, QueueFull):
         added = sum(each.adds[2] if full.in_bytes else each.adds[1] for each in item._results if each.adds[0] == full.label)
+        return max(added, full.added) <= full.limit
+    if isinstance(full, GroupFull):
+        added = sum(each.adds[1] for each in item._results if (each.adds[0], each.group) == (full.label, full.group))
         return max(added, full.added) <= full.limit
     return error.reason in (Reason.LIMIT_EXCEEDED, Reason.NO_SPACE, Reason.ACCESS_DENIED)

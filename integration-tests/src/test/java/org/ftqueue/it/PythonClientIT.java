@@ -56,6 +56,7 @@ class PythonClientIT {
                 "tests.cluster.test_operations",
                 "tests.cluster.test_jobs",
                 "tests.cluster.test_tasks",
+                "tests.cluster.test_groups",
                 "tests.cluster.test_worker",
                 "tests.cluster.test_faults");
     }

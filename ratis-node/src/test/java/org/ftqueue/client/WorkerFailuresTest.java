@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
+import org.ftqueue.api.Fairness;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
@@ -321,6 +322,24 @@ class WorkerFailuresTest extends WorkerFixture {
         });
         cluster.pass(10 * MINUTE);
         assertThat(popAll(RESULTS)).containsExactly("fits");
+    }
+
+    @Test
+    void resultsWaitForSpaceInTheirGroupUnlessTheyExceedItsLimit() {
+        push("big", "good", "next");
+        order(QueueCommand.Configure.fairness(
+                RESULTS, Fairness.Change.NONE.withFair(true).withGroupMaxItems(2)));
+        work(JOBS, 0, item -> {
+            for (String group : List.of("ann", "ann", item.text().equals("big") ? "ann" : "bob")) {
+                item.push(new QueueCommand.Push(
+                        RESULTS, List.of(Item.of(item.text())), PushOptions.NONE.inGroup(Label.of(group))));
+            }
+        });
+        cluster.pass(30 * SECOND);
+        assertThat(heard).containsSubsequence("done good", "blocked next").doesNotContain("blocked big");
+        assertThat(popAll(RESULTS)).containsExactly("good", "good", "good");
+        cluster.pass(20 * SECOND);
+        assertThat(heard).contains("done next");
     }
 
     @Test

@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param attributes  of each item. From level 3 on, as all that follow
  * @param dueAt       the time of day until which they are not ready, at most 366 days ahead; rounded up to a millisecond
  * @param ttlMillis   time to live: how long they may be ready without being delivered; 0 for no limit
- * @param group       of the items of one group, one is leased at a time, in the order of their pushes
+ * @param group       of the items of one group, one is leased at a time, in the order of their pushes. In a fair queue it is the
+ *                    tenant, whose items may run at once
  * @param unique      if set, nothing is stored while an item with this key waits in the queue for its first delivery. From level 4 on,
  *                    as all that follow
  * @param replace     whether that item gets the body and the attributes of this push; it keeps its time, its place and its group

@@ -30,6 +30,13 @@ public interface RejectionDetail {
      */
     record QueueFull(String label, boolean inBytes, long held, long limit, long added) implements RejectionDetail {}
 
+    /**
+     * Of {@link Reason#LIMIT_EXCEEDED}: the items do not fit into their group of a fair queue. Other groups may have free space.
+     *
+     * @param group empty for the items that have no group
+     */
+    record GroupFull(String label, String group, long held, long limit, long added) implements RejectionDetail {}
+
     /** Of {@link Reason#NO_ADMIN}: the caller with this name would lose its access. */
     record LockedOut(String name) implements RejectionDetail {}
 

@@ -1,9 +1,11 @@
 package org.ftqueue.api;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.ftqueue.api.RejectionDetail.GroupFull;
 import org.ftqueue.api.RejectionDetail.LockedOut;
 import org.ftqueue.api.RejectionDetail.Obstacle;
 import org.ftqueue.api.RejectionDetail.QueueFull;
@@ -27,6 +29,9 @@ public final class RejectionHints {
 
     private static final Pattern FULL = Pattern.compile(
             "(?s)queue '(.*)' holds (\\d{1,18}) (item|byte)s? of at most (\\d{1,18}); (\\d{1,18}) more do not fit$");
+    private static final Pattern GROUP_FULL = Pattern.compile(
+            "(?s)(?:the unnamed group|group '(.*)') of queue '(.*)' has (\\d{1,18}) items?, and (\\d{1,18}) more would exceed"
+                    + " its limit of (\\d{1,18}); push again when workers have finished some, or raise --group-max-items$");
     private static final Pattern COPIED =
             Pattern.compile("^the new node has (\\d{1,18}) of (\\d{1,18}) bytes of the backlog; ask again$");
     private static final Pattern GRANT = Pattern.compile("(?s)^'(.+)" + LOCKED_OUT + "'\\1' admin$");
@@ -79,14 +84,23 @@ public final class RejectionHints {
             case QUEUE_EMPTY -> obstacle(hint);
             case LIMIT_EXCEEDED ->
                 find(
-                        FULL,
-                        hint,
-                        full -> new QueueFull(
-                                full.group(1),
-                                full.group(3).equals("byte"),
-                                number(full, 2),
-                                number(full, 4),
-                                number(full, 5)));
+                                FULL,
+                                hint,
+                                full -> new QueueFull(
+                                        full.group(1),
+                                        full.group(3).equals("byte"),
+                                        number(full, 2),
+                                        number(full, 4),
+                                        number(full, 5)))
+                        .or(() -> find(
+                                GROUP_FULL,
+                                hint,
+                                full -> new GroupFull(
+                                        full.group(2),
+                                        Objects.toString(full.group(1), ""),
+                                        number(full, 3),
+                                        number(full, 5),
+                                        number(full, 4))));
             case BUSY -> find(COPIED, hint, copy -> new CopyProgress(number(copy, 1), number(copy, 2)));
             case NO_ADMIN -> find(GRANT, hint, grant -> new LockedOut(grant.group(1)));
             case MALFORMED -> find(OPCODE, hint, unknown -> new UnknownOperation((int) number(unknown, 1)));

@@ -532,6 +532,11 @@ public final class FtqClient implements AutoCloseable {
         return new Batches(this);
     }
 
+    /** Returns the operations on the groups of a fair queue. From level 5 on. */
+    public Groups groups(QueueRef queue) {
+        return new Groups(this, queue);
+    }
+
     /** The classic blocking operations over this client. Not to be used on the client's own thread. */
     public FTQueue queue() {
         return new ClassicQueue(this);

@@ -1,17 +1,21 @@
 package org.ftqueue.client;
 
 import java.util.List;
+import java.util.stream.Stream;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.QueueCommand.Transaction;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.RejectionDetail;
+import org.ftqueue.api.RejectionDetail.GroupFull;
 import org.ftqueue.api.RejectionDetail.QueueFull;
 import org.ftqueue.wire.OneLine;
 
 /**
- * Tells results that exceed the limit of their queue from results that wait for free space. The limit is that of the refusal's detail,
- * since a worker may lack the right to ask for it. Thread-safe.
+ * Tells results that exceed the limit of their queue or group from results that wait for free space. The limit is that of the refusal's
+ * detail, since a worker may lack the right to ask for it. Thread-safe.
  */
 final class OversizedResults {
 
@@ -19,20 +23,37 @@ final class OversizedResults {
 
     /** Returns whether the pushes of this acknowledgement would be refused even if their queue were empty; false if that is unknown. */
     static boolean neverFit(QueueCommand acknowledgement, Outcome.Rejected refusal) {
-        if (!(refusal.detail().orElse(null) instanceof QueueFull full)
-                || !(acknowledgement instanceof Transaction transaction)) {
-            return false;
+        RejectionDetail detail = refusal.detail().orElse(null);
+        if (detail instanceof QueueFull full) {
+            long all = pushesTo(full.label(), acknowledgement)
+                    .mapToLong(
+                            push -> full.inBytes() ? bytes(push) : push.items().size())
+                    .sum();
+            return Math.max(all, full.added()) > full.limit();
+        } else if (detail instanceof GroupFull full) {
+            long all = pushesTo(full.label(), acknowledgement)
+                    .filter(push -> same(
+                            full.group(),
+                            push.options().group().map(Label::toString).orElse("")))
+                    .mapToLong(push -> push.items().size())
+                    .sum();
+            return Math.max(all, full.added()) > full.limit();
         }
+        return false;
+    }
 
-        long all = 0;
-        for (QueueCommand operation : transaction.operations()) {
-            if (operation instanceof Push push
-                    && push.queue() instanceof QueueRef.ByLabel queue
-                    && OneLine.of(full.label()).equals(OneLine.of(queue.label().toString()))) {
-                all += full.inBytes() ? bytes(push) : push.items().size();
-            }
-        }
-        return Math.max(all, full.added()) > full.limit();
+    private static Stream<Push> pushesTo(String label, QueueCommand acknowledgement) {
+        List<QueueCommand> operations =
+                acknowledgement instanceof Transaction transaction ? transaction.operations() : List.of();
+        return operations.stream()
+                .filter(Push.class::isInstance)
+                .map(Push.class::cast)
+                .filter(push -> push.queue() instanceof QueueRef.ByLabel queue
+                        && same(label, queue.label().toString()));
+    }
+
+    private static boolean same(String ofHint, String name) {
+        return OneLine.of(ofHint).equals(OneLine.of(name));
     }
 
     private static long bytes(Push push) {

@@ -70,7 +70,10 @@ public final class WorkItem {
         return record.map(item -> item.attributes().values()).orElse(Map.of());
     }
 
-    /** Returns the key of its group; empty if it has none. No later item of the group is delivered while this one is leased or delayed. */
+    /**
+     * Returns the key of its group; empty if it has none. Unless the queue is fair, no later item of the group is delivered while this
+     * one is leased or delayed.
+     */
     public Optional<Label> group() {
         return record.flatMap(QueuedItem::group);
     }

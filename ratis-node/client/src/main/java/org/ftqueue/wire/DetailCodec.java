@@ -9,6 +9,7 @@ final class DetailCodec {
     private static final int COPY_PROGRESS = 17;
     private static final int LOCKED_OUT = 18;
     private static final int UNKNOWN_OPERATION = 19;
+    private static final int GROUP_FULL = 20;
 
     private DetailCodec() {}
 
@@ -18,6 +19,9 @@ final class DetailCodec {
             out.u8(kind(obstacle));
         } else if (detail instanceof RejectionDetail.QueueFull full) {
             out.u8(QUEUE_FULL).text16(full.label()).flag(full.inBytes());
+            out.u64(full.held()).u64(full.limit()).u64(full.added());
+        } else if (detail instanceof RejectionDetail.GroupFull full) {
+            out.u8(GROUP_FULL).text16(full.label()).text16(full.group());
             out.u64(full.held()).u64(full.limit()).u64(full.added());
         } else if (detail instanceof CopyProgress copy) {
             out.u8(COPY_PROGRESS).u64(copy.doneBytes()).u64(copy.totalBytes());

@@ -41,9 +41,22 @@ record Declarations(ConfigurableListableBeanFactory beans, FtqClient client, Bod
                 throw e;
             }
         }
-        beans.getBeanProvider(FtqQueue.class).stream()
+        List<FtqQueue> declared = beans.getBeanProvider(FtqQueue.class).stream()
                 .filter(each -> each.label().equals(queue))
-                .forEach(each -> each.configure(client));
+                .toList();
+        declared.forEach(each -> each.configure(client));
+        declared.forEach(each -> each.configureGroups(client));
+    }
+
+    /** As {@link #declare(Label)}, but accepts a queue that cannot become fair before its workers have emptied it. */
+    void declareForUse(Label queue) {
+        try {
+            declare(queue);
+        } catch (RejectedException e) {
+            if (e.reason() != Reason.QUEUE_NOT_EMPTY) {
+                throw e;
+            }
+        }
     }
 
     /** Adds a schedule. An equal one is left alone, so that a restart loses no due time. Blocks. */

@@ -8,6 +8,8 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.ftqueue.api.Fairness;
+import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueOptions;
@@ -16,6 +18,7 @@ import org.ftqueue.api.Rate;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.wire.queue.GroupOps;
 
 /** As a bean, declares a queue: it is created and configured at each start. Settings that are not named stay as they are. Immutable. */
 public final class FtqQueue {
@@ -26,9 +29,20 @@ public final class FtqQueue {
     private final List<QueueCommand.Configure> changes;
     private final OptionalInt maxDeliveries;
     private final Optional<Label> deadLetters;
+    private final Tenants tenants;
+
+    /** The settings and overrides of a fair queue. */
+    private record Tenants(Fairness.Change settings, List<QueueCommand.SetGroup> overrides) {
+        static final Tenants NONE = new Tenants(Fairness.Change.NONE, List.of());
+    }
 
     private FtqQueue(
-            Label label, List<QueueCommand.Configure> changes, OptionalInt maxDeliveries, Optional<Label> deadLetters) {
+            Label label,
+            List<QueueCommand.Configure> changes,
+            OptionalInt maxDeliveries,
+            Optional<Label> deadLetters,
+            Tenants tenants) {
+        this.tenants = tenants;
         this.label = label;
         this.changes = changes;
         this.maxDeliveries = maxDeliveries;
@@ -37,7 +51,7 @@ public final class FtqQueue {
 
     /** Declares the queue with this label. */
     public static FtqQueue named(String label) {
-        return new FtqQueue(Label.of(label), List.of(), OptionalInt.empty(), Optional.empty());
+        return new FtqQueue(Label.of(label), List.of(), OptionalInt.empty(), Optional.empty(), Tenants.NONE);
     }
 
     /**
@@ -46,12 +60,12 @@ public final class FtqQueue {
      */
     public FtqQueue maxDeliveries(int count) {
         int checked = new QueueOptions(count, deadLetters).maxDeliveries();
-        return new FtqQueue(label, changes, OptionalInt.of(checked), deadLetters);
+        return new FtqQueue(label, changes, OptionalInt.of(checked), deadLetters, tenants);
     }
 
     /** Names the dead-letter queue, on which the right {@code push} is needed. Without {@link #maxDeliveries}, it also needs {@code read}. */
     public FtqQueue deadLetters(String queue) {
-        return new FtqQueue(label, changes, maxDeliveries, Optional.of(Label.of(queue)));
+        return new FtqQueue(label, changes, maxDeliveries, Optional.of(Label.of(queue)), tenants);
     }
 
     /** Refuses pushes while the queue holds so many items; 0 for the cluster's limit. */
@@ -74,6 +88,45 @@ public final class FtqQueue {
         return with(QueueCommand.Configure.keepDone(QueueRef.of(label), time.toMillis()));
     }
 
+    /**
+     * Lets groups take turns, so that the backlog of one tenant delays no other. Needs a cluster at level 5. A queue that has items
+     * becomes fair only at a moment when it is empty: until then its workers run, and the health indicator is down.
+     */
+    public FtqQueue fair() {
+        return with(tenants.settings().withFair(true));
+    }
+
+    /** Limits the jobs of each group of a {@link #fair} queue that run at once; 0 for no limit. */
+    public FtqQueue groupMaxLeased(int count) {
+        return with(tenants.settings().withGroupMaxLeased(count));
+    }
+
+    /** Limits the deliveries of each group of a {@link #fair} queue, such as {@code 10/s}. */
+    public FtqQueue groupRate(String rate) {
+        return with(tenants.settings().withGroupRate(Rate.parse(rate)));
+    }
+
+    /** Refuses pushes to a group of a {@link #fair} queue while it holds so many items; 0 for no limit. */
+    public FtqQueue groupMaxItems(long count) {
+        return with(tenants.settings().withGroupMaxItems(count));
+    }
+
+    /** Overrides limits or the priority of one group of a {@link #fair} queue. */
+    public FtqQueue group(String name, GroupOverrides overrides) {
+        QueueCommand.SetGroup set = new QueueCommand.SetGroup(QueueRef.of(label), Label.of(name), overrides);
+        return with(new Tenants(
+                tenants.settings(),
+                Stream.concat(tenants.overrides().stream(), Stream.of(set)).toList()));
+    }
+
+    private FtqQueue with(Fairness.Change settings) {
+        return with(new Tenants(settings, tenants.overrides()));
+    }
+
+    private FtqQueue with(Tenants changed) {
+        return new FtqQueue(label, changes, maxDeliveries, deadLetters, changed);
+    }
+
     private FtqQueue with(OptionalLong maxItems, Optional<Rate> rate, OptionalInt maxLeased) {
         return with(new QueueCommand.Configure(
                 QueueRef.of(label), Optional.empty(), Optional.empty(), maxItems, SAME, rate, maxLeased));
@@ -81,11 +134,23 @@ public final class FtqQueue {
 
     private FtqQueue with(QueueCommand.Configure change) {
         return new FtqQueue(
-                label, Stream.concat(changes.stream(), Stream.of(change)).toList(), maxDeliveries, deadLetters);
+                label,
+                Stream.concat(changes.stream(), Stream.of(change)).toList(),
+                maxDeliveries,
+                deadLetters,
+                tenants);
     }
 
     Label label() {
         return label;
+    }
+
+    /** Throws a rejection with {@link Reason#QUEUE_NOT_EMPTY} while items keep the queue from becoming fair. */
+    void configureGroups(FtqClient client) {
+        if (!tenants.settings().equals(Fairness.Change.NONE)) {
+            Blocking.get(client.groups(QueueRef.of(label)).configure(tenants.settings()));
+        }
+        tenants.overrides().forEach(set -> Blocking.get(client.call(GroupOps.SET_GROUP, set)));
     }
 
     void configure(FtqClient client) {

@@ -81,6 +81,11 @@ public class FtqTemplate {
         });
     }
 
+    /** As {@link #push(String, Object, PushOptions)}, for a job of a group: in a {@link FtqQueue#fair} queue, its tenant. */
+    public void pushInGroup(String queue, String group, Object job) {
+        push(queue, job, PushOptions.NONE.inGroup(Label.of(group)));
+    }
+
     /** As {@link #pushForId(String, Object, PushOptions)}, without options. */
     public ItemId pushForId(String queue, Object job) {
         return pushForId(queue, job, PushOptions.NONE);
@@ -284,7 +289,7 @@ public class FtqTemplate {
                 throw e;
             }
             // The declarations run in the background, and this request was earlier.
-            declarations.declare(queue);
+            declarations.declareForUse(queue);
             return onceOpened(batch, answer);
         }
     }

@@ -109,7 +109,7 @@ final class PushAfterCommit {
     private void repeatIfDeclared(Label queue, QueueCommand.Push push, RejectedException why) {
         try {
             if (declarations.queues().contains(queue)) {
-                declarations.declare(queue);
+                declarations.declareForUse(queue);
                 Blocking.get(request(push));
             } else {
                 lost(queue, why);

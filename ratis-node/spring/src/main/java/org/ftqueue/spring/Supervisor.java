@@ -64,7 +64,7 @@ final class Supervisor {
     private Task workerTask(WorkerMethod method, WorkHandler handler) {
         return new Task(method.toString(), () -> {
             // No job runs before the limits of its queue are set.
-            declarations.declare(method.queue());
+            declarations.declareForUse(method.queue());
             startWorker(method, handler);
         });
     }

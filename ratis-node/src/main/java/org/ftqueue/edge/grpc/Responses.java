@@ -91,6 +91,13 @@ final class Responses {
                     .setHeld(full.held())
                     .setLimit(full.limit())
                     .setAdded(full.added());
+        } else if (detail instanceof RejectionDetail.GroupFull full) {
+            rejected.getGroupFullBuilder()
+                    .setLabel(full.label())
+                    .setGroup(full.group())
+                    .setHeld(full.held())
+                    .setLimit(full.limit())
+                    .setAdded(full.added());
         }
         return rejected.build();
     }

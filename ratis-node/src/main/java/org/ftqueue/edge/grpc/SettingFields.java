@@ -35,22 +35,25 @@ record SettingFields(ConfigureQueueRequest request) implements OptionRow.Values 
         return message.setPaused(settings.paused()).build();
     }
 
+    static org.ftqueue.grpc.v1.Rate message(Rate rate) {
+        return org.ftqueue.grpc.v1.Rate.newBuilder()
+                .setCount(rate.count())
+                .setPeriodMillis(rate.periodMillis())
+                .build();
+    }
+
+    static Rate rate(org.ftqueue.grpc.v1.Rate message) {
+        return message.getPeriodMillis() == 0
+                ? Rate.perSecond(message.getCount())
+                : new Rate(message.getCount(), message.getPeriodMillis());
+    }
+
     private static Object fromMessage(Object value) {
-        if (value instanceof org.ftqueue.grpc.v1.Rate rate) {
-            return rate.getPeriodMillis() == 0
-                    ? Rate.perSecond(rate.getCount())
-                    : new Rate(rate.getCount(), rate.getPeriodMillis());
-        }
-        return value;
+        return value instanceof org.ftqueue.grpc.v1.Rate rate ? rate(rate) : value;
     }
 
     private static Object toMessage(Object value) {
-        return value instanceof Rate rate
-                ? org.ftqueue.grpc.v1.Rate.newBuilder()
-                        .setCount(rate.count())
-                        .setPeriodMillis(rate.periodMillis())
-                        .build()
-                : value;
+        return value instanceof Rate rate ? message(rate) : value;
     }
 
     /** Returns the field for a row; throws {@link IllegalStateException} if the message lacks it. */

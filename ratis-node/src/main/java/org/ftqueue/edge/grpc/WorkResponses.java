@@ -120,6 +120,7 @@ final class WorkResponses {
         details.traffic().pushesPerSecond().ifPresent(shown::setPushesPerSecond);
         details.traffic().popsPerSecond().ifPresent(shown::setPopsPerSecond);
         return shown.setWaiting(details.traffic().waiting())
+                .setGroups(details.groups())
                 .setId(queue.id())
                 .setLabel(queue.label().toString())
                 .setReady(queue.size())

@@ -19,6 +19,7 @@ import org.ftqueue.grpc.v1.AddScheduleRequest;
 import org.ftqueue.grpc.v1.AddScheduleWithRequest;
 import org.ftqueue.grpc.v1.BatchRequest;
 import org.ftqueue.grpc.v1.ChangedResponse;
+import org.ftqueue.grpc.v1.ConfigureFairnessRequest;
 import org.ftqueue.grpc.v1.ConfigureQueueRequest;
 import org.ftqueue.grpc.v1.ExtendRequest;
 import org.ftqueue.grpc.v1.ExtendResponse;
@@ -36,6 +37,8 @@ import org.ftqueue.grpc.v1.ItemStatesResponse;
 import org.ftqueue.grpc.v1.KeepDoneRequest;
 import org.ftqueue.grpc.v1.ListBatchesRequest;
 import org.ftqueue.grpc.v1.ListBatchesResponse;
+import org.ftqueue.grpc.v1.ListGroupsRequest;
+import org.ftqueue.grpc.v1.ListGroupsResponse;
 import org.ftqueue.grpc.v1.ListItemsRequest;
 import org.ftqueue.grpc.v1.ListItemsResponse;
 import org.ftqueue.grpc.v1.ListQueuesRequest;
@@ -58,6 +61,7 @@ import org.ftqueue.grpc.v1.ReleaseResponse;
 import org.ftqueue.grpc.v1.RemoveBatchResponse;
 import org.ftqueue.grpc.v1.RemoveScheduleRequest;
 import org.ftqueue.grpc.v1.RemoveScheduleResponse;
+import org.ftqueue.grpc.v1.SetGroupRequest;
 import org.ftqueue.grpc.v1.SetQueueOptionsRequest;
 import org.ftqueue.grpc.v1.SetQueueOptionsResponse;
 import org.ftqueue.grpc.v1.TakeItemsRequest;
@@ -66,6 +70,7 @@ import org.ftqueue.grpc.v1.TakeRequest;
 import org.ftqueue.grpc.v1.TakeResponse;
 import org.ftqueue.grpc.v1.TransactRequest;
 import org.ftqueue.grpc.v1.TransactResponse;
+import org.ftqueue.grpc.v1.UnsetGroupRequest;
 import org.ftqueue.grpc.v1.WorkGrpc;
 import org.ftqueue.wire.queue.QueueOps;
 
@@ -390,5 +395,36 @@ final class WorkService extends WorkGrpc.WorkImplBase {
     @Override
     public void listBatches(ListBatchesRequest request, StreamObserver<ListBatchesResponse> call) {
         calls.read(call, Machine.QUEUE, false, () -> QueueOps.encode(JobRequests.list(request)), JobResponses::page);
+    }
+
+    // ---- from level 5 on
+
+    @Override
+    public void configureFairness(ConfigureFairnessRequest request, StreamObserver<SetQueueOptionsResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), GroupMessages.configure(request)),
+                outcome -> Responses.of(outcome, SetQueueOptionsResponse.getDefaultInstance()));
+    }
+
+    @Override
+    public void setGroup(SetGroupRequest request, StreamObserver<SetQueueOptionsResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), GroupMessages.set(request)),
+                outcome -> Responses.of(outcome, SetQueueOptionsResponse.getDefaultInstance()));
+    }
+
+    @Override
+    public void unsetGroup(UnsetGroupRequest request, StreamObserver<ChangedResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), GroupMessages.unset(request)),
+                ItemResponses::changed);
+    }
+
+    @Override
+    public void listGroups(ListGroupsRequest request, StreamObserver<ListGroupsResponse> call) {
+        calls.read(call, Machine.QUEUE, false, () -> QueueOps.encode(GroupMessages.list(request)), GroupMessages::page);
     }
 }

@@ -107,6 +107,10 @@ class GrpcAccessTest {
             Map.entry("RemoveBatch", "name: 'b'"),
             Map.entry("GetBatch", "name: 'b' wait_millis: 5"),
             Map.entry("ListBatches", ""),
+            Map.entry("ConfigureFairness", "queue { id: 1 } fair: false"),
+            Map.entry("SetGroup", "queue { id: 1 } group: 'g' overrides { priority: 1 }"),
+            Map.entry("UnsetGroup", "queue { id: 1 } group: 'g'"),
+            Map.entry("ListGroups", "queue { id: 1 }"),
             Map.entry("ConfigureQueue", "queue { id: 1 } max_items: 9"),
             Map.entry("GetQueue", "queue { id: 1 }"),
             Map.entry("ListQueues", ""));

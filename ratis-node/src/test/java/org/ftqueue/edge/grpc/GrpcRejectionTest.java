@@ -69,6 +69,10 @@ class GrpcRejectionTest {
         String full = RejectionHints.of(new RejectionDetail.QueueFull("q", true, 1, 2, 3));
         assertThat(rejected(Reason.LIMIT_EXCEEDED, full).getQueueFull().toString())
                 .isEqualToIgnoringWhitespace("label: \"q\" in_bytes: true held: 1 limit: 2 added: 3");
+        String group = "group 'g' of queue 'q' has 1 item, and 3 more would exceed its limit of 2;"
+                + " push again when workers have finished some, or raise --group-max-items";
+        assertThat(rejected(Reason.LIMIT_EXCEEDED, group).getGroupFull().toString())
+                .isEqualToIgnoringWhitespace("label: \"q\" group: \"g\" held: 1 limit: 2 added: 3");
     }
 
     private static Rejected rejected(Reason reason, String hint) {

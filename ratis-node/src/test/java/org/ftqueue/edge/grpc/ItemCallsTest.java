@@ -79,6 +79,30 @@ class ItemCallsTest {
     }
 
     @Test
+    void theGroupsOfAFairQueueAreLimitedOverriddenAndListed() {
+        assertThat(answer("ConfigureFairness" + JOBS + "fair: true")).contains("QUEUE_NOT_EMPTY");
+        answer("DeleteItems" + JOBS + "ids: '1-0'");
+        assertThat(answer("ConfigureFairness" + JOBS + "fair: true group_max_leased: 1 group_max_items: 3"))
+                .isEmpty();
+        assertThat(answer("SetGroup" + JOBS + "group: 'bob' overrides { max_leased: 0 priority: 1 rate { count: 9 } }"))
+                .isEmpty();
+        answer("PushItems" + JOBS + "items: 'a' items: 'b' items: 'c' group: 'ann'");
+        assertThat(answer("PushItems" + JOBS + "items: 'd' group: 'ann'")).contains("LIMIT_EXCEEDED: group 'ann'");
+        answer("Take queues { id: 1 } count: 3");
+
+        assertThat(answer("GetQueue" + JOBS))
+                .contains("fair: true group_max_leased: 1 group_max_items: 3", "groups: 1");
+        assertThat(answer("ListGroups" + JOBS + "count: 1"))
+                .isEqualTo(
+                        "groups { group: 'ann' ready: 2 leased: 1 priority: 3 held_by: MAX_LEASED max_leased: 1 } more: true");
+        assertThat(answer("ListGroups" + JOBS + "group: 'bob'"))
+                .isEqualTo("groups { group: 'bob' priority: 1 rate { count: 9 period_millis: 1000 }"
+                        + " overrides { max_leased: 0 rate { count: 9 period_millis: 1000 } priority: 1 } }");
+        assertThat(answer("UnsetGroup" + JOBS + "group: 'bob'")).isEqualTo("changed: true");
+        assertThat(answer("UnsetGroup" + JOBS + "group: 'bob'")).isEmpty();
+    }
+
+    @Test
     void aResultIsKeptAndOutcomesAreCounted() {
         node.withSchedule();
         answer("PushItems" + JOBS + "items: 'b' items: 'c'");

@@ -26,6 +26,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.Rate;
+import org.ftqueue.grpc.v1.ConfigureFairnessRequest;
 import org.ftqueue.grpc.v1.ConfigureQueueRequest;
 import org.ftqueue.grpc.v1.KeepDoneRequest;
 import org.ftqueue.grpc.v1.PushItemsRequest;
@@ -115,6 +116,11 @@ class OptionTablesTest {
         Message shown = SettingFields.message(settings);
         assertThat(shown.hasField(SettingFields.field(shown, row))).isTrue();
         if (row.level().isAbove(Level.FOURTH)) {
+            ConfigureFairnessRequest.Builder fairness = ConfigureFairnessRequest.newBuilder()
+                    .setQueue(GrpcTestServer.JOBS)
+                    .setFair(true);
+            fairness.setField(SettingFields.field(fairness, row), shown.getField(SettingFields.field(shown, row)));
+            assertThat(GroupMessages.configure(fairness.build())).isEqualTo(change);
             return;
         }
         Message.Builder request = row.level().isAbove(Level.THIRD)

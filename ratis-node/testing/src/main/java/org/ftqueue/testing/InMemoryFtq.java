@@ -13,17 +13,20 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.ftqueue.api.BatchInfo;
+import org.ftqueue.api.GroupInfo;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.Groups;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.SteppedWorkers;
 import org.ftqueue.env.Clock;
@@ -90,6 +93,24 @@ public final class InMemoryFtq implements AutoCloseable {
 
     private void keepDone(QueueRef queue, long millis) {
         client().configure(QueueCommand.Configure.keepDone(queue, millis)).join();
+    }
+
+    /** Makes an empty queue fair, and creates it if necessary. The result sets the limits and overrides of its groups. */
+    public Groups fair(String queue) {
+        create(queue);
+        Groups groups = client().groups(QueueRef.of(Label.of(queue)));
+        groups.makeFair().join();
+        return groups;
+    }
+
+    /** Pushes texts to a group of a queue, and creates the queue if necessary. */
+    public void pushInGroup(String queue, String group, String... bodies) {
+        create(queue);
+        client().push(
+                        QueueRef.of(Label.of(queue)),
+                        Stream.of(bodies).map(Item::of).toList(),
+                        PushOptions.NONE.inGroup(Label.of(group)))
+                .join();
     }
 
     /** Pushes texts to a queue, and creates the queue if necessary. */
@@ -182,6 +203,15 @@ public final class InMemoryFtq implements AutoCloseable {
     public BatchInfo batch(String name) {
         thread.awaitIdle();
         return client().batches().show(Label.of(name)).join();
+    }
+
+    /** Returns the 1,000 largest groups of a fair queue, with the limit that holds each back. */
+    public List<GroupInfo> groups(String queue) {
+        thread.awaitIdle();
+        return client().groups(QueueRef.of(Label.of(queue)))
+                .largest(QueueCommand.Query.MAX_PAGE)
+                .join()
+                .groups();
     }
 
     private List<QueuedItem> list(String queue, ItemFilter filter) {

@@ -16,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.BatchInfo;
+import org.ftqueue.api.GroupInfo;
+import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
@@ -30,6 +32,7 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.Groups;
 import org.ftqueue.client.WorkOptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +62,30 @@ class InMemoryFtqTest {
             assertThat(seen).containsExactly("a!", "b!");
             seen.clear();
         }
+    }
+
+    @Test
+    void tenantsTakeTurnsAndTheirRatesFollowTheClock(InMemoryFtq ftq, FtqClient client) {
+        Groups groups = ftq.fair("jobs");
+        Label ann = Label.of("ann");
+        List<String> seen = new ArrayList<>();
+        client.work("jobs", item -> seen.add(item.text()));
+        ftq.pushInGroup("jobs", "ann", "a1", "a2", "a3");
+        ftq.pushInGroup("jobs", "bob", "b1", "b2");
+        ftq.runDueJobs();
+        assertThat(seen).containsExactly("a1", "b1", "a2", "b2", "a3");
+
+        groups.set(ann, GroupOverrides.NONE.withRate(Rate.parse("1/m"))).join();
+        ftq.pushInGroup("jobs", "ann", "a4", "a5");
+        assertThat(ftq.runDueJobs()).isOne();
+        assertThat(ftq.groups("jobs")).containsExactly(groups.show(ann).join().orElseThrow());
+        assertThat(ftq.groups("jobs").get(0).heldBy()).contains(GroupInfo.Limit.RATE);
+        ftq.advance(Duration.ofMinutes(1));
+        assertThat(ftq.runDueJobs()).isOne();
+
+        assertThat(groups.unset(ann).join()).isTrue();
+        assertThat(groups.unset(ann).join()).isFalse();
+        assertThat(groups.show(ann).join()).isEmpty();
     }
 
     @Test

@@ -17,9 +17,15 @@ import org.ftqueue.wire.queue.OptionRow.Kind;
 
 /** Encodes and decodes the overrides and the list of groups. Each decoder throws {@link WireException} for other bytes. */
 public final class GroupCodec {
-    private static final OptionRow MAX_LEASED =
-            OptionRow.of(1, Level.FIFTH, "maxLeased", "max leased", Kind.COUNT).atMost(QueueCommand.MAX_UNREADY);
-    private static final OptionRow RATE = OptionRow.of(2, Level.FIFTH, "rate", "rate", Kind.RATE);
+    /** The override of the limit on leased items. */
+    public static final OptionRow MAX_LEASED = OptionRow.of(1, Level.FIFTH, "maxLeased", "max leased", Kind.COUNT)
+            .atMost(QueueCommand.MAX_UNREADY)
+            .flag("--max-leased", "Maximum number of leased items of this group; 0 or none for no limit.");
+
+    /** The override of the rate. */
+    public static final OptionRow RATE = OptionRow.of(2, Level.FIFTH, "rate", "rate", Kind.RATE)
+            .flag("--rate", "Rate limit for this group, such as 10/s; none for no limit.");
+
     private static final OptionRow PRIORITY =
             OptionRow.of(3, Level.FIFTH, "priority", "priority", Kind.COUNT).atMost(Integer.MAX_VALUE);
 
@@ -46,9 +52,10 @@ public final class GroupCodec {
                 tags.smallNumber(MAX_LEASED), tags.value(RATE, Rate.class), tags.smallNumber(PRIORITY));
     }
 
-    static String text(GroupOverrides overrides) {
+    /** Returns the overrides in words, for a log or a message. */
+    public static String text(GroupOverrides overrides) {
         List<String> parts = new ArrayList<>();
-        overrides.maxLeased().ifPresent(most -> parts.add(MAX_LEASED.title() + " " + most));
+        overrides.maxLeased().ifPresent(most -> parts.add(MAX_LEASED.title() + " " + (most == 0 ? "none" : most)));
         overrides.rate().ifPresent(rate -> parts.add(RATE.title() + " " + rate));
         overrides.priority().ifPresent(priority -> parts.add(PRIORITY.title() + " " + priority));
         return String.join("; ", parts);

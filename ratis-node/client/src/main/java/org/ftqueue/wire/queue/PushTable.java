@@ -71,7 +71,9 @@ public final class PushTable {
     private static final OptionRow GROUP = value(
             options -> options.group().orElse(null),
             OptionRow.of(7, THIRD, "group", "group", Kind.KEY)
-                    .flag("--group", "FIFO group: items with this key are leased one at a time, in push order."));
+                    .flag(
+                            "--group",
+                            "FIFO group: items with this key are leased one at a time, in push order. In a fair queue, the tenant."));
 
     private static final OptionRow UNIQUE = value(
             options -> options.unique().orElse(null),

@@ -1,0 +1,62 @@
+"""Fair queues, through the blocking and the asyncio client."""
+
+import asyncio
+import runpy
+from datetime import timedelta
+
+import ftqueue
+from ftqueue import RejectedError
+from tests import LIMIT, REPOSITORY
+from tests.cluster.nodes import WithNodes
+
+
+class FairQueueTest(WithNodes):
+    def setUp(self):
+        self.client = self.connect()
+
+    def test_tenants_take_turns_within_their_limits(self):
+        client, jobs = self.client, self.queue()
+        client.configure(jobs, fair=True, group_max_leased=2, group_max_items=4)
+        client.push(jobs, "a1", "a2", "a3", "a4", group="ann")
+        self.assertRaisesRegex(RejectedError, "^LIMIT_EXCEEDED: group 'ann'", client.push, jobs, "a5", group="ann")
+        client.push(jobs, "b1", group="bob")
+        self.assertEqual([item.text for item in client.take(jobs, 9)], ["a1", "b1", "a2"])
+        listed = [(each.group, each.ready, each.leased, each.held_by) for each in client.groups(jobs)]
+        self.assertEqual(listed, [("ann", 2, 2, "max_leased"), ("bob", 0, 1, None)])
+        self.assertEqual(client.details(jobs).groups, 2)
+        self.assertRaisesRegex(RejectedError, "^QUEUE_NOT_EMPTY", client.configure, jobs, fair=False)
+        client.set_group(jobs, "ann", max_leased=0)
+        self.assertEqual([item.text for item in client.take(jobs, 9)], ["a3", "a4"])
+
+    def test_results_that_exceed_the_limit_of_their_group_do_not_block_the_worker(self):
+        jobs, results = self.queue("big", "good"), self.queue()
+        self.client.configure(results, fair=True, group_max_items=2)
+
+        def handler(item):
+            for group in ("ann", "ann", "ann" if item.text == "big" else "bob"):
+                item.push(results, item.text, group=group)
+
+        self.start_worker(jobs, handler)
+        self.assertEqual(self.client.pop(results, 9, wait=LIMIT), [b"good"] * 3)
+
+    def test_in_the_example_a_quiet_tenant_overtakes_the_flood_only_in_a_fair_queue(self):
+        example = runpy.run_path(str(REPOSITORY / "conf/python/tenants.py"))
+        plain, fair = (example["measure"](self.client, fair, flood=80, rounds=1) for fair in (False, True))
+        places = [[job[0] for job in jobs].index("bob") for jobs in (plain, fair)]
+        self.assertGreater(places[0], 40)
+        self.assertLess(places[1], 40)
+        self.assertEqual(example["page"](plain, fair).count("<circle"), 2 * 83)
+
+    def test_overrides_with_asyncio(self):
+        jobs = self.queue()
+
+        async def run():
+            async with ftqueue.connect_async() as client:
+                await client.configure(jobs, fair=True)
+                await client.set_group(jobs, "é", rate=3, per=60, priority=1)
+                (group,) = await client.groups(jobs, group="é")
+                self.assertEqual((group.rate, group.per, group.priority, group.overridden), (3, timedelta(minutes=1), 1, True))
+                self.assertEqual([await client.unset_group(jobs, "é") for _ in range(2)], [True, False])
+                self.assertEqual(await client.groups(jobs), [])
+
+        asyncio.run(run())
