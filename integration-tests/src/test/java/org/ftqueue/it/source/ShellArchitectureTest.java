@@ -44,6 +44,7 @@ class ShellArchitectureTest {
             commands("cluster", "command.doctor"),
             commands("completion"),
             commands("doctor"),
+            commands("group", "command.queue"),
             commands("local", "command.cert", "command.cluster"),
             commands("node"),
             commands("outbox"),

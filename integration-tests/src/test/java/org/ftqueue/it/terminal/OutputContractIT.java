@@ -57,6 +57,8 @@ class OutputContractIT {
             Map.entry("idle s", "idleSeconds"),
             Map.entry("oldest", "oldestReadyMillis"),
             Map.entry("ready", "size"),
+            Map.entry("held by", "heldBy"),
+            Map.entry("max leased", "maxLeased"),
             Map.entry("pushes/s", "pushesPerSecond"),
             Map.entry("pops/s", "popsPerSecond"),
             Map.entry("deliveries", "maxDeliveries"),

@@ -15,7 +15,7 @@ final class QueueContract {
     private QueueContract() {}
 
     static Stream<Row> rows() {
-        return Stream.of(classic(), queues(), work(), items(), schedules(), batches())
+        return Stream.of(classic(), queues(), work(), items(), schedules(), batches(), groups())
                 .flatMap(rows -> rows);
     }
 
@@ -163,6 +163,25 @@ final class QueueContract {
                         .after(opened)
                         .undoneBy(remove),
                 answering("batch remove", "all", "", "name position requestId").after(opened));
+    }
+
+    private static Stream<Row> groups() {
+        String[] set = {"queue create tenants", "queue set tenants --fair on", "group set tenants ann --priority 2"};
+        String destroy = "queue destroy tenants --force";
+        return Stream.of(
+                answering("group set", "tenants ann --rate 5/s", "", "group position requestId")
+                        .after(set)
+                        .undoneBy(destroy),
+                answering("group unset", "tenants ann", "", "group changed position requestId")
+                        .after(set)
+                        .undoneBy(destroy),
+                answering(
+                                "group list",
+                                "tenants",
+                                "ann\t0\t0\t2\t-\n",
+                                "position more groups[] group ready leased delayed priority maxLeased rate heldBy overridden")
+                        .after(set)
+                        .undoneBy(destroy));
     }
 
     /** Of the first item of a new queue, which is delayed. */

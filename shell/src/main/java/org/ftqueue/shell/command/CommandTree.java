@@ -28,6 +28,7 @@ import org.ftqueue.shell.command.cluster.UseCommand;
 import org.ftqueue.shell.command.completion.CompleteWordsCommand;
 import org.ftqueue.shell.command.completion.CompletionCommand;
 import org.ftqueue.shell.command.doctor.DoctorCommand;
+import org.ftqueue.shell.command.group.GroupCommands;
 import org.ftqueue.shell.command.local.LocalCommands;
 import org.ftqueue.shell.command.node.LogCommands;
 import org.ftqueue.shell.command.node.NodeCommands;
@@ -80,6 +81,7 @@ final class CommandTree {
             new TopLevel("session", SessionCommands.class),
             new TopLevel("schedule", ScheduleCommands.class),
             new TopLevel("batch", BatchCommands.class),
+            new TopLevel("group", GroupCommands.class),
             new TopLevel("sqs", SqsCommands.class),
             new TopLevel("outbox", OutboxCommands.class),
             new TopLevel("backup", BackupCommands.class),

@@ -24,6 +24,7 @@ final class HelpGroups {
                             "work",
                             "schedule",
                             "batch",
+                            "group",
                             "sqs",
                             "outbox",
                             "qCreate",

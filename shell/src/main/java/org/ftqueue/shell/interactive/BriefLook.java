@@ -83,6 +83,18 @@ public final class BriefLook {
         }
     }
 
+    /** See {@link ItemLookup#groups}. */
+    static List<Suggestion> groups(Supplier<ClusterChoice> cluster, QueueRef queue) {
+        try (FtqClient client = connect(cluster.get())) {
+            return Listings.groups(client, queue, FOR_WORDS.toNanos());
+        } catch (ExecutionException | TimeoutException | RuntimeException none) {
+            return List.of();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return List.of();
+        }
+    }
+
     private static FtqClient connect(ClusterChoice cluster) {
         return FtqClient.connect(ClientOptions.of(cluster.nodes())
                 .withDeadline(FOR_WORDS)

@@ -50,14 +50,14 @@ final class Completions {
     private Stream<Suggestion> ofCommand(List<String> words, String word) {
         Place place = Place.after(root, words);
         if (place.wanting().isPresent()) {
-            return valuesOf(place.wanting().get(), word);
+            return valuesOf(place, place.wanting().get(), word);
         }
         CommandSpec command = place.command();
         if (command.parser().stopAtPositional() && !place.positionals().isEmpty()) {
             return inner(place.positionals(), word);
         }
         if (word.startsWith("-") && !place.onlyPositionals()) {
-            return options(command, word);
+            return options(place, word);
         }
         if (place.onlyPositionals() && command.name().equals("work")) {
             return PathWords.of(word, PathWords.Wanted.FILES);
@@ -73,16 +73,26 @@ final class Completions {
         if (takesItemIds && place.queue().isPresent()) {
             return itemIds(place, place.queue().get());
         }
-        Stream<Suggestion> values = positional(command, place).stream().flatMap(parameter -> valuesOf(parameter, word));
+        Stream<Suggestion> values =
+                positional(command, place).stream().flatMap(parameter -> valuesOf(place, parameter, word));
         return command.parser().stopAtPositional() ? Stream.concat(values, subcommands(root)) : values;
     }
 
-    private Stream<Suggestion> valuesOf(ArgSpec argument, String word) {
+    private Stream<Suggestion> valuesOf(Place place, ArgSpec argument, String word) {
+        if (isGroup(place.command(), argument)) {
+            return place.queue().stream().flatMap(queue -> items.groups(queue).stream());
+        }
         return switch (argument.paramLabel()) {
             case "SCHEDULE" -> items.schedules().stream();
             case "BATCH", "PARENT" -> items.batches(word).stream();
             default -> live.valuesOf(argument, word);
         };
+    }
+
+    private static boolean isGroup(CommandSpec command, ArgSpec argument) {
+        return argument instanceof OptionSpec option
+                ? option.longestName().equals("--group") && option.paramLabel().equals("KEY")
+                : argument.paramLabel().equals("KEY") && command.parent().name().equals("group");
     }
 
     /** Offers the items that the command can change, except those that are named already. */
@@ -118,12 +128,13 @@ final class Completions {
                         first(entry.getValue().getCommandSpec().usageMessage().description())));
     }
 
-    private Stream<Suggestion> options(CommandSpec command, String word) {
+    private Stream<Suggestion> options(Place place, String word) {
+        CommandSpec command = place.command();
         int equals = word.indexOf('=');
         if (equals > 0) {
             String name = word.substring(0, equals);
             return Optional.ofNullable(command.optionsMap().get(name)).stream()
-                    .flatMap(option -> valuesOf(option, word.substring(equals + 1)))
+                    .flatMap(option -> valuesOf(place, option, word.substring(equals + 1)))
                     .map(value -> new Suggestion(name + "=" + value.word(), value.note()));
         }
         return command.options().stream()

@@ -6,7 +6,7 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.shell.environment.ClusterChoice;
 
-/** Finds ids of items and names of schedules and batches when Tab is pressed. They are too large to be part of the {@link ClusterSnapshot}. */
+/** Finds ids of items and names of schedules, batches and groups when Tab is pressed. They are too many for the {@link ClusterSnapshot}. */
 @FunctionalInterface
 public interface ItemLookup {
     /** Returns the ids of the first items in each of these states. Blocks for about a second at most, and never throws. */
@@ -19,6 +19,11 @@ public interface ItemLookup {
 
     /** Returns names of batches, from those that begin with this text on. Otherwise as {@link #schedules}. */
     default List<Suggestion> batches(String typed) {
+        return List.of();
+    }
+
+    /** Returns the largest groups of a fair queue. Otherwise as {@link #schedules}. */
+    default List<Suggestion> groups(QueueRef queue) {
         return List.of();
     }
 
@@ -38,6 +43,11 @@ public interface ItemLookup {
             @Override
             public List<Suggestion> batches(String typed) {
                 return BriefLook.batches(cluster, typed);
+            }
+
+            @Override
+            public List<Suggestion> groups(QueueRef queue) {
+                return BriefLook.groups(cluster, queue);
             }
         };
     }

@@ -26,6 +26,7 @@ import org.ftqueue.client.Answer;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.Replies;
 import org.ftqueue.shell.render.Visible;
+import org.ftqueue.wire.queue.GroupOps;
 import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.QueueOps;
 
@@ -102,6 +103,16 @@ final class Listings {
         return batches.stream()
                 .map(batch ->
                         new Suggestion(batch.name().toString(), batch.state().word()))
+                .toList();
+    }
+
+    /** Returns the largest groups that have names; throws if the queue is not fair. */
+    static List<Suggestion> groups(FtqClient client, QueueRef queue, long timeoutNanos)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        Future<Answer> page = client.staleRead(new Query.ListGroups(queue, Query.MAX_PAGE, Optional.empty()));
+        return GroupOps.LIST_GROUPS.decodeReply(applied(page, timeoutNanos).reply()).groups().stream()
+                .flatMap(group ->
+                        group.group().stream().map(name -> new Suggestion(name.toString(), group.ready() + " ready")))
                 .toList();
     }
 

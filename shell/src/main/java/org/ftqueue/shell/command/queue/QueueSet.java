@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
         description = {
             "Set a queue's delivery limit, dead-letter queue, size and rate limits, and retention of done items.",
             "After its last delivery, an item moves to the dead-letter queue, which is created on demand.",
-            "--keep-done needs a Raft cluster."
+            "--keep-done and --fair need a Raft cluster."
         },
         footer = {
             "",
@@ -40,6 +40,7 @@ import picocli.CommandLine.Option;
             "  ftq queue set jobs --max-deliveries none      retry forever",
             "  ftq queue set jobs --max-items 100000 --drop-expired",
             "  ftq queue set mail --rate 100/s --max-leased 20",
+            "  ftq queue set imports --fair on --group-max-leased 5      see 'ftq help group'",
             "  ftq queue set celery --visibility-timeout 30m",
             "  ftq queue set reports --keep-done 24h      for 'ftq queue status'",
             "  ftq queue set mail --rate none --max-leased none      remove both limits"

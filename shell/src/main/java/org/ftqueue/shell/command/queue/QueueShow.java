@@ -27,6 +27,7 @@ import picocli.CommandLine.Mixin;
             "dead-letter queue. 'Waiting' counts the consumers that wait at the answering node, usually the",
             "leader. Push and pop rates are averages over the last 10 to 20 seconds.",
             "A table shows a pause, limits and the visibility timeout for SQS only if they were set.",
+            "'groups' counts the groups of a fair queue that have items; 'ftq group list' shows the largest.",
             "The outcomes count acknowledged items, failed attempts, and items that were dead-lettered or",
             "dropped. 'done' items are kept now ('queue set --keep-done'); 'doneEvicted' ones were deleted",
             "early, because space was short. A table leaves the outcomes out while all are 0.",

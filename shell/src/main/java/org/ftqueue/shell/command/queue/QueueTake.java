@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "A leased item stays in the queue, but no other worker gets it until the lease expires.",
             "'ftq queue ack' removes a finished item; an item that is not acknowledged is redelivered.",
             "Exit code 3 if no item is available.",
-            "A take gets at most one item of each group.",
+            "A take gets at most one item of each group, unless the queue is fair.",
             "Plain output has three columns, separated by tabs: lease, delivery, item.",
             "'delivery' counts every lease of the item, also those that ended with 'release --uncounted'.",
             "The delivery limit, 'ftq queue items' and FTQ_DELIVERY of 'ftq work' leave those out."

@@ -1,0 +1,115 @@
+package org.ftqueue.it.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Fair queues in the shell. Each test has queues of its own. */
+class GroupCommandsIT {
+    @RegisterExtension
+    static final Desk DESK = new Desk();
+
+    private static String done(String line) {
+        return DESK.inProcess().done(line.split(" "));
+    }
+
+    @Test
+    void theListSaysWhatHoldsEachGroupBack() {
+        done("queue create held");
+        done("queue set held --fair on --group-max-leased 2 --group-rate 1000/s --group-max-items 100");
+        done("group set held bob --rate 1/h --priority 1");
+        done("queue push held 1 2 3 4 5 --group ann");
+        done("queue push held 1 2 3 --group bob");
+        done("queue push held 1");
+        done("queue take held --count 9 --lease 1h");
+
+        assertThat(done("queue show held -o json"))
+                .contains(
+                        "\"fair\":true,\"groupMaxLeased\":2,\"groupRate\":\"1000/s\",\"groupMaxItems\":100,\"groups\":3");
+        assertThat(done("group list held")).isEqualTo("ann\t3\t2\t3\tmaxLeased\nbob\t2\t1\t1\trate\n-\t0\t1\t3\t-\n");
+        assertThat(done("group list held -o json")).contains("\"more\":false", "{\"group\":null,", "\"heldBy\":null");
+        assertThat(done("group list held --count 1 -o json"))
+                .contains("\"more\":true")
+                .doesNotContain("bob");
+        assertThat(done("group list held --group bob -o csv").lines())
+                .containsExactly(
+                        "group,ready,leased,delayed,priority,maxLeased,rate,heldBy,overridden",
+                        "bob,2,1,0,1,2,1/h,rate,true");
+
+        done("group set held ann --max-leased none");
+        assertThat(done("queue take held --count 9 --lease 1h").lines()).hasSize(3);
+        assertThat(done("group unset held ann -o json")).contains("\"changed\":true");
+        assertThat(done("group unset held ann -o json")).contains("\"changed\":false");
+
+        for (String words :
+                new String[] {"group set held b", "group list held --group b", "queue push held --group b"}) {
+            assertThat(done("complete-words zsh -- " + words)).contains("bob").doesNotContain("ann");
+        }
+        assertThat(done("complete-words zsh -- queue set held --fair o")).contains("on", "off");
+    }
+
+    @Test
+    void wrongInputGetsOneLineAndChangesNothing() {
+        done("queue create plain");
+        done("queue push plain a");
+        done("queue create fair");
+        done("queue set fair --fair on --group-max-items 1");
+        done("queue push fair a --group ann");
+        String before = done("group list fair -o csv");
+
+        Map.ofEntries(
+                        Map.entry("queue set plain --fair on --max-leased 3", "only while it is empty"),
+                        Map.entry("queue set fair --fair off", "only while it is empty"),
+                        Map.entry("queue set fair --fair yes", "--fair takes on or off"),
+                        Map.entry("queue set plain --group-rate 1/s", "set '--fair on'"),
+                        Map.entry("queue push fair b --group ann", "raise --group-max-items"),
+                        Map.entry("group list plain", "set '--fair on'"),
+                        Map.entry("group list missing", "missing"),
+                        Map.entry("group list fair --count 1001", "from 1 to 1000"),
+                        Map.entry("group set fair ann", "give --max-leased, --rate or --priority"),
+                        Map.entry("group set fair --priority 1", "KEY"),
+                        Map.entry("group set fair ann --rate 1/s --priority 6", "1 (first) to 5 (last), not 6"),
+                        Map.entry("group set fair ann --priority high", "--priority"),
+                        Map.entry("group set fair ann --max-leased -1", "--max-leased is a number"),
+                        Map.entry("group set fair ann --rate fast", "such as"),
+                        Map.entry("group unset fair " + "x".repeat(256), "1 to 255 bytes"))
+                .forEach((line, message) -> {
+                    FtqCommand.Ended ended = DESK.inProcess().run(line.split(" "));
+                    assertThat(ended.code()).as(line).isBetween(1, 2);
+                    assertThat(ended.err().lines())
+                            .as(line)
+                            .singleElement()
+                            .asString()
+                            .contains(message);
+                });
+
+        assertThat(done("group list fair -o csv")).contains("ann").isEqualTo(before);
+        assertThat(done("queue show plain -o json")).contains("\"fair\":false", "\"maxLeased\":0");
+        done("queue push fair b --group bob");
+    }
+
+    @Test
+    void namesStayText() {
+        String name = "=1+1,\u001b[2J<b>\n";
+        done("queue create named");
+        done("queue set named --fair on --group-max-items 1");
+        DESK.inProcess().done("queue", "push", "named", "a", "--group", name);
+
+        assertThat(done("group list named -o table")).contains("=1+1,\\u001b[2J<b>\\n");
+        assertThat(done("group list named")).isEqualTo("=1+1,\\u001b[2J<b>\\n\t1\t0\t3\t-\n");
+        assertThat(done("group list named -o csv")).contains("\"'" + name + "\"");
+        assertThat(done("complete-words zsh -- group set named =")).doesNotContain("\u001b");
+        assertThat(DESK.inProcess()
+                        .run("group", "set", "named", name, "--priority", "1", "-o", "table")
+                        .err())
+                .contains("\\u001b[2J")
+                .hasLineCount(1);
+        assertThat(DESK.inProcess()
+                        .run("queue", "push", "named", "b", "--group", name)
+                        .err())
+                .contains("\\u001b[2J")
+                .hasLineCount(1);
+    }
+}
