@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.Fairness;
+import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
@@ -28,6 +30,7 @@ import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.Groups;
 import org.ftqueue.edge.http.ConsoleToken;
 import org.ftqueue.wire.queue.JobOps;
 import org.junit.jupiter.api.AfterAll;
@@ -134,6 +137,32 @@ class ConsoleIT {
         page.click("Ready");
         page.click(ids.get(0).toString());
         page.await("#item-record", "<b>ann</b>");
+    }
+
+    @Test
+    void aFairQueueShowsItsLargestGroupsAndWhatHoldsEachBack() throws Exception {
+        QueueRef imports = create("imports");
+        Groups groups = client.groups(imports);
+        groups.configure(Fairness.Change.NONE.withFair(true).withGroupMaxLeased(2))
+                .join();
+        groups.set(Label.of("bob"), GroupOverrides.NONE.withRate(Rate.parse("1/h")))
+                .join();
+        push(imports, PushOptions.NONE.inGroup(Label.of(MARKUP + "\u202e" + "W".repeat(70))), mails(90));
+        push(imports, PushOptions.NONE.inGroup(Label.of("bob")), mails(30));
+        take(imports, 9, "w");
+        push(imports, PushOptions.NONE, mails(20));
+        IntStream.range(0, 8).forEach(i -> push(imports, PushOptions.NONE.inGroup(Label.of("t" + i)), mails(9 - i)));
+        groups.set(Label.of("t0"), GroupOverrides.NONE.withPriority(5)).join();
+        page.open(address + token + "&queue=imports");
+
+        page.await("#groups .badge", "an earlier priority");
+        assertThat(page.texts("#groups .badge")).startsWith("its limit of 2 leased items", "its rate of 1/h");
+        assertThat(page.texts("#groups tbody th"))
+                .hasSize(10)
+                .contains(MARKUP + "\\u202e" + "W".repeat(70), "without a group");
+        page.assertFitsEveryWindow("groups");
+        page.enter("#group-search", "t7");
+        page.await("#groups tbody th", "t7");
     }
 
     @Test

@@ -41,6 +41,8 @@ final class QueueMetrics implements MultiCollector {
                 gauge("ftqueue_queue_waiting_consumers", "Consumers that wait at this node for an item of the queue");
         private final GaugeSnapshot.Builder paused =
                 gauge("ftqueue_queue_paused", "1 while the queue is paused and delivers nothing");
+        private final GaugeSnapshot.Builder groups =
+                gauge("ftqueue_queue_groups", "Groups of a fair queue that have items");
         private final CounterSnapshot.Builder pushed =
                 counter("ftqueue_queue_pushed_items", "Items pushed since the queue was created");
         private final CounterSnapshot.Builder popped = counter(
@@ -61,6 +63,9 @@ final class QueueMetrics implements MultiCollector {
             add(oldest, queue.oldestReadyMillis() / MILLIS_PER_SECOND, QUEUE, label);
             add(waiting, queue.traffic().waiting(), QUEUE, label);
             add(paused, queue.settings().paused() ? 1 : 0, QUEUE, label);
+            if (queue.settings().fairness().fair()) {
+                add(groups, queue.groups(), QUEUE, label);
+            }
             add(pushed, queue.summary().pushed(), QUEUE, label);
             add(popped, queue.summary().popped(), QUEUE, label);
         }
@@ -106,6 +111,7 @@ final class QueueMetrics implements MultiCollector {
                     oldest.build(),
                     waiting.build(),
                     paused.build(),
+                    groups.build(),
                     pushed.build(),
                     popped.build(),
                     allPushed.build(),

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.ftqueue.Slow;
 import org.ftqueue.api.FTQueue;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.config.NodeConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -63,7 +64,9 @@ class MetricsDocumentTest {
 
         try (ThreeNodes cluster = new ThreeNodes(data, 1000).startAll()) {
             FTQueue queue = cluster.client().queue();
-            queue.qPush(queue.qCreate(7), 42);
+            int id = queue.qCreate(7);
+            cluster.client().groups(QueueRef.of(id)).makeFair().join();
+            queue.qPush(id, 42);
             // Pauses are shown from the first collection on, and Java tells of it when it likes.
             System.gc();
             Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {

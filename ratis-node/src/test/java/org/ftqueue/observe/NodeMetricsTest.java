@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.atomic.AtomicReference;
+import org.ftqueue.api.Fairness;
 import org.ftqueue.api.JobFigures;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueDetails;
@@ -18,6 +19,7 @@ import org.ftqueue.api.QueueOverview.Others;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.QueueTraffic;
+import org.ftqueue.api.Rate;
 import org.ftqueue.api.RecentOutcomes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,7 +54,9 @@ class NodeMetricsTest {
                 1_500,
                 QueueOptions.DEFAULT,
                 traffic,
-                QueueSettings.DEFAULT.withPaused(true));
+                QueueSettings.DEFAULT.withPaused(true).withFairness(new Fairness(true, 0, Rate.NONE, 0)),
+                QueueOutcomes.NONE,
+                2);
         Others others = new Others(900, 5, 6, 7, 8, 90_000, 9, new RecentOutcomes(1, 2, 3));
         AtomicReference<Optional<QueueOverview>> shown = new AtomicReference<>(Optional.empty());
         try (NodeMetrics metrics = new NodeMetrics(data)) {
@@ -76,6 +80,7 @@ class NodeMetricsTest {
                             "ftqueue_queue_dead_items{" + name + "} 4.0",
                             "ftqueue_queue_oldest_ready_seconds{" + name + "} 1.5",
                             "ftqueue_queue_waiting_consumers{" + name + "} 2.0",
+                            "ftqueue_queue_groups{" + name + "} 2.0",
                             "ftqueue_queue_paused{" + name + "} 1.0",
                             "ftqueue_queue_pushed_items_total{" + name + "} 10.0",
                             "ftqueue_queue_popped_items_total{" + name + "} 5.0",

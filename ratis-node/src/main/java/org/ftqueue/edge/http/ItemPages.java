@@ -47,6 +47,7 @@ final class ItemPages {
             get("/schedules", ItemPages::schedules),
             get("/item-status", ItemPages::status),
             get("/batches", BatchPages::list),
+            get("/groups", GroupPages::list),
             get("/batch", BatchPages::show),
             post("/close-batch", BatchPages::close),
             post("/remove-batch", BatchPages::remove),

@@ -33,6 +33,7 @@ final class Pages {
             "chart",
             "console",
             "first-item",
+            "groups",
             "item",
             "items",
             "keep-done",

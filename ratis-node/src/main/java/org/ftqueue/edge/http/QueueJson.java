@@ -48,6 +48,9 @@ public final class QueueJson {
         traffic(json, details.traffic());
         json.writeBooleanField("paused", details.settings().paused());
         settings(json, details.settings());
+        if (details.settings().fairness().fair()) {
+            json.writeNumberField("groups", details.groups());
+        }
         json.writeBooleanField("forDeadLetters", forDeadLetters);
         outcomes(json, details.outcomes());
         Optional<Label> deadLetters = deadLetters(details);

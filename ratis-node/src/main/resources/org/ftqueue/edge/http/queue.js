@@ -2,6 +2,7 @@
 import { changes, setPaused } from './actions.js';
 import { charts, OF_ONE_QUEUE } from './chart.js';
 import { openFirstItem, updateFirstItem } from './first-item.js';
+import { showGroups } from './groups.js';
 import { openItems } from './items.js';
 import { showKeepDone } from './keep-done.js';
 import { figureClass, FIGURES, figureText } from './queues.js';
@@ -25,6 +26,7 @@ const diagnosis = queue => {
   if (queue.paused) return 'This queue is paused. It accepts pushes and delivers nothing; existing leases stay valid.';
   if (queue.forDeadLetters || queue.oldestReadyMillis < STUCK_MILLIS || queue.popsPerSecond !== 0) return '';
   if (queue.failureRatio === 1) return 'Every recent attempt has failed. Retrying and Dead show why.';
+  if (queue.fair) return `An item has been ready for ${duration(queue.oldestReadyMillis)}, and none was finished in the last 10 seconds. If no limit holds the groups below, check that the workers run.`;
   if (queue.rate && !queue.leased) return `This queue delivers at most ${queue.rate}, so ready items wait for their turn. If none leaves in that time, check that its workers run.`;
   return `An item has been ready for ${duration(queue.oldestReadyMillis)}, and none was finished in the last 10 seconds. `
     + (queue.leased ? 'The leased items show which workers are busy.' : 'Check that its workers run.')
@@ -57,11 +59,13 @@ const show = (queue, level) => {
   describe($('figures'), [
     ...entries(FIGURES, queue),
     ...(queue.settings ?? []).map(setting => settingFigure(setting, queue)),
+    queue.fair && ['Groups', whole(queue.groups)],
     ['Bytes', bytes(queue.bytes)],
     ['Id', String(queue.id)]]);
   $('outcomes').hidden = $('queue-charts').lastElementChild.hidden = level < 4;
   describe($('outcomes'), entries(OUTCOMES, queue));
   showKeepDone(queue);
+  showGroups(queue, signal);
   showCharts(queue.id);
   if (level < 3) updateFirstItem(queue);
 };
@@ -75,6 +79,7 @@ const showCommands = (queue, level) => {
 const showNothing = why => {
   $('queue-figures').hidden = $('pause').hidden = true;
   showKeepDone(null);
+  showGroups(null);
   say($('queue-news'), why);
 };
 

@@ -117,6 +117,14 @@ class ConsoleAccessTest {
     }
 
     @Test
+    void theNamesOfGroupsNeedTheRightToRead() {
+        Rights others = Rights.of(Right.PUSH, Right.TAKE, Right.MANAGE);
+        assertThat(askWith(others, "GET", "/groups?queue=jobs").status()).isEqualTo(403);
+        assertThat(askWith(Rights.of(Right.READ), "GET", "/groups?queue=jobs").text())
+                .contains("only a fair queue");
+    }
+
+    @Test
     void aSearchForQueuesFindsOnlyThoseThatTheCallerMayRead() {
         assertThat(askWith(Rights.ALL, "GET", "/queues?match=job").text()).contains("\"jobs\"");
         assertThat(askWith(new Rights(0), "GET", "/queues?match=job").text()).doesNotContain("jobs");

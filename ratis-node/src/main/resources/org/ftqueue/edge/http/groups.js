@@ -1,0 +1,64 @@
+// The largest groups of a fair queue, and what holds each back.
+import { cell } from './items.js';
+import { Failure, get } from './requests.js';
+import { $, counted, make, named, say, whole } from './text.js';
+
+let asking = null;
+let shown = '';
+let latest = null;
+
+/** A limit of the group comes first: it stays when the other causes end. */
+const obstacle = (group, groups, queue) => {
+  if (!group.ready) return ['', false];
+  if (group.heldBy === 'maxLeased') return [`its limit of ${counted(group.maxLeased, 'leased item')}`, true];
+  if (group.heldBy === 'rate') return [`its rate of ${group.rate}`, true];
+  if (queue.paused) return ['the pause of the queue', true];
+  if (queue.maxLeased && queue.leased >= queue.maxLeased) return [`the queue's limit of ${counted(queue.maxLeased, 'leased item')}`, true];
+  if (groups.some(other => other.priority < group.priority && other.ready && !other.heldBy)) return ['a group with an earlier priority', true];
+  return [queue.rate ? "waits for its turn, a worker or the queue's rate" : 'waits for its turn or a worker', false];
+};
+
+const row = (group, [cause, isHeld]) => make('tr', {},
+  make('th', { scope: 'row', className: 'name' },
+    group.group === null ? make('span', { className: 'note' }, 'without a group') : named(group.group)),
+  ...['ready', 'leased', 'delayed', 'priority'].map(name => cell('number', `${name} `, whole(group[name]))),
+  cell('text', isHeld ? 'held by ' : '', ...cause ? [make('span', { className: isHeld ? 'badge' : 'note' }, cause)] : []));
+
+const show = ({ groups, more }, queue, wanted) => {
+  const causes = groups.map(group => obstacle(group, groups, queue));
+  const now = JSON.stringify([groups, causes]);
+  if (now !== shown) $('groups').tBodies[0].replaceChildren(...groups.map((group, at) => row(group, causes[at])));
+  shown = now;
+  $('groups').hidden = !groups.length;
+  say($('groups-news'), more ? `These are the ${groups.length} largest. The search finds any other by its name.`
+    : groups.length ? '' : wanted ? 'This group has neither items nor overrides.' : 'No group has items or overrides.');
+};
+
+/** Asks for the groups, unless that is under way. The list of items asks for a secret, if one is missing. */
+export const showGroups = async (queue, signal) => {
+  $('groups-part').hidden = !queue?.fair;
+  latest = queue?.fair ? [queue, signal] : null;
+  if (!queue) {
+    $('groups').hidden = true;
+    $('group-search').value = '';
+    say($('groups-news'), '');
+  }
+  if (!latest || asking === signal) return;
+  asking = signal;
+  try {
+    const wanted = $('group-search').value;
+    show(await get('groups', { queue: queue.label, group: wanted }, signal), queue, wanted);
+  } catch (failure) {
+    if (signal.aborted) return;
+    if (!(failure instanceof Failure)) throw failure;
+    $('groups').hidden = true;
+    say($('groups-news'), failure.status === 401 ? 'The names of groups need the token or an access key.' : failure.message);
+  } finally {
+    if (asking === signal) asking = null;
+  }
+};
+
+$('group-form').addEventListener('submit', event => {
+  event.preventDefault();
+  if (latest) showGroups(...latest);
+});
