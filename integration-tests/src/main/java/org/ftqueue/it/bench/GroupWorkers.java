@@ -17,11 +17,12 @@ import org.ftqueue.api.TakenItem;
 import org.ftqueue.client.Answer;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.wire.queue.QueueOps;
 
-/** Three nodes with small heaps, and 64 workers with a connection each. A worker takes one item and acknowledges it: two requests. */
+/** Three nodes, by default with small heaps, and 64 workers with a connection each. A worker takes one item, then acknowledges it. */
 final class GroupWorkers implements AutoCloseable {
     private static final int WORKERS = 64;
     private static final int TRANSACTIONS_AT_ONCE = 4;
@@ -41,7 +42,11 @@ final class GroupWorkers implements AutoCloseable {
     }
 
     GroupWorkers(Distribution distribution) {
-        nodes = new FtqBacklog(distribution, FtqBacklog.SPEC);
+        this(distribution, FtqBacklog.SPEC);
+    }
+
+    GroupWorkers(Distribution distribution, ClusterSpec spec) {
+        nodes = new FtqBacklog(distribution, spec);
         nodes.create(0);
         ClientOptions options = ClientOptions.of(cluster().addresses()).withDeadline(TIMEOUT);
         clients =

@@ -2,13 +2,11 @@ package org.ftqueue.it.bench;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Item;
@@ -117,7 +115,7 @@ public final class OutcomeSpeed {
     }
 
     private int jobsOfPairs() {
-        return (pairs + pairs / 4) * (JOBS_OF_A_TURN + BULK_JOBS_OF_A_TURN);
+        return Pairs.turns(pairs) * (JOBS_OF_A_TURN + BULK_JOBS_OF_A_TURN);
     }
 
     private void besideBaseline(Distribution baseline) throws IOException, InterruptedException {
@@ -139,30 +137,10 @@ public final class OutcomeSpeed {
                 jobs -> jobs.work(BULK_JOBS_OF_A_TURN, BULK_WORKERS, BULK));
     }
 
-    /** The pairs below 0 warm up. */
     private void compare(String what, Jobs measured, Jobs plain, ToDoubleFunction<Jobs> turn) {
-        List<Double> ours = new ArrayList<>();
-        List<Double> others = new ArrayList<>();
-        for (int pair = -pairs / 4; pair < pairs; pair++) {
-            boolean leads = pair % 2 == 0;
-            double first = turn.applyAsDouble(leads ? measured : plain);
-            double second = turn.applyAsDouble(leads ? plain : measured);
-            if (pair >= 0) {
-                ours.add(leads ? first : second);
-                others.add(leads ? second : first);
-            }
-        }
-        Spread ratios = Spread.of(IntStream.range(0, pairs)
-                .mapToObj(pair -> ours.get(pair) / others.get(pair))
-                .toList());
         run.row(
-                "%s | %,.0f a second: **%.2f** (pairs: median %.2f, %.2f to %.2f)",
-                what,
-                Spread.overall(ours),
-                Spread.overall(ours) / Spread.overall(others),
-                ratios.median(),
-                ratios.min(),
-                ratios.max());
+                "%s | %s",
+                what, Pairs.compare(pairs, () -> turn.applyAsDouble(measured), () -> turn.applyAsDouble(plain)));
     }
 
     private double stateBytes() throws InterruptedException {
