@@ -26,6 +26,7 @@ class TaskPagesIT {
                 "jobs/retries.md",
                 "jobs/deploying.md",
                 "jobs/groups-and-rates.md",
+                "jobs/tenants.md",
                 "jobs/results.md",
                 "jobs/unique-jobs.md",
                 "clients/ftq-work.md"
