@@ -102,13 +102,17 @@ def main(port, repetitions, count, warm_up):
             rates = {queue: round(rate) for queue, rate in rounds[-1].items()}
             print(f"round {number + 1}, load {os.getloadavg()[0]:.1f}: {rates}", flush=True)
         require_quorum_queues()
-    del rounds[:warm_up]
+        # The workers take several seconds to stop.
+        report(rounds[warm_up:])
+
+
+def report(rounds):
     best = max(WORKERS.keys() - of_ftqueue.keys(), key=lambda queue: statistics.median(each[queue] for each in rounds))
     print(f"\nPython {sys.version.split()[0]}, Celery {celery.__version__}\n")
     print("| worker | tasks a second | ratio to the faster Celery |\n|---|---:|---:|")
     for queue, (name, _) in WORKERS.items():
         ratios = "" if queue == best else spread([each[queue] / each[best] for each in rounds], ".2f")
-        print(f"| {name} | {spread([each[queue] for each in rounds], ',.0f')} | {ratios} |")
+        print(f"| {name} | {spread([each[queue] for each in rounds], ',.0f')} | {ratios} |", flush=True)
 
 
 if __name__ == "__main__":
