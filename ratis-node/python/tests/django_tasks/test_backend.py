@@ -154,6 +154,11 @@ class BackendTest(WithQueues):
             naive = add.using(run_after=datetime.now() + timedelta(hours=1)).enqueue(1)
         self.assertLess(abs(self.client.status("default", naive.id).due_at - item.due_at), timedelta(minutes=10))
 
+    def test_the_options_of_one_job_do_not_show_in_another(self):
+        plain = add.enqueue(1)
+        using(add, group="acme").using(run_after=timezone.now())
+        self.assertEqual(add.get_result(plain.id).task, add)
+
     def test_unknown_tasks_and_other_arguments_are_retried_and_garbage_is_dead(self):
         self.client.create("default")
         bodies = [{"task": "colorsys.rgb_to_hls"}, {"task": "os.getpid"}, {"task": add.module_path}, []]

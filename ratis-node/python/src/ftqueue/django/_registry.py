@@ -16,8 +16,10 @@ signature = cache(inspect.signature)
 
 
 def add(task: Task) -> None:
-    """Django has its backend validate each task that it creates, which calls this."""
-    _tasks[task.module_path] = task
+    """Is called for each task that Django creates. The copies of `using` have the options of one job, and replace nothing."""
+    known = _tasks.get(task.module_path)
+    if known is None or known.func is not task.func:
+        _tasks[task.module_path] = task
     _queues[task.backend, task.queue_name] = None
 
 
