@@ -86,6 +86,11 @@ public final class RequestRouter {
                             && clock.monotonicNanos() - arrivedNanos < UNATTENDED_NANOS;
         }
 
+        @Override
+        public Object client() {
+            return origin.address();
+        }
+
         /** What became of it where it was sent to. */
         @Override
         public void accept(Outcome outcome) {

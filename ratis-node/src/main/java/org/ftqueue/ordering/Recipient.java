@@ -13,6 +13,16 @@ public interface Recipient extends Consumer<Outcome> {
     /** Returns false if the caller has left, or cannot take the answer. Any thread; does not block. */
     boolean waits();
 
+    /** Returns a key that is equal for the requests of one connection. Any thread; does not block. */
+    default Object client() {
+        return "";
+    }
+
+    /** Returns the {@link #client} of a callback. All callbacks that are no {@code Recipient} have the same. */
+    static Object clientOf(Consumer<Outcome> answer) {
+        return answer instanceof Recipient recipient ? recipient.client() : "";
+    }
+
     /** Returns whether a callback waits for its outcome. A callback that is no {@code Recipient} always does. */
     static boolean waits(Consumer<Outcome> answer) {
         return !(answer instanceof Recipient recipient) || recipient.waits();

@@ -33,6 +33,15 @@ public interface ReplicatedStateMachine extends StateMemory {
     /** Whether time must go on without requests, because a lease or session is running. */
     boolean needsTime();
 
+    /** As {@link #needsTime}, but without sessions, which end only after hours. */
+    boolean needsExactTime();
+
+    /**
+     * Notes that this node has a leader, and has applied all entries that it knows of. Waiting clients stay with such a node although
+     * its log stands still. Any thread, several times a second; does not block.
+     */
+    default void caughtUp() {}
+
     /** Replicated time at which the state changes by itself next; the largest number if it does not. */
     long nextDueNanos();
 
@@ -97,6 +106,9 @@ public interface ReplicatedStateMachine extends StateMemory {
             @Override
             public void later(int ordinal, Supplier<Outcome> evaluation) {}
         };
+
+        /** Called when the timers of the entry have run, before its first envelope. */
+        default void begin() {}
 
         /** The answer to the envelope with this ordinal. */
         void now(int ordinal, Outcome outcome);

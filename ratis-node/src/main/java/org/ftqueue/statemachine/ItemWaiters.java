@@ -25,8 +25,11 @@ final class ItemWaiters {
     /** A woken waiter that has not gone after this time may be paused or cut off, and loses its turn. */
     private static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** While a session is open, the leader adds an entry every second. A node that lags by more may hear of items late. */
+    /** A node that lags by more may hear of items late. */
     private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** The log of an idle cluster stands still. A node that was caught up this recently has missed nothing. */
+    private static final long CAUGHT_UP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final QueueStateMachine queues;
     private final LongSupplier nanos;
@@ -83,6 +86,7 @@ final class ItemWaiters {
     private final TreeSet<Integer> changed = new TreeSet<>();
     private final List<Waiting> behind = new ArrayList<>();
     private long serials;
+    private volatile long caughtUpUntilNanos;
 
     /** How many have a place in one of {@link #lines}. */
     private int count;
@@ -91,6 +95,12 @@ final class ItemWaiters {
     ItemWaiters(QueueStateMachine queues, LongSupplier nanos) {
         this.nanos = nanos;
         this.queues = queues;
+        this.caughtUpUntilNanos = nanos.getAsLong();
+    }
+
+    /** See {@link Replica#caughtUp}. Needs no lock. */
+    void caughtUp() {
+        caughtUpUntilNanos = nanos.getAsLong() + CAUGHT_UP_NANOS;
     }
 
     /** Notes that items of the queue arrived or that it was destroyed; called while an entry is applied. */
@@ -141,7 +151,7 @@ final class ItemWaiters {
 
     /** Returns whether this node has fallen behind since it had that lag: it may be cut off, or its disk may be slow. */
     boolean isStale(long earlierLagNanos, long stampNanos) {
-        return lagNanos(stampNanos) - earlierLagNanos > STALE_NANOS;
+        return lagNanos(stampNanos) - earlierLagNanos > STALE_NANOS && nanos.getAsLong() - caughtUpUntilNanos >= 0;
     }
 
     /** Returns the state of a wait, and ends the overdue turns in its line. */

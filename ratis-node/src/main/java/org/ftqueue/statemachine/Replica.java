@@ -172,6 +172,16 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     }
 
     @Override
+    public synchronized boolean needsExactTime() {
+        return host.needsExactTime();
+    }
+
+    @Override
+    public void caughtUp() {
+        waiters.caughtUp();
+    }
+
+    @Override
     public synchronized long nextDueNanos() {
         return host.nextDueNanos();
     }

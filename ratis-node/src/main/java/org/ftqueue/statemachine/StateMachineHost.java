@@ -102,6 +102,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         DigestChain.Link link = chain.next(entry);
         List<Envelope> envelopes = entry.envelopes();
         Outcome last = null;
+        answers.begin();
         for (int ordinal = 0; ordinal < envelopes.size(); ordinal++) {
             Position at = new Position(index, ordinal);
             Envelope envelope = envelopes.get(ordinal);
@@ -393,7 +394,12 @@ public final class StateMachineHost implements ReplicatedStateMachine {
 
     @Override
     public boolean needsTime() {
-        return sessions.size() > 0 || queues.needsTime() || chat.loginCount() > 0 || access.needsTime(stampNanos);
+        return sessions.size() > 0 || needsExactTime();
+    }
+
+    @Override
+    public boolean needsExactTime() {
+        return queues.needsTime() || chat.loginCount() > 0 || access.needsTime(stampNanos);
     }
 
     @Override

@@ -199,6 +199,11 @@ final class Referee {
         }
 
         @Override
+        public void begin() {
+            waiting.begin();
+        }
+
+        @Override
         public void now(int ordinal, Outcome outcome) {
             hash = 31 * hash + hash(outcome);
             if (first) {

@@ -127,6 +127,17 @@ class ReplicaTest extends ReplicaRig {
     }
 
     @Test
+    void aNodeOfAnIdleClusterKeepsItsWaitersOnlyWhileItIsCaughtUp() {
+        LocalView.Waiter waiter = await("a");
+        nanos += TimeUnit.SECONDS.toNanos(9);
+        replica.caughtUp();
+        assertThat(waiter.check()).isEqualTo(WaitState.EMPTY);
+
+        nanos += TimeUnit.SECONDS.toNanos(1);
+        assertThat(waiter.check()).isEqualTo(WaitState.RETRY);
+    }
+
+    @Test
     void aBatchWakesAsManyAsItHasItems() {
         await("a");
         await("b");

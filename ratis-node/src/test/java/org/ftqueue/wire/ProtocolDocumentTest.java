@@ -32,6 +32,7 @@ class ProtocolDocumentTest {
             "edge.",
             "edge.binary.",
             "ordering.leader.",
+            "ordering.leader.turns.",
             "ordering.space.",
             "wire.demand.",
             "ordering.raft.");

@@ -461,6 +461,11 @@ final class BinaryConnection implements Connection.Handler {
         }
 
         @Override
+        public Object client() {
+            return BinaryConnection.this;
+        }
+
+        @Override
         public void accept(Outcome known) {
             outcome = known;
             if (known instanceof Outcome.Applied applied) {

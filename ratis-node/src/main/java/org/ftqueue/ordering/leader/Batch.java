@@ -11,6 +11,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.OutputBudget;
 import org.ftqueue.ordering.ReplicatedStateMachine;
+import org.ftqueue.ordering.leader.turns.ScanPacer;
 import org.ftqueue.wire.LogEntryCodec;
 
 /**
@@ -28,7 +29,7 @@ public final class Batch implements ReplicatedStateMachine.Answers {
     private final LongSupplier roomBytes;
     private final Object[] outcomes;
     private final Clock clock;
-    private long firstOutcomeNanos;
+    private long begunNanos;
     private int reads;
     private long readBytes;
     private final AtomicBoolean handedOut = new AtomicBoolean();
@@ -81,19 +82,17 @@ public final class Batch implements ReplicatedStateMachine.Answers {
 
     @Override
     public void now(int ordinal, Outcome outcome) {
-        collect(ordinal, isTooMuch(ordinal, outcome) ? ReadTurns.TOO_MUCH : outcome);
+        outcomes[ordinal] = isTooMuch(ordinal, outcome) ? ReadTurns.TOO_MUCH : outcome;
     }
 
-    private void collect(int ordinal, Object outcome) {
-        outcomes[ordinal] = outcome;
-        if (ordinal == 0) {
-            firstOutcomeNanos = clock.monotonicNanos();
-        }
+    @Override
+    public void begin() {
+        begunNanos = clock.monotonicNanos();
     }
 
-    /** Returns the time since its first outcome, which leaves out the timers that were due before its requests. */
+    /** Returns the time that its requests have taken, without the timers that were due before them. */
     long applyNanos() {
-        return clock.monotonicNanos() - firstOutcomeNanos;
+        return clock.monotonicNanos() - begunNanos;
     }
 
     /** Whoever reads can ask again; what a command did is remembered anyway, within the bounds of its session. */
@@ -122,7 +121,7 @@ public final class Batch implements ReplicatedStateMachine.Answers {
 
     @Override
     public void later(int ordinal, Supplier<Outcome> evaluation) {
-        collect(ordinal, evaluation);
+        outcomes[ordinal] = evaluation;
     }
 
     /** Hands out the collected outcomes; those that take a while are evaluated by {@code background}, and those that wait for a load are parked. */
@@ -137,11 +136,9 @@ public final class Batch implements ReplicatedStateMachine.Answers {
                     answer.accept(ready);
                 }
             } else {
-                Supplier<?> evaluation = (Supplier<?>) outcomes[i];
-                background.execute(
-                        evaluation instanceof ReplicatedStateMachine.Scan scan
-                                ? new ScanPacer.Task(scan, answer)
-                                : () -> answer.accept((Outcome) evaluation.get()));
+                @SuppressWarnings("unchecked")
+                Supplier<Outcome> evaluation = (Supplier<Outcome>) outcomes[i];
+                background.execute(new ScanPacer.Task(evaluation, answer));
             }
         }
     }

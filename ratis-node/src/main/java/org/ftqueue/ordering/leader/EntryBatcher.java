@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,6 +18,9 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.ordering.Recipient;
 import org.ftqueue.ordering.leader.admission.EntryAdmission;
+import org.ftqueue.ordering.leader.turns.Overtaking;
+import org.ftqueue.ordering.leader.turns.Waiting;
+import org.ftqueue.ordering.leader.turns.WaitingRequests;
 import org.ftqueue.wire.LogEntryCodec;
 
 /**
@@ -26,7 +28,7 @@ import org.ftqueue.wire.LogEntryCodec;
  * by themselves. With Ratis the cost is per entry, so this is most of the throughput. With distant followers, {@link EntryPace} lets
  * further entries leave during the round trip.
  *
- * <p>Invariant: envelopes leave in the order in which they came, because only one {@link #sendWhileRoom} runs at a time,
+ * <p>Invariant: the envelopes of a session leave in the order in which they came, because {@link WaitingRequests} keeps it, only one {@link #sendWhileRoom} runs at a time,
  * and it submits each entry before it fills the next.
  */
 public final class EntryBatcher {
@@ -59,9 +61,7 @@ public final class EntryBatcher {
         }
     }
 
-    record Waiting(Envelope envelope, Consumer<Outcome> answer, long sinceNanos) {}
-
-    private record InFlight(Batch batch, long sentNanos, Runnable finished) {}
+    private record InFlight(Batch batch, long sentNanos, EntryLoad load, Runnable finished) {}
 
     private final EntryPace pace;
     private final Executor submitter;
@@ -76,7 +76,9 @@ public final class EntryBatcher {
     private final LoadShedder shedder;
     private final ApplyCost cost = new ApplyCost();
 
-    private final ConcurrentLinkedQueue<Waiting> waiting = new ConcurrentLinkedQueue<>();
+    private final WaitingRequests waiting = new WaitingRequests();
+    private final Overtaking overtaking;
+
     /** They go before all others: the leader's own commands, and requests that have waited for these. */
     private final ConcurrentLinkedDeque<Waiting> urgent = new ConcurrentLinkedDeque<>();
 
@@ -137,6 +139,7 @@ public final class EntryBatcher {
         this.bulkFits = bulkFits;
         this.reads = reads;
         this.shedder = shedder;
+        this.overtaking = new Overtaking(waiting, shedder.clock());
         this.submission = submission;
     }
 
@@ -144,19 +147,16 @@ public final class EntryBatcher {
     void add(Envelope envelope, Consumer<Outcome> answer) {
         long nowNanos = shedder.nowNanos();
         int count = waitingCount.get();
-        Waiting oldest = waiting.peek();
         Outcome refusal = shedder.refusal(
-                envelope,
-                count,
-                waitingBytes.get(),
-                cost.nanosOf(count),
-                oldest == null ? 0 : nowNanos - oldest.sinceNanos());
+                envelope, count, waitingBytes.get(), cost.nanosOf(count), waiting.waitedNanos(nowNanos));
         if (refusal != null) {
             answer.accept(refusal);
             return;
         }
         waitingBytes.addAndGet(envelope.command().length);
-        waiting.add(new Waiting(envelope, answer, nowNanos));
+        Waiting request = cost.weigh(envelope, answer, nowNanos);
+        overtaking.arrived(request);
+        waiting.add(request);
         if (waitingCount.incrementAndGet() >= expected) {
             LockSupport.unpark(gatherer);
         }
@@ -169,7 +169,7 @@ public final class EntryBatcher {
     /** As {@link #add}, but before all that wait there, and without a limit: the caller bounds what it adds. */
     void addUrgent(Envelope envelope, Consumer<Outcome> answer) {
         waitingBytes.addAndGet(envelope.command().length);
-        urgent.add(new Waiting(envelope, answer, shedder.nowNanos()));
+        urgent.add(new Waiting(envelope, answer, shedder.nowNanos(), 1, 0));
         waitingCount.incrementAndGet();
         LockSupport.unpark(gatherer);
         sendSoon();
@@ -187,7 +187,7 @@ public final class EntryBatcher {
         if (sendRequests.compareAndSet(0, 1)) {
             submitter.execute(() -> {
                 builder.start(times.stampNanos(), times.dayMillis());
-                submit(List.of(), () -> {});
+                submit(List.of(), new EntryLoad(false, false), () -> {});
                 sendWhileRoom();
             });
         }
@@ -203,15 +203,32 @@ public final class EntryBatcher {
     }
 
     private boolean hasRoom() {
-        return hasRoomAtOnce() || inFlight.get() < pace.paced() && inFlightBytes.get() < MOST_PACED_BYTES;
+        return hasRoomAtOnce() || hasPacedRoom() || hasSharedRoom();
+    }
+
+    private boolean hasRoomAtOnce() {
+        return hasFreePlace() || overtaking.allowsExpress(waitingCount.get());
+    }
+
+    private boolean hasFreePlace() {
+        return ordinaryInFlight() < pace.configured() || isLargeWaiting() && !overtaking.isShared();
+    }
+
+    private boolean hasPacedRoom() {
+        return inFlight.get() < pace.paced() && inFlightBytes.get() < MOST_PACED_BYTES;
+    }
+
+    private boolean hasSharedRoom() {
+        return ordinaryInFlight() < Overtaking.MOST_HEAVY_ENTRIES && isLargeWaiting();
+    }
+
+    private int ordinaryInFlight() {
+        return inFlight.get() - overtaking.expressEntries();
     }
 
     /** Several on the way make entries smaller, unless there is enough for a large one already. */
-    private boolean hasRoomAtOnce() {
-        int onTheWay = inFlight.get();
-        return onTheWay < pace.configured()
-                || onTheWay < MOST_LARGE_ENTRIES && waitingBytes.get() >= LARGE_ENTRY_BYTES
-                || isBulkWaiting();
+    private boolean isLargeWaiting() {
+        return ordinaryInFlight() < MOST_LARGE_ENTRIES && waitingBytes.get() >= LARGE_ENTRY_BYTES || isBulkWaiting();
     }
 
     private boolean isBulkWaiting() {
@@ -262,7 +279,7 @@ public final class EntryBatcher {
     private void awaitPace() {
         pacing = Thread.currentThread();
         if (!hasRoomAtOnce()) {
-            parkNanos.accept(pace.waitNanos());
+            parkNanos.accept(hasPacedRoom() ? pace.waitNanos() : overtaking.waitNanos());
         }
         pacing = null;
     }
@@ -293,6 +310,10 @@ public final class EntryBatcher {
      * @return whether any request was taken, into the entry or to be refused
      */
     private boolean send() {
+        EntryLoad load = nextLoad();
+        if (load == null) {
+            return false;
+        }
         EntryAdmission entry = admission.begin();
         reads.begin();
         builder.start(times.stampNanos(), times.dayMillis());
@@ -308,7 +329,7 @@ public final class EntryBatcher {
         }
         while (!builder.full() && !cost.fillsEntry(answers.size())) {
             Waiting first = pollUrgent();
-            next = first == null ? next() : first;
+            next = first == null ? next(load) : first;
             if (next == null) {
                 break;
             } else if (first != null && !reads.admits(first)) {
@@ -319,6 +340,9 @@ public final class EntryBatcher {
                     : new EntryAdmission.Refuse(Recipient.DROPPED);
             if (decision instanceof EntryAdmission.Admit admit) {
                 builder.add(admit.envelope());
+                if (first == null) {
+                    load.add(next);
+                }
                 answers.add(next.answer());
             } else if (decision instanceof EntryAdmission.Instead instead) {
                 Consumer<Outcome> answer = next.answer();
@@ -346,7 +370,7 @@ public final class EntryBatcher {
             // Requests may have arrived since the entry began; a lease must not start before its take.
             builder.setTimes(times.stampNanos(), times.dayMillis());
             Runnable reserved = reads.reserve();
-            submit(answers, () -> {
+            submit(answers, load, () -> {
                 entry.release();
                 reserved.run();
             });
@@ -354,12 +378,32 @@ public final class EntryBatcher {
         return taken > 0;
     }
 
-    private Waiting next() {
+    /** Begins an express entry or an ordinary one; returns null if there is room only for the first, and it is not its turn. */
+    private EntryLoad nextLoad() {
+        int count = waitingCount.get();
+        boolean mayOvertake = overtaking.allowsExpress(count);
+        long bytes = Math.max(waitingBytes.get(), waiting.heavyBytes());
+        waiting.sort(mayOvertake || bytes >= LARGE_ENTRY_BYTES || cost.fillsEntry(count), count);
+        Waiting first = peekWaiting();
+        boolean express = mayOvertake && first != null && first.isLight();
+        return express || hasFreePlace() || hasPacedRoom() || hasSharedRoom()
+                ? new EntryLoad(express, overtaking.isShared())
+                : null;
+    }
+
+    private Waiting next(EntryLoad load) {
         Waiting next = reads.next();
-        while (next == null && (next = pollWaiting()) != null && !reads.admits(next)) {
-            next = null;
+        while (next == null && (next = peekWaiting()) != null) {
+            if (!load.takes(next)) {
+                return null;
+            }
+            next = reads.admits(pollWaiting()) ? next : null;
         }
         return next;
+    }
+
+    private Waiting peekWaiting() {
+        return deferred == null ? waiting.peek() : deferred;
     }
 
     private Waiting pollWaiting() {
@@ -373,12 +417,13 @@ public final class EntryBatcher {
      *
      * @param finished run once when the entry was applied or has failed
      */
-    private void submit(List<Consumer<Outcome>> answers, Runnable finished) {
+    private void submit(List<Consumer<Outcome>> answers, EntryLoad load, Runnable finished) {
         inFlight.addAndGet(answers.isEmpty() ? 0 : 1);
+        overtaking.sent(load.isExpress(), load.heavyBytes());
         Batch batch =
                 new Batch(lastCallId.incrementAndGet(), builder.finish(), answers, reads::roomBytes, shedder.clock());
         inFlightBytes.addAndGet(batch.bytes().length);
-        batches.put(batch.callId(), new InFlight(batch, pace.sent(), finished));
+        batches.put(batch.callId(), new InFlight(batch, pace.sent(), load, finished));
         submission.submit(batch);
     }
 
@@ -387,6 +432,7 @@ public final class EntryBatcher {
         InFlight entry = batches.get(batch.callId());
         if (entry != null) {
             pace.applied(entry.sentNanos());
+            entry.load().teach(cost, batch.size(), batch.applyNanos());
         }
         cost.learn(batch.size(), batch.applyNanos());
         if (batch.reads() > 0) {
@@ -405,6 +451,7 @@ public final class EntryBatcher {
             int requests = batch.size() + waitingCount.get();
             expected = requests - requests / 8;
             inFlightBytes.addAndGet(-batch.bytes().length);
+            overtaking.ended(entry.load().isExpress(), entry.load().heavyBytes(), entry.sentNanos());
             inFlight.addAndGet(batch.size() == 0 ? 0 : -1);
             // Whoever adds a request after this look sees the room.
             if (waitingCount.get() > 0 || parked.isResumed()) {

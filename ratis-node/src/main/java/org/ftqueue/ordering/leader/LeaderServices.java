@@ -19,6 +19,7 @@ import org.ftqueue.ordering.leader.admission.AdmissionControl;
 import org.ftqueue.ordering.leader.admission.SkipLostGuard;
 import org.ftqueue.ordering.leader.paging.Pager;
 import org.ftqueue.ordering.leader.paging.PagerThread;
+import org.ftqueue.ordering.leader.turns.ScanPacer;
 import org.ftqueue.ordering.space.DiskSpace;
 import org.ftqueue.ordering.space.HeapBudget;
 import org.ftqueue.ordering.space.ItemMemory;
@@ -36,6 +37,9 @@ public final class LeaderServices {
 
     /** The period of {@link #expireSessions}. */
     public static final long EXPIRY_MILLIS = 1_000;
+
+    /** The time between the entries of an idle cluster with open sessions. A new leader loses at most so much replicated time. */
+    private static final long IDLE_ENTRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** How often waiting reads look for memory for their answers. */
     private static final long READ_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -147,7 +151,7 @@ public final class LeaderServices {
      * @return false if only an election can help
      */
     public boolean keepLogMoving(boolean wanted, boolean leads, boolean begins) {
-        boolean needsTime = engine.accepting() && (state.needsTime() || wanted);
+        boolean needsTime = engine.accepting() && (wanted || state.needsExactTime() || sessionsNeedEntry());
         boolean awaited = leads && batcher.busy();
         StallDetector.Remedy remedy = stalls.look(state.deliveredIndex(), needsTime, awaited, begins);
         if (remedy == StallDetector.Remedy.ELECTION) {
@@ -157,6 +161,10 @@ public final class LeaderServices {
             addEmptyEntry();
         }
         return true;
+    }
+
+    private boolean sessionsNeedEntry() {
+        return state.needsTime() && stamps.next() - state.stampNanos() >= IDLE_ENTRY_NANOS;
     }
 
     /** Orders an entry without requests, if the disk has space for it. */

@@ -27,6 +27,8 @@ final class LoadShedder {
 
     private static final long MANY_BYTES = SmallHeap.bound(16L << 20);
 
+    private static final int SHORT_BYTES = 4 << 10;
+
     /** With so much work waiting, the log is busy until a refused client has sent again. */
     static final long ENOUGH_WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -75,9 +77,12 @@ final class LoadShedder {
         boolean late = waitedNanos >= LONGEST_WAIT_NANOS;
         boolean deep = numbered && envelope.number() - envelope.acknowledgedThrough() > FAIR_COMMANDS;
         boolean tooMuchWork = deep ? workNanos >= ENOUGH_WORK_NANOS : late && workNanos >= LONGEST_WAIT_NANOS;
-        if (!tooMuchWork
-                && waiting < (late ? MANY : MAX_WAITING)
-                && waitingBytes < (late ? MANY_BYTES : MAX_WAITING_BYTES)) {
+        long mostBytes = late ? MANY_BYTES : MAX_WAITING_BYTES;
+        if (!deep && envelope.command().length < SHORT_BYTES) {
+            // It has its turn before the large ones that fill the limit.
+            mostBytes = MAX_WAITING_BYTES + MAX_WAITING_BYTES / 4;
+        }
+        if (!tooMuchWork && waiting < (late ? MANY : MAX_WAITING) && waitingBytes < mostBytes) {
             return null;
         }
         if (numbered) {

@@ -11,6 +11,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.OutputBudget;
 import org.ftqueue.ordering.Recipient;
+import org.ftqueue.ordering.leader.turns.Waiting;
 
 /**
  * Lets no more reads into the entries in flight than there is memory for their answers, going by how long answers were of late. The others have
@@ -46,7 +47,7 @@ final class ReadTurns {
     private volatile long typicalBytes;
     private volatile int mostReads = FIRST_READS;
 
-    private record Turn(EntryBatcher.Waiting read, long untilNanos) {}
+    private record Turn(Waiting read, long untilNanos) {}
 
     /** @param soon runs a task in some milliseconds */
     ReadTurns(OutputBudget output, Clock clock, Executor soon) {
@@ -89,7 +90,7 @@ final class ReadTurns {
     }
 
     /** Whether it may go into the entry; otherwise it has its turn later, from {@link #next}. */
-    boolean admits(EntryBatcher.Waiting waiting) {
+    boolean admits(Waiting waiting) {
         if (waiting.envelope().kind() != Envelope.Kind.READ
                 || !Recipient.waits(waiting.answer())
                 || turns.isEmpty() && hasRoom()) {
@@ -115,21 +116,21 @@ final class ReadTurns {
     }
 
     /** The read whose turn it is; null if there is none. */
-    EntryBatcher.Waiting next() {
+    Waiting next() {
         return !turns.isEmpty() && (!Recipient.waits(turns.peek().read().answer()) || hasRoom())
                 ? turns.poll().read()
                 : null;
     }
 
     /** One that has waited too long and is to be told {@link #TOO_MUCH}; null if there is none. */
-    EntryBatcher.Waiting expired() {
+    Waiting expired() {
         return !turns.isEmpty() && turns.peek().untilNanos() - clock.monotonicNanos() <= 0
                 ? turns.poll().read()
                 : null;
     }
 
     /** One that waits, whatever room there is; null if there is none. */
-    EntryBatcher.Waiting poll() {
+    Waiting poll() {
         return turns.isEmpty() ? null : turns.poll().read();
     }
 

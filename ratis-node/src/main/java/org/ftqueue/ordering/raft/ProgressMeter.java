@@ -61,6 +61,7 @@ final class ProgressMeter {
     private final NodeId self;
     private long slowestMillis;
     private long fastMillis;
+    private boolean caughtUp;
 
     ProgressMeter(NodeId self) {
         this.self = self;
@@ -81,6 +82,7 @@ final class ProgressMeter {
         replication.look(at.applied(), at.applied() < at.expected(), step);
         long waitMillis =
                 ownStages.stream().mapToLong(stage -> stage.waitMillis).max().orElseThrow();
+        caughtUp = at.expected() >= 0 && at.applied() >= at.expected() && waitMillis < SLOW_MILLIS;
         fastMillis = waitMillis < SLOW_MILLIS ? fastMillis + step : 0;
         slowestMillis = fastMillis >= RECOVERY_MILLIS ? waitMillis : Math.max(slowestMillis, waitMillis);
         return new Progress(waitMillis, waitMillis >= STALL_MILLIS, failure());
@@ -89,6 +91,11 @@ final class ProgressMeter {
     /** Returns the longest wait since the disk was last fast. Unlike the current wait, it does not drop between two slow writes. */
     long slowestMillis() {
         return slowestMillis;
+    }
+
+    /** Returns whether the node had a leader at the last look, had applied all that it knew of, and nothing stood still. */
+    boolean isCaughtUp() {
+        return caughtUp;
     }
 
     /** Returns whether a request of another node would only wait for Ratis' locks. */

@@ -44,6 +44,7 @@ final class ProgressWatch implements AutoCloseable {
     private volatile ProgressMeter.Sample sample = ProgressMeter.Sample.NONE;
     private volatile Progress progress = Progress.OK;
     private volatile long slowestMillis;
+    private volatile boolean caughtUp;
     private volatile NodeDisk disk = NodeDisk.UNKNOWN;
 
     /** Own thread only, as the next two. */
@@ -118,6 +119,7 @@ final class ProgressWatch implements AutoCloseable {
         lookedNanos = nanos;
         progress = now;
         slowestMillis = meter.slowestMillis();
+        caughtUp = meter.isCaughtUp();
         gate.setClosed(meter.isRaftBlocked());
         if (now.stalled() != before.stalled()
                 || now.failure().isPresent() != before.failure().isPresent()) {
@@ -183,6 +185,13 @@ final class ProgressWatch implements AutoCloseable {
     /** Returns whether a write has been slow in the last seconds. */
     boolean isDiskSlow() {
         return writeMillis() >= SlowDiskMeter.SLOW_FSYNC_MILLIS;
+    }
+
+    /** Runs the task if the node was {@linkplain ProgressMeter#isCaughtUp caught up} at the last look. */
+    void ifCaughtUp(Runnable task) {
+        if (caughtUp) {
+            task.run();
+        }
     }
 
     StallGate gate() {

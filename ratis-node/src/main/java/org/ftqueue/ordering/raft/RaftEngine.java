@@ -385,6 +385,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         if (changes.lostMajority()) {
             stepDown.because("it hears no majority of the members");
         }
+        progress.ifCaughtUp(stateMachine::caughtUp);
         // With a slow disk StalledLeader decides, which knows whether an election would help.
         boolean begins = watch.begins() && !progress.isDiskSlow();
         if (!services.keepLogMoving(changes.needEntries(), watch.leads(), begins)) {

@@ -31,6 +31,9 @@ abstract class BatcherRig {
     /** What is to be done in a moment. */
     final Queue<Runnable> soon = new ConcurrentLinkedQueue<>();
 
+    /** How long the submitter wanted to pause each time, in nanoseconds. */
+    final Queue<Long> parks = new ConcurrentLinkedQueue<>();
+
     final EntryBatcher batcher = batcher(1);
 
     EntryBatcher batcher(int entriesInFlight) {
@@ -41,7 +44,10 @@ abstract class BatcherRig {
         return new EntryBatcher(
                 new EntryPace(entriesInFlight, () -> roundTripNanos, () -> nanos),
                 Runnable::run,
-                LockSupport::parkNanos,
+                parkNanos -> {
+                    parks.add(parkNanos);
+                    LockSupport.parkNanos(parkNanos);
+                },
                 Runnable::run,
                 () -> stampNanos,
                 () -> accepting,
@@ -100,6 +106,7 @@ abstract class BatcherRig {
 
     /** The same with answers of this length. */
     void apply(Batch batch, long index, int replyBytes) {
+        batch.begin();
         for (int ordinal = 0; ordinal < batch.entry().envelopes().size(); ordinal++) {
             batch.now(ordinal, new Outcome.Applied(new Position(index, ordinal), new byte[replyBytes]));
         }

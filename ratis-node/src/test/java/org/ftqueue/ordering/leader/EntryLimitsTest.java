@@ -110,9 +110,9 @@ class EntryLimitsTest extends BatcherRig {
         for (int i = 0; i < 64 + onTheWayToo; i++) {
             assertThat(add(request(2, 1 + i, 1 << 20)).isDone()).isFalse();
         }
-        assertBusy(add(request(3, 1, 0)));
+        assertBusy(add(request(3, 1, 5_000)));
         apply(first, 1);
-        assertThat(add(request(3, 1, 0)).isDone()).isFalse();
+        assertThat(add(request(3, 1, 5_000)).isDone()).isFalse();
     }
 
     /** One entry has room for thousands that ask for the same item. */

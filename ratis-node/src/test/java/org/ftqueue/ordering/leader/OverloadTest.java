@@ -11,6 +11,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.ordering.Recipient;
+import org.ftqueue.ordering.leader.turns.ScanPacer;
 import org.ftqueue.wire.LogEntryCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,7 @@ class OverloadTest extends BatcherRig {
         apply(take(), 1);
         Batch batch = take();
         passMillis(60_000);
+        batch.begin();
         for (int ordinal = 0; ordinal < batch.size(); ordinal++) {
             batch.now(ordinal, new Outcome.Applied(new Position(2, ordinal), new byte[0]));
             passMillis(millisPerRequest);

@@ -83,6 +83,19 @@ class ProgressMeterTest {
     }
 
     @Test
+    void aNodeIsCaughtUpWithALeaderAllKnownEntriesAndADiskThatWorks() {
+        ProgressMeter meter = new Node().meter;
+        meter.look(STEP, 1, new ProgressMeter.Sample(1, 8, 8, 8, -1, 8));
+        assertThat(meter.isCaughtUp()).as("no leader").isFalse();
+        meter.look(STEP, 2, new ProgressMeter.Sample(2, 8, 8, 8, 9, 8));
+        assertThat(meter.isCaughtUp()).as("behind").isFalse();
+        for (long millis = 0; millis <= ProgressMeter.SLOW_MILLIS; millis += STEP) {
+            meter.look(STEP, 3, new ProgressMeter.Sample(3 + millis, 9, 9, 9, 9, 9));
+            assertThat(meter.isCaughtUp()).as("its disk hangs").isEqualTo(millis < ProgressMeter.SLOW_MILLIS);
+        }
+    }
+
+    @Test
     void aNodeThatWaitsForOthersMakesNoProgressButIsNotStalled() {
         ProgressMeter meter = new Node().meter;
         Progress progress = Progress.OK;

@@ -51,9 +51,14 @@ public final class HeapChunks implements Chunks {
 
     @Override
     public CompletableFuture<byte[]> read(ChunkName name, int offset, int length, int crc) {
-        return read(name, length).thenApply(bytes -> {
-            assertThat(ChunkName.crcOf(bytes, offset, length)).isEqualTo(crc);
-            return Arrays.copyOfRange(bytes, offset, offset + length);
+        return read(name, length).thenCompose(bytes -> {
+            if (ChunkName.crcOf(bytes, offset, length) != crc) {
+                assertThat(name.matches(bytes))
+                        .as("only a changed chunk has another CRC")
+                        .isFalse();
+                return CompletableFuture.failedFuture(new IOException("chunk " + name + " is damaged"));
+            }
+            return CompletableFuture.completedFuture(Arrays.copyOfRange(bytes, offset, offset + length));
         });
     }
 

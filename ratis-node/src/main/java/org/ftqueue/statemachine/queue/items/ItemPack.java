@@ -155,12 +155,21 @@ public final class ItemPack {
     }
 
     private byte[] head() {
-        return new WireWriter(START_BYTES + records.length())
-                .u8(FORMAT)
-                .u32(entries.size())
-                .u32(records.length())
+        return start(entries.size(), records.length(), records.length())
                 .raw(records.array(), 0, records.length())
                 .array();
+    }
+
+    /** Returns a writer with the start of a pack, and space for exactly so many further bytes. */
+    static WireWriter start(int items, int recordBytes, int furtherBytes) {
+        return new WireWriter(START_BYTES + furtherBytes).u8(FORMAT).u32(items).u32(recordBytes);
+    }
+
+    /** Returns the record that an item has as the first of a pack. */
+    static byte[] recordOf(Entry entry, ItemStore store) {
+        ItemPack pack = new ItemPack(store);
+        pack.writeRecord(entry.item(), entry.time());
+        return pack.records.toByteArray();
     }
 
     /** Returns the pack. */

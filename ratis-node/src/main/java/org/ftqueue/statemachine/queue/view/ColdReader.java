@@ -6,12 +6,15 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.NoSuchElementException;
 import java.util.PriorityQueue;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
@@ -21,6 +24,7 @@ import org.ftqueue.statemachine.queue.items.FreshListView;
 import org.ftqueue.statemachine.queue.items.Groups;
 import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.items.Lookahead;
+import org.ftqueue.statemachine.queue.items.PackDirectory;
 import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.state.ColdIds;
 import org.ftqueue.statemachine.queue.state.QueueView;
@@ -31,7 +35,7 @@ import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.statemachine.queue.store.Ties;
 import org.jspecify.annotations.Nullable;
 
-/** Reads items of frozen queues for one listing, also from chunks. It blocks, so apply must never use it. For one thread. */
+/** Reads items of frozen queues for one listing or one status, also from chunks. It blocks, so apply must never use it. For one thread. */
 public final class ColdReader {
 
     /** Other slow answers of the node wait meanwhile. */
@@ -51,13 +55,21 @@ public final class ColdReader {
 
     private final Chunks chunks;
     private final ItemStore store;
+    private final @Nullable PackDirectories directories;
     private long readBytes;
 
     // Deletes at level 3 cut a chunk into many parts.
     private @Nullable ChunkName lastChunk;
     private List<ItemPack.Entry> lastItems = List.of();
 
+    /** Creates a reader of whole chunks. */
     public ColdReader(Chunks chunks, ItemStore store) {
+        this(chunks, store, null);
+    }
+
+    /** Creates a reader that finds single items with these directories, and adds to them. */
+    ColdReader(Chunks chunks, ItemStore store, @Nullable PackDirectories directories) {
+        this.directories = directories;
         this.chunks = chunks;
         this.store = store;
     }
@@ -79,15 +91,61 @@ public final class ColdReader {
     /** Returns the item with this id, wherever it is in the queue, or null. */
     @Nullable
     StoredItem find(QueueView queue, ItemId id) {
+        NavigableSet<ItemId> ids = new TreeSet<>(List.of(id));
+        boolean own = id.queueId() == queue.id();
         for (ColdPart part : ColdIds.partsWith(queue, List.of(id)).values()) {
-            for (ItemPack.Entry entry : itemsOf(part)) {
-                if (!entry.item().extras().has(Ties.BODY_OF_DONE)
-                        && queue.idOf(entry.item()).equals(id)) {
-                    return entry.item();
-                }
+            StoredItem found = findIn(
+                    part,
+                    block -> (own && block.covers(id.number())) || block.hasMoved(ids),
+                    item -> !item.extras().has(Ties.BODY_OF_DONE)
+                            && queue.idOf(item).equals(id));
+            if (found != null) {
+                return found;
             }
         }
         return queue.find(id);
+    }
+
+    /** Returns the item of a list that has this number, or null. */
+    @Nullable
+    StoredItem find(FreshListView list, long number) {
+        Map.Entry<Long, ColdPart> cold = list.cold().ceilingEntry(number);
+        return cold != null && cold.getValue().ceiling(number) == number
+                ? findIn(cold.getValue(), block -> block.covers(number), item -> item.number() == number)
+                : list.get(number);
+    }
+
+    /** Reads only the blocks that may have the item, if the chunk has a directory. */
+    private @Nullable StoredItem findIn(
+            ColdPart part, Predicate<PackDirectory.Block> mayHave, Predicate<StoredItem> wanted) {
+        PackDirectory directory = directories == null ? null : directories.get(part.chunk());
+        List<ItemPack.Entry> items = directory == null
+                ? itemsOf(part)
+                : directory.blocks().stream()
+                        .filter(mayHave)
+                        .flatMap(block -> itemsOf(part.chunk(), block).stream())
+                        .toList();
+        for (ItemPack.Entry entry : items) {
+            long number = entry.item().number();
+            if (wanted.test(entry.item()) && part.covers(number) && part.ceiling(number) == number) {
+                return entry.item();
+            }
+        }
+        return null;
+    }
+
+    private List<ItemPack.Entry> itemsOf(ChunkName chunk, PackDirectory.Block block) {
+        CompletableFuture<byte[]> records = read(chunk, block.records());
+        CompletableFuture<byte[]> bodies = read(chunk, block.bodies());
+        try {
+            return block.items(await(chunk, records), await(chunk, bodies), store);
+        } catch (IOException e) {
+            throw new Unavailable(chunk, e);
+        }
+    }
+
+    private CompletableFuture<byte[]> read(ChunkName chunk, PackDirectory.Range range) {
+        return chunks.read(chunk, range.offset(), range.length(), range.crc());
     }
 
     /** Returns the ready items, the others or both, in their order from this number on. */
@@ -183,8 +241,12 @@ public final class ColdReader {
     private List<ItemPack.Entry> itemsOf(ColdPart part) {
         try {
             if (!part.chunk().equals(lastChunk)) {
-                lastItems = ItemPack.read(await(part.chunk(), chunks.read(part.chunk())), store);
+                byte[] pack = await(part.chunk(), chunks.read(part.chunk()));
+                lastItems = ItemPack.read(pack, store);
                 lastChunk = part.chunk();
+                if (directories != null && pack.length > PackDirectory.BLOCK_BYTES) {
+                    directories.offer(lastChunk, () -> PackDirectory.of(pack, lastItems, store));
+                }
             }
             return part.itemsAmong(lastItems);
         } catch (IOException e) {

@@ -1,7 +1,6 @@
 package org.ftqueue.statemachine.queue.view;
 
 import java.util.concurrent.TimeUnit;
-import org.ftqueue.statemachine.queue.items.Lookahead;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.DoneNote;
 import org.ftqueue.statemachine.queue.store.ItemExtras;
@@ -55,9 +54,7 @@ record DoneItem(StoredItem item, DoneNote note) {
     private static @Nullable StoredItem bodyAfter(QueueView done, StoredItem note, ColdReader reader) {
         long number = note.number() + 1;
         StoredItem body = done.tracked().get(number);
-        body = body != null
-                ? body
-                : Lookahead.of(reader.from(done.fresh(), number)).peek();
-        return body != null && body.number() == number ? reader.withBody(body) : null;
+        body = body != null ? body : reader.find(done.fresh(), number);
+        return body == null ? null : reader.withBody(body);
     }
 }

@@ -11,7 +11,6 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.Right;
-import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.queue.command.DeadLetters;
 import org.ftqueue.statemachine.queue.command.Handler;
@@ -36,19 +35,19 @@ final class ItemStatus {
     private final ItemReply reply;
 
     private ItemStatus(
-            QueueTable queues, QueueView queue, ItemId id, Handler.Call call, ItemStore store, Chunks chunks) {
+            QueueTable queues, QueueView queue, ItemId id, Handler.Call call, ItemStore store, ColdReader reader) {
         this.id = id;
         this.queue = queue;
         this.deadLetters = DeadLetters.of(queue, label -> queues.read(QueueRef.of(label)));
         this.done = queues.read(-queue.id());
         this.caller = call.caller();
         this.store = store;
-        this.reader = new ColdReader(chunks, store);
+        this.reader = reader;
         this.reply = new ItemReply(queues, call.stampNanos(), Item.MAX_BYTES);
     }
 
-    /** Answers the query. Only a search on disk is paced, so the caller of a job that has just finished does not wait. */
-    static Result of(QueueTable queues, Query.Status query, Handler.Call call, ItemStore store, Chunks chunks) {
+    /** Answers the query. It reads one block of a chunk, so it is not paced as a listing is. */
+    static Result of(QueueTable queues, Query.Status query, Handler.Call call, ItemStore store, ColdReader reader) {
         queues.freezeWithDone();
         QueueView queue = queues.read(query.queue());
         if (queue == null) {
@@ -58,16 +57,10 @@ final class ItemStatus {
                     Reason.NO_SUCH_ITEM,
                     "this cluster has never given the id " + query.id() + "; 'ftq queue items' lists ids");
         }
-        ItemStatus status = new ItemStatus(queues, queue, query.id(), call, store, chunks);
+        ItemStatus status = new ItemStatus(queues, queue, query.id(), call, store, reader);
         Optional<QueueView> known =
                 status.places().filter(place -> place.find(query.id()) != null).findFirst();
-        if (known.isPresent()
-                || status.places()
-                        .allMatch(place -> place.fresh().cold().isEmpty()
-                                && place.groups().parts().isEmpty())) {
-            return new Result.Later(() -> status.search(known.stream()));
-        }
-        return new Result.Scan(() -> status.search(status.places()));
+        return new Result.Later(() -> status.search(known.isPresent() ? known.stream() : status.places()));
     }
 
     /** The queue itself is last: only there a chunk may be read in vain. */

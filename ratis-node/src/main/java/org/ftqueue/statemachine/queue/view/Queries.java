@@ -40,6 +40,7 @@ public final class Queries {
     private final ItemStore store;
     private final Chunks chunks;
     private final Traffic traffic;
+    private final PackDirectories directories = new PackDirectories();
 
     public Queries(QueueTable queues, ScheduledPushes scheduled, ItemStore store, Chunks chunks, Traffic traffic) {
         this.queues = queues;
@@ -72,7 +73,8 @@ public final class Queries {
                 new Handler<>(
                         JobOps.STATUS,
                         (access, status) -> access.needs(Right.READ, status.queue()),
-                        (call, status) -> ItemStatus.of(queues, status, call, store, chunks)),
+                        (call, status) ->
+                                ItemStatus.of(queues, status, call, store, new ColdReader(chunks, store, directories))),
                 new Handler<>(
                         JobOps.SHOW_BATCH,
                         (access, show) -> Batches.needs(access, Right.READ, show.name()),

@@ -1,4 +1,4 @@
-package org.ftqueue.ordering.leader;
+package org.ftqueue.ordering.leader.turns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,10 +6,15 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Supplier;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
+import org.ftqueue.ordering.Recipient;
+import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScanPacerTest {
     private static final long SCAN_NANOS = 2_000_000;
@@ -24,13 +29,49 @@ class ScanPacerTest {
 
     /** As the engine does it: the answers of an entry are handed out, then its requests are counted. */
     private void scan() {
-        pacer.execute(new ScanPacer.Task(
-                () -> {
-                    nowNanos += SCAN_NANOS;
-                    return new Outcome.Applied(Position.NONE, new byte[0]);
-                },
-                answers::add));
+        ReplicatedStateMachine.Scan scan = this::evaluate;
+        pacer.execute(new ScanPacer.Task(scan, answers::add));
         pacer.applied(1);
+    }
+
+    private Outcome evaluate() {
+        nowNanos += SCAN_NANOS;
+        return new Outcome.Applied(Position.NONE, new byte[0]);
+    }
+
+    private record Connection(String client, List<String> answered) implements Recipient {
+        @Override
+        public boolean waits() {
+            return true;
+        }
+
+        @Override
+        public void accept(Outcome outcome) {
+            answered.add(isBusy(outcome) ? "BUSY" : client);
+        }
+    }
+
+    @ParameterizedTest(name = "listings: {0}")
+    @ValueSource(booleans = {false, true})
+    void theReadsOfOneClientDoNotStarveThoseOfAnother(boolean listings) {
+        Deque<Runnable> background = new ArrayDeque<>();
+        ScanPacer shared = new ScanPacer(background::add, (task, nanos) -> background.add(task), () -> nowNanos);
+        List<String> answered = new ArrayList<>();
+        ReplicatedStateMachine.Scan scan = this::evaluate;
+        Supplier<Outcome> read = listings ? scan : this::evaluate;
+        for (int i = 0; i < 20_000; i++) {
+            shared.execute(new ScanPacer.Task(read, new Connection("greedy", answered)));
+        }
+        assertThat(answered).as("beyond the limit").isNotEmpty().containsOnly("BUSY");
+        answered.clear();
+
+        shared.execute(new ScanPacer.Task(read, new Connection("modest", answered)));
+        while (!background.isEmpty()) {
+            background.remove().run();
+        }
+
+        assertThat(answered.indexOf("modest")).isBetween(0, 1);
+        assertThat(nowNanos).as("no old state is kept for long").isLessThan(2 * ReadLane.LONGEST_WAIT_NANOS);
     }
 
     private void endRest() {
@@ -60,13 +101,15 @@ class ScanPacerTest {
     }
 
     @Test
-    void otherTasksDoNotWaitForARest() {
+    void readsByIdNeitherRestNorWaitForARest() {
         pacer.applied(50);
         scan();
-        List<String> ran = new ArrayList<>();
-        pacer.execute(() -> ran.add("other"));
+        for (int i = 0; i < 100; i++) {
+            pacer.applied(50);
+            pacer.execute(new ScanPacer.Task(this::evaluate, answers::add));
+        }
         assertThat(rests).hasSize(1);
-        assertThat(ran).containsExactly("other");
+        assertThat(answers).hasSize(101).allMatch(Outcome.Applied.class::isInstance);
     }
 
     @Test
