@@ -18,11 +18,11 @@ import org.ftqueue.env.DaemonThreads;
 
 /** One connection and its channel. What it confirms is handed to another thread, since the one that reads must not publish. */
 final class RabbitChannel {
-    private static final String QUEUE = "queue";
     private static final Executor CONFIRMED = Executors.newFixedThreadPool(2, DaemonThreads.named("confirmed"));
 
     private final Connection connection;
     private final Channel channel;
+    private final String queue;
     private boolean consuming;
 
     /** An item that came before it was asked for, and who asked before one came; null otherwise. */
@@ -32,9 +32,14 @@ final class RabbitChannel {
     private final NavigableMap<Long, CompletableFuture<Void>> pending = new TreeMap<>();
 
     RabbitChannel(Connection connection) throws IOException {
+        this(connection, "queue");
+    }
+
+    RabbitChannel(Connection connection, String queue) throws IOException {
+        this.queue = queue;
         this.connection = connection;
         this.channel = connection.createChannel();
-        channel.queueDeclare(QUEUE, true, false, false, Map.of("x-queue-type", "quorum"));
+        channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
         channel.confirmSelect();
         channel.addConfirmListener(this::confirmed, (number, all) -> refused(number, all));
     }
@@ -45,7 +50,7 @@ final class RabbitChannel {
             pending.put(channel.getNextPublishSeqNo(), confirmed);
         }
         try {
-            channel.basicPublish("", QUEUE, MessageProperties.MINIMAL_PERSISTENT_BASIC, item);
+            channel.basicPublish("", queue, MessageProperties.MINIMAL_PERSISTENT_BASIC, item);
         } catch (IOException e) {
             confirmed.completeExceptionally(e);
         }
@@ -58,7 +63,7 @@ final class RabbitChannel {
             if (!consuming) {
                 consuming = true;
                 channel.basicQos(1);
-                channel.basicConsume(QUEUE, false, (tag, delivery) -> delivered(delivery), tag -> {});
+                channel.basicConsume(queue, false, (tag, delivery) -> delivered(delivery), tag -> {});
             }
             CompletableFuture<Void> done = new CompletableFuture<>();
             wanted = done;
@@ -106,7 +111,7 @@ final class RabbitChannel {
     }
 
     void purge() throws IOException {
-        channel.queuePurge(QUEUE);
+        channel.queuePurge(queue);
     }
 
     void close() {

@@ -11,8 +11,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
@@ -177,9 +179,20 @@ public final class RabbitSystem implements LinkedSystem {
 
     /** Connections go to the nodes in turn. */
     Connection open(int number) throws IOException, TimeoutException {
+        return openPort(ports.get(number % NODES));
+    }
+
+    /** Connects another process to a node, and returns an operation that publishes a small message to a quorum queue of this name. */
+    public static Supplier<CompletableFuture<?>> publisher(int port, String queue)
+            throws IOException, TimeoutException {
+        RabbitChannel channel = new RabbitChannel(openPort(port), queue);
+        return () -> channel.publish(Target.OfItems.SMALL);
+    }
+
+    private static Connection openPort(int port) throws IOException, TimeoutException {
         ConnectionFactory factory = new ConnectionFactory();
         factory.setHost("127.0.0.1");
-        factory.setPort(ports.get(number % NODES));
+        factory.setPort(port);
         return factory.newConnection();
     }
 
