@@ -12,6 +12,7 @@ from .errors import PermanentFailureError
 
 _MOST_DEPTH = 100
 _MOST_KEY_BYTES = 255
+_MISFIT = "the arguments do not fit task"
 
 #: The result of a task that returns None. It is stored too, so that a missing result is never mistaken for it.
 NO_VALUE = b"null"
@@ -39,7 +40,7 @@ class Call(NamedTuple):
         try:
             signature.bind(*self.args, **self.kwargs)
         except TypeError as error:
-            raise TypeError(f"the arguments do not fit task {self.task}({', '.join(signature.parameters)}): {error}") from None
+            raise TypeError(f"{_MISFIT} {self.task}({', '.join(signature.parameters)}): {error}") from None
 
     def encode(self) -> bytes:
         """Raises TypeError or ValueError for an argument that is not JSON."""
@@ -49,6 +50,11 @@ class Call(NamedTuple):
                 raise TypeError(f"argument {name!r} of task {self.task} is not JSON: it has {found}; {remedy}")
         fields = {"task": self.task, "args": self.args, "kwargs": self.kwargs}
         return _utf8(fields if self.id is None else {**fields, "id": self.id})
+
+
+def was_not_understood(task: str, reason: str) -> bool:
+    """Tells whether the reason of a failure is that a worker lacked this task, or had it with other parameters."""
+    return reason.startswith((f"{UnknownTaskError.__name__}: {UnknownTaskError(task)}", f"TypeError: {_MISFIT} {task}("))
 
 
 def decode(body: bytes) -> Call:

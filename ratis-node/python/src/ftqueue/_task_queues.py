@@ -2,14 +2,17 @@
 
 import inspect
 import logging
+import threading
 import time
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import nullcontext
 from typing import Any
 
 from . import commands
+from ._handlers import stop_signals
 from ._settings import resolve
 from ._work_item import WorkItem
-from ._work_options import WorkOptions
+from ._work_options import Flag, WorkOptions
 from .client import Client, connect
 from .commands import Duration
 from .errors import OutcomeUnknownError, Reason, RejectedError, UnavailableError
@@ -17,6 +20,7 @@ from .items import Pushed
 from .records import QueuedItem
 
 _RETRY_SECONDS = 0.5
+_TICK_SECONDS = 0.1
 
 log = logging.getLogger("ftqueue")
 
@@ -63,20 +67,54 @@ class TaskQueues:
     def work(self, queues: Sequence[str], handler: Callable[[WorkItem], object], options: Mapping[str, Any]) -> None:
         """Prepares the queues, however long the cluster is away, and then works like `Client.work`."""
         options = {"fair": len(queues) > 1, **options}
-        stop = WorkOptions(queues, handler, **options).stop
-        while not (stop and stop.is_set()):
+        if self._await_queues(queues, WorkOptions(queues, handler, **options).stop):
+            log.info("the worker takes jobs from %s", ", ".join(queues))
+            self.client.work(queues, handler, **options)
+
+    def _await_queues(self, queues: Sequence[str], stop: Flag | None) -> bool:
+        """Returns False after a signal or `stop`. Another thread makes the calls, since each can last as long as its timeout."""
+        # No Event: a signal handler must not take a lock.
+        stopped = False
+        failures: list[Exception] = []
+
+        def give_up() -> None:
+            nonlocal stopped
+            stopped = True
+
+        def is_stopped() -> bool:
+            return stopped or bool(stop and stop.is_set())
+
+        def prepare() -> None:
             try:
-                for queue in queues:
-                    self._prepare(queue)
+                self._prepare_all(queues, is_stopped)
+            except Exception as error:
+                failures.append(error)
+
+        thread = threading.Thread(target=prepare, name="ftqueue-prepare", daemon=True)
+        try:
+            with nullcontext() if stop else stop_signals(give_up):
+                thread.start()
+                while thread.is_alive() and not is_stopped():
+                    thread.join(_TICK_SECONDS)
+            if is_stopped():
+                return False
+        finally:
+            give_up()
+        if failures:
+            raise failures[0]
+        return True
+
+    def _prepare_all(self, queues: Sequence[str], is_stopped: Callable[[], bool]) -> None:
+        left = list(queues)
+        while left and not is_stopped():
+            try:
+                self._prepare(left[0])
+                del left[0]
             except (UnavailableError, OutcomeUnknownError, RejectedError) as error:
-                if isinstance(error, RejectedError) and not error.reason.retryable:
+                if is_stopped() or (isinstance(error, RejectedError) and not error.reason.retryable):
                     raise
                 log.warning("%s; the worker tries again", error)
                 time.sleep(_RETRY_SECONDS)
-            else:
-                log.info("the worker takes jobs from %s", ", ".join(queues))
-                self.client.work(queues, handler, **options)
-                return
 
     def _prepare(self, queue: str) -> None:
         """Changes only what differs, so that a worker needs the right `manage` only then."""

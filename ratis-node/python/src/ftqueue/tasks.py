@@ -209,9 +209,10 @@ class Task(Generic[P, R]):
 
     def _run(self, call: Call, item: WorkItem) -> None:
         call.require_fit(self._signature)
-        most = self._max_deliveries
-        if most and item.deliveries > most:
-            last = f"; the last failed with {item.failure.reason}" if item.failure else ""
+        most, reason = self._max_deliveries, item.failure.reason if item.failure else ""
+        # Workers of another version may have used up the deliveries without calling the function.
+        if most and item.deliveries > most and not _task_bodies.was_not_understood(self.name, reason):
+            last = f"; the last failed with {reason}" if reason else ""
             raise PermanentFailureError(f"task {self.name} has used its {most} deliveries{last}")
         # A task that ends with sys.exit(0) is done too.
         item.result(_task_bodies.NO_VALUE)
@@ -222,7 +223,7 @@ class Task(Generic[P, R]):
         except (PermanentFailureError, WorkerFaultError, ImportError):
             raise
         except Exception as error:
-            if item.deliveries == most and not item._interrupted:
+            if most and item.deliveries >= most and not item._interrupted:
                 raise PermanentFailureError(f"task {self.name} has used its {most} deliveries") from error
             raise
         item.result(_task_bodies.encode_result(self.name, value))

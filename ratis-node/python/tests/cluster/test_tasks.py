@@ -67,8 +67,8 @@ class TasksTest(WithNodes):
     def test_old_workers_leave_new_jobs_to_new_workers_and_bury_garbage(self):
         newer = self.new_tasks(keep_done=60)
         jobs = [
-            self.define("triple", lambda number: 3 * number, newer).enqueue(1),
-            self.define("double", lambda number, plus: 2 * number + plus, newer).enqueue(1, plus=5),
+            self.define("triple", lambda number: 3 * number, newer, max_deliveries=1).enqueue(1),
+            self.define("double", lambda number, plus: 2 * number + plus, newer, max_deliveries=1).enqueue(1, plus=5),
         ]
         (garbage,) = self.client.push(self.label, "double(1)", ids=True).ids
         self.tasks.work(count=3, parallel=3, backoff=QUICKLY)

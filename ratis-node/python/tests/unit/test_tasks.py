@@ -8,6 +8,7 @@ import json
 import os
 import pickle
 import re
+import socket
 import subprocess
 import sys
 import tempfile
@@ -15,7 +16,9 @@ import unittest
 from pathlib import Path
 
 from ftqueue import JobFailedError, PermanentFailureError, RejectedError, Tasks, current_item, testing
-from tests import LIMIT, SOURCE
+from ftqueue._failures import describe
+from ftqueue.items import Failure
+from tests import LIMIT, SOURCE, start_python
 
 
 class WithTasks(unittest.TestCase):
@@ -133,6 +136,20 @@ class TasksTest(WithTasks):
         self.assertRaises(KeyError, self.handle, fail.body(0), deliveries=2, interrupted=True)
         self.assertRaisesRegex(PermanentFailureError, "used its 2 deliveries", self.handle, fail.body(1), deliveries=3)
 
+    def test_a_job_that_another_version_could_not_call_runs_once_beyond_max_deliveries(self):
+        def failure(body):
+            with self.assertRaises((LookupError, TypeError)) as raised:
+                self.handle(body)
+            return Failure(describe(raised.exception), None, "mail", "old")
+
+        newer = Tasks()
+        divide, echo = (newer.task(name=name, max_deliveries=1)(lambda a, b: a // b) for name in ("divide", "echo"))
+        for task, other in ((divide, echo), (echo, divide)):
+            run = functools.partial(testing.call, newer.handle, deliveries=2, failure=failure(task.body(6, 2)))
+            self.assertEqual(run(task.body(6, 2)).result, b"3")
+            self.assertRaisesRegex(PermanentFailureError, "used its 1 deliveries$", run, task.body(6, 0))
+            self.assertRaisesRegex(PermanentFailureError, "the last failed with", run, other.body(6, 2))
+
     def test_an_exit_with_code_0_has_the_result_none(self):
         self.assertIsNone(self.tasks.task(name="exit")(lambda: sys.exit(0)).enqueue().result(wait=1))
 
@@ -189,6 +206,21 @@ class CommandTest(unittest.TestCase):
                 self.assertEqual(ended.returncode, code)
                 self.assertRegex(ended.stderr, f"error: .*{re.escape(line)}.*\n$")
                 self.assertNotIn("Traceback", ended.stderr)
+
+    def test_sigterm_stops_a_worker_that_still_waits_for_the_cluster(self):
+        quick_exit = "ftqueue._engine._CLOSE_SECONDS = 0.2"
+        program = f"{quick_exit}\ntasks = ftqueue.Tasks(sys.argv[1], timeout={2 * LIMIT})\ntasks.task(os.getcwd)\ntasks.work()"
+        with socket.create_server(("127.0.0.1", 0)) as silent:
+            silent.settimeout(LIMIT)
+            with start_python(program, f"127.0.0.1:{silent.getsockname()[1]}") as worker:
+                try:
+                    with silent.accept()[0]:
+                        worker.terminate()
+                        errors = worker.communicate(timeout=LIMIT)[1]
+                finally:
+                    worker.kill()
+        self.assertEqual(worker.returncode, 0, errors)
+        self.assertNotRegex(errors, "Traceback|tries again")
 
     def test_an_error_of_the_module_keeps_its_traceback(self):
         self.assertIn('shop.py", line 1', self.python("-m", "ftqueue", "work", "shop", source="import shoq").stderr)
