@@ -11,6 +11,7 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from datetime import datetime, timedelta
+from unittest import mock
 from urllib.request import ProxyHandler, build_opener
 
 import django
@@ -24,6 +25,7 @@ from django.tasks.signals import task_enqueued, task_finished, task_started
 from django.test import TestCase, modify_settings, override_settings
 from django.utils import timezone
 
+from ftqueue import RejectedError
 from ftqueue.django import Backend, using
 from tests import LIMIT, eventually
 from tests.django_tasks.tasks import add, add_async, elsewhere, flaky, query
@@ -124,6 +126,39 @@ class BackendTest(WithQueues):
             self.assertEqual(self.bodies(), [])
         result.refresh()
         self.assertEqual(self.bodies(), [[1], [4]])
+
+    def test_a_receiver_that_raises_costs_no_later_task(self):
+        def receiver(**_):
+            raise KeyError
+
+        task_enqueued.connect(receiver)
+        self.addCleanup(task_enqueued.disconnect, receiver)
+        with self.assertLogs("django.dispatch", "ERROR"), transaction.atomic():
+            add.enqueue(1)
+            add.enqueue(2)
+        self.assertEqual(self.bodies(), [[1], [2]])
+
+    def test_a_rejected_push_is_logged_and_costs_no_later_task(self):
+        add_async.enqueue(1, 1)
+        self.client.configure("urgent", max_items=1)
+        self.assertRaises(RejectedError, add_async.enqueue, 2, 2)
+        heard = self.listen(task_enqueued)
+        with self.assertLogs("ftqueue", "ERROR") as logged, transaction.atomic():
+            lost = add_async.enqueue(3, 3)
+            add.enqueue(4)
+        self.assertRegex(logged.output[0], "add_async is lost.*LIMIT_EXCEEDED")
+        self.assertEqual((self.bodies(), lost.enqueued_at, len(heard)), ([[4]], None, 1))
+
+    def test_an_id_from_before_the_commit_has_a_warning_and_a_remedy_that_works(self):
+        ids = []
+        with transaction.atomic():
+            result = add.enqueue(1)
+            ids.append(result.id)
+            transaction.on_commit(lambda: ids.append(result.id))
+        self.assertRaisesRegex(TaskResultDoesNotExist, "on_commit.*non_atomic_requests", add.get_result, ids[0])
+        self.assertEqual(add.get_result(ids[1]).args, [1])
+        with mock.patch.dict(connections.settings["mysql"], ATOMIC_REQUESTS=True):
+            self.assertEqual([each.id for each in checks.run_checks()], ["ftqueue.W002"])
 
     def test_the_commit_hooks_of_a_test_case_push(self):
         with transaction.atomic(), TestCase.captureOnCommitCallbacks(execute=True):

@@ -1,5 +1,6 @@
 """Enqueues Django's tasks, and reads their results."""
 
+import logging
 import uuid
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -26,6 +27,9 @@ from ._push_options import push_options
 
 #: Begins the id of a job that waits for a commit. The cluster gives the real one.
 _UNCOMMITTED = "uncommitted-"
+_READ_LATER = "read the id after the atomic() block or in transaction.on_commit, or give the view transaction.non_atomic_requests"
+
+log = logging.getLogger("ftqueue")
 
 
 class Backend(BaseTaskBackend):
@@ -73,13 +77,24 @@ class Backend(BaseTaskBackend):
 
         def enqueued() -> None:
             _results.update(result, enqueued_at=timezone.now())
-            task_enqueued.send(type(self), task_result=result)
+            task_enqueued.send_robust(type(self), task_result=result)
 
-        if outbox and connections[outbox].in_atomic_block:
+        def push_after_commit() -> None:
+            """Django skips all hooks after one that raises. That is right only if each would wait for the cluster in vain."""
+            try:
+                push()
+            except RejectedError as error:
+                if error.reason.retryable:
+                    raise
+                log.error("a job of task %s is lost, since its push after the commit was rejected: %s", call.task, error)
+            else:
+                enqueued()
+
+        if not _in_transaction() or (outbox and connections[outbox].in_atomic_block):
             push()
+            _after_commits(enqueued)
         else:
-            _after_commits(push)
-        _after_commits(enqueued)
+            _after_commits(push_after_commit)
         return result
 
     def get_result(self, result_id: str) -> TaskResult:
@@ -103,7 +118,7 @@ class Backend(BaseTaskBackend):
 
     def _status(self, id: str) -> QueuedItem:
         if str(id).startswith(_UNCOMMITTED):
-            raise TaskResultDoesNotExist("this id was read before the commit; read the id of the TaskResult after the commit")
+            raise TaskResultDoesNotExist(f"this id was read before the commit, and never names a job; {_READ_LATER}")
         try:
             commands._id(id)
         except (TypeError, ValueError):
@@ -126,11 +141,19 @@ class Backend(BaseTaskBackend):
         if self.settings.outbox and not _outbox.is_supported(connections[self.settings.outbox]):
             hint = f"Remove OUTBOX from the OPTIONS of TASKS[{self.alias!r}], or name another database."
             yield checks.Error("The outbox needs PostgreSQL, MySQL or MariaDB.", hint, id="ftqueue.E001")
+        if self.supports_get_result and any(each.get("ATOMIC_REQUESTS") for each in connections.settings.values()):
+            problem = "With ATOMIC_REQUESTS, the id that a view gets from enqueue is a placeholder, which get_result cannot find."
+            yield checks.Warning(problem, f"Where a view needs the id, {_READ_LATER}.", id="ftqueue.W002")
+
+
+def _in_transaction() -> list[Any]:
+    """Returns the connections that have an open `atomic` block."""
+    return [each for each in connections.all(initialized_only=True) if each.in_atomic_block]
 
 
 def _after_commits(action: Callable[[], None]) -> None:
     """Runs the action when the `atomic` blocks that are open now have committed, on every database."""
-    waiting = [each for each in connections.all(initialized_only=True) if each.in_atomic_block]
+    waiting = _in_transaction()
 
     def committed(connection: object) -> None:
         waiting.remove(connection)
