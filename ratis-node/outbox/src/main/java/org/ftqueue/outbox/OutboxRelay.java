@@ -11,6 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.ftqueue.api.Label;
 import org.ftqueue.client.FtqClient;
@@ -29,6 +30,9 @@ public final class OutboxRelay implements AutoCloseable {
     private static final long FIRST_BACKOFF_MILLIS = 10;
     private static final long CLOSE_MILLIS = 2_000;
     private static final long STUCK_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+    /** The cluster's words for a missing right. Of a held batch, only the text in its row is known, and not the reason's code. */
+    private static final Pattern DENIED = Pattern.compile(" needs the right '\\w+' on ");
 
     /** An old checkpoint would set off the alert for items that wait long. */
     private static final long REFRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -114,6 +118,13 @@ public final class OutboxRelay implements AutoCloseable {
     /** Returns those queues of {@link #refusals} that do not exist, which is often a misspelt name. */
     public Set<String> missingQueues() {
         return refused.missing();
+    }
+
+    /** Returns those queues and batches of {@link #refusals} for which the client lacks a right. */
+    public Set<String> denied() {
+        Map<String, String> denied = new TreeMap<>(refusals());
+        denied.values().removeIf(reason -> !DENIED.matcher(reason).find());
+        return denied.keySet();
     }
 
     /** Empties {@link #refusals}, as after their rows were deleted. Rows that are still there are tried again. */

@@ -22,6 +22,7 @@ import org.ftqueue.wire.queue.QueueOps;
 public final class FullNode implements AutoCloseable {
     private final FtqClient client;
     private volatile Predicate<QueueCommand> refused = step -> false;
+    private volatile Outcome refusal = Outcome.rejected(Reason.NO_SPACE, "the disk is full");
     private volatile boolean readsDenied;
 
     /** Starts with these queues, and with enough space. */
@@ -31,8 +32,7 @@ public final class FullNode implements AutoCloseable {
             @Override
             public void handle(ClientFrame frame, Consumer<NodeFrame> replies) {
                 if (frame instanceof ClientFrame.Submit submit && refuses(submit.envelope())) {
-                    replies.accept(new NodeFrame.Answer(
-                            submit.correlation(), Outcome.rejected(Reason.NO_SPACE, "the disk is full")));
+                    replies.accept(new NodeFrame.Answer(submit.correlation(), refusal));
                 } else if (readsDenied
                         && frame instanceof ClientFrame.Submit read
                         && read.envelope().kind() == Envelope.Kind.READ) {
@@ -62,6 +62,12 @@ public final class FullNode implements AutoCloseable {
     /** From now on, refuses each request that adds to the state and has such a step. */
     public void refuse(Predicate<QueueCommand> steps) {
         refused = steps;
+    }
+
+    /** From now on, gives a missing right as the reason of each refusal. */
+    public void refuseForRights() {
+        refusal = Outcome.rejected(
+                Reason.ACCESS_DENIED, "operation 4 of 4: relay needs the right 'push' on queue 'jobs'");
     }
 
     /** Sets whether reads are answered as for a client without the right to them. */

@@ -69,10 +69,16 @@ final class DatabaseOptions {
     }
 
     private static DatabaseUrl parse(String text, String source) {
-        return DatabaseUrl.parse(text.replace("\uFEFF", "").strip())
+        DatabaseUrl parsed = DatabaseUrl.parse(text.replace("\uFEFF", "").strip())
                 .orElseThrow(
                         () -> Failure.usage(
                                 source + " has no valid database URL; write USER:PASSWORD@HOST:PORT/NAME after"
                                         + " postgresql://, mysql:// or mariadb://, and percent-encode % / ? # & and spaces in a password"));
+        if (!parsed.acceptsPrimary()) {
+            throw Failure.usage(
+                    source + " has a target_session_attrs that does not choose the primary, which the outbox needs;"
+                            + " write read-write, or leave it out");
+        }
+        return parsed;
     }
 }

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,6 +26,9 @@ record DatabaseUrl(String scheme, String address, Map<String, String> parameters
             + "(?:\\?(?<query>[^\\s#]*))?");
 
     private static final Pattern PARAMETER = Pattern.compile("[A-Za-z][\\w.-]*=[^@]*|(?:user|\\w*[pP]assword)=.*");
+
+    /** The parameter with which libpq chooses among hosts. pgJDBC would ignore it. */
+    private static final String SESSION_ATTRIBUTES = "target_session_attrs";
 
     DatabaseUrl {
         parameters = Map.copyOf(parameters);
@@ -63,6 +67,11 @@ record DatabaseUrl(String scheme, String address, Map<String, String> parameters
         return scheme.equals("postgresql");
     }
 
+    /** Returns whether libpq's parameter, if there is one, is satisfied by the primary. */
+    boolean acceptsPrimary() {
+        return Set.of("any", "primary", "read-write").contains(parameters.getOrDefault(SESSION_ATTRIBUTES, "any"));
+    }
+
     /** Also counts the password of a key store. */
     boolean hasPassword() {
         return parameters.keySet().stream()
@@ -86,7 +95,14 @@ record DatabaseUrl(String scheme, String address, Map<String, String> parameters
                 isPostgres()
                         ? Map.of("connectTimeout", "10", "socketTimeout", "45", "ApplicationName", "ftq outbox")
                         : Map.of("connectTimeout", "10000", "socketTimeout", "45000", "allowLocalInfile", "false"));
+        if (isPostgres()
+                && (address.contains(",")
+                        || !parameters.getOrDefault(SESSION_ATTRIBUTES, "any").equals("any"))) {
+            // Otherwise the driver takes the first host that answers, also if that is a standby.
+            properties.put("targetServerType", "primary");
+        }
         properties.putAll(parameters);
+        properties.remove(SESSION_ATTRIBUTES);
         return properties;
     }
 

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -67,7 +68,7 @@ final class RelayMonitor implements AutoCloseable {
         thread.start();
     }
 
-    /** A full queue or a malformed row is no fault of the relay. A missing queue counts, as in the Spring starter. */
+    /** A full queue or a malformed row is no fault of the relay. A missing queue or right needs an operator. */
     List<Check> checks() {
         return List.of(
                 new Check("database", databaseFailure),
@@ -75,10 +76,22 @@ final class RelayMonitor implements AutoCloseable {
                 new Check("relay", relay.failure().map(RelayLog::line)),
                 new Check(
                         "queues",
-                        Optional.of(relay.missingQueues().size())
-                                .filter(missing -> missing > 0)
-                                .map(missing -> "rows wait for queues that do not exist (" + missing
-                                        + "); see the column refusal, and create the queues or delete the rows")));
+                        queuesFailure(
+                                relay.missingQueues().size(), relay.denied().size())));
+    }
+
+    /** Gives counts and no names, since everybody can read the probes. */
+    static Optional<String> queuesFailure(int missing, int denied) {
+        List<String> causes = new ArrayList<>();
+        if (missing > 0) {
+            causes.add("rows wait for queues that do not exist (" + missing
+                    + "); see the column refusal, and create the queues or delete the rows");
+        }
+        if (denied > 0) {
+            causes.add("rows wait for queues or batches on which the relay lacks a right (" + denied
+                    + "); see the column refusal, and grant the right or delete the rows");
+        }
+        return causes.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", causes));
     }
 
     String metrics() {

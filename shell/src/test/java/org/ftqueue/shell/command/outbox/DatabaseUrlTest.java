@@ -1,7 +1,11 @@
 package org.ftqueue.shell.command.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +28,30 @@ class DatabaseUrlTest {
         assertThat(url.hasPassword()).isEqualTo(password != null);
         assertThat(url.withDefaultPassword("other").properties().get("password"))
                 .isEqualTo(password == null ? "other" : password);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            postgresql://a,b:2/shop                             | primary
+            postgresql://a,b/shop?target_session_attrs=any      | primary
+            postgresql://a/shop?target_session_attrs=read-write | primary
+            postgresql://a,b/shop?targetServerType=any          | any
+            postgresql://a/shop                                 |
+            mysql://a,b/shop                                    |
+            """)
+    void amongSeveralHostsThePrimaryIsChosen(String text, String type) throws IOException {
+        Properties properties =
+                new DatabaseOptions().url(Map.of("FTQ_DATABASE_URL", text)).properties();
+        assertThat(properties.get("targetServerType")).isEqualTo(type);
+        assertThat(properties).doesNotContainKey("target_session_attrs");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"standby", "prefer-standby", "read-only", "primry"})
+    void aUrlThatAsksForAnotherServerIsRefused(String wanted) {
+        Map<String, String> variables =
+                Map.of("FTQ_DATABASE_URL", "postgres://a,b/shop?target_session_attrs=" + wanted);
+        assertThatThrownBy(() -> new DatabaseOptions().url(variables)).hasMessageContaining("write read-write");
     }
 
     @ParameterizedTest
