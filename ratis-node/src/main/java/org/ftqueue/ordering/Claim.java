@@ -20,7 +20,7 @@ public record Claim(Purpose purpose, int queueId, long heapBytes, long diskBytes
         NEW_QUEUE,
         /** Items that are written again, or results that are longer than the items that the request acknowledges. */
         REWRITE,
-        /** The keys and times of results that are no longer than these items, and such batches once a queue has many. */
+        /** The keys, times and places in fair queues of results that are no longer than these items, and such batches once a queue has many. */
         RESULT_RECORDS,
         /** The gaps that deleted items leave. */
         GAPS,

@@ -5,9 +5,12 @@ import static org.ftqueue.simulation.FullCluster.JOBS;
 import static org.ftqueue.simulation.FullCluster.SMALL;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ftqueue.Slow;
 import org.ftqueue.api.BatchDefinition;
@@ -17,9 +20,11 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.ordering.space.Reserve.Resource;
+import org.ftqueue.statemachine.Rig;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -127,6 +132,48 @@ class FullClusterTest {
         assertThat(full.refusal.hint()).contains("queue 'jobs' holds most");
         full.client.insist(new QueueCommand.Push(SMALL, List.of(new byte[10])));
         full.assertDrainable();
+    }
+
+    @Test
+    void workersPushResultsToFairQueuesUnlessTheseEnlargeALargeOne() {
+        Fairness.Change fair = Fairness.Change.NONE.withFair(true);
+        PushOptions tenant = PushOptions.NONE.inGroup(Label.of("tenant"));
+        List<QueueRef> fillers = IntStream.range(0, 20)
+                .mapToObj(number -> QueueRef.of(Label.of("filler" + number)))
+                .toList();
+        List<QueueCommand> first = new ArrayList<>(List.of(
+                QueueCommand.Configure.fairness(JOBS, fair),
+                QueueCommand.Configure.fairness(SMALL, fair),
+                new QueueCommand.Push(JOBS, List.of(new byte[100]), tenant),
+                new QueueCommand.Push(FullCluster.OTHER, List.of(new byte[100]))));
+        IntStream.range(0, fillers.size()).forEach(number -> first.add(Rig.create("filler" + number)));
+        FullCluster full = new FullCluster(Resource.HEAP, first.toArray(QueueCommand[]::new));
+        Lease ofFair = full.take(JOBS).get(1).lease();
+        Lease ofPlain = full.take(FullCluster.OTHER).get(0).lease();
+        // Keys stay in the heap, so small queues use up half of the reserve with them.
+        for (int round = 0; round < 60; round++) {
+            PushOptions key = PushOptions.NONE.onceFor(Label.of("k".repeat(100) + round), 3_600_000);
+            fillers.forEach(filler -> full.succeeds(new QueueCommand.Push(filler, List.of(new byte[1]), key)));
+        }
+        List<byte[]> one = List.of(new byte[2]);
+
+        assertThat(finishes(full, ofFair, new QueueCommand.Push(JOBS, List.of(new byte[2], new byte[2]), tenant)))
+                .isFalse();
+        assertThat(finishes(full, ofFair, new QueueCommand.Push(JOBS, one, PushOptions.NONE.inGroup(Label.of("new")))))
+                .isFalse();
+        assertThat(finishes(full, ofPlain, new QueueCommand.Push(JOBS, one, tenant)))
+                .isFalse();
+        assertThat(full.client.lastOutcome()).matches(outcome -> Client.isRejected(outcome, Reason.NO_SPACE));
+
+        assertThat(full.succeeds(new QueueCommand.Create(FullCluster.LABEL))).isTrue();
+        assertThat(finishes(full, ofFair, new QueueCommand.Push(JOBS, one, tenant)))
+                .isTrue();
+        assertThat(finishes(full, ofPlain, new QueueCommand.Push(SMALL, Collections.nCopies(60, new byte[1]), tenant)))
+                .isTrue();
+    }
+
+    private static boolean finishes(FullCluster full, Lease lease, QueueCommand result) {
+        return full.succeeds(new QueueCommand.Transaction(List.of(new QueueCommand.Acknowledge(lease), result)));
     }
 
     @ParameterizedTest

@@ -40,7 +40,8 @@ public final class Refusals {
         String consequence = switch (claim.purpose()) {
             case DATA, TEXT, NEW_QUEUE, ANSWER, LOST_LEASE -> "it rejects requests that add data";
             case REWRITE -> "it rejects moves, retries, and results that are longer than their jobs";
-            case RESULT_RECORDS -> "it rejects results with a key, a delay or a time to live, and further batches";
+            case RESULT_RECORDS ->
+                "it rejects results with a key, a delay or a time to live, results that enlarge a fair queue, and further batches";
             case GAPS -> "it deletes no more items from the middle of a queue";
             case FIRST_LEASES, FURTHER_LEASES, INDEXED_LEASES ->
                 "it leases no more items of this queue until some are acknowledged, popped or purged";

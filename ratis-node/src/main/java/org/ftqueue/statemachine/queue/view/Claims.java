@@ -19,6 +19,7 @@ import org.ftqueue.statemachine.queue.command.DeadLetters;
 import org.ftqueue.statemachine.queue.command.ScheduledPushes;
 import org.ftqueue.statemachine.queue.delivery.ItemsAhead;
 import org.ftqueue.statemachine.queue.delivery.ReadyItems;
+import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -42,6 +43,7 @@ public final class Claims {
     private final List<QueueCommand> steps;
     private final List<Growth> operations;
     private final List<Claim> claims = new ArrayList<>();
+    private final FairResults fairResults = new FairResults();
 
     /** How many items the request acknowledges, by queue id. */
     private final Map<Integer, Integer> acknowledged = new TreeMap<>();
@@ -145,6 +147,7 @@ public final class Claims {
         } else {
             freedBytes += Math.max(1, item.body().length());
             acknowledged.merge(lease.queueId(), 1, Integer::sum);
+            fairResults.countAcknowledgement(Objects.requireNonNull(queue));
         }
     }
 
@@ -153,8 +156,11 @@ public final class Claims {
         QueueCommand plain = step instanceof QueueCommand.PushForIds forIds ? forIds.push() : step;
         if (plain instanceof QueueCommand.Push push) {
             QueueView queue = queues.read(push.queue());
-            requestBytes +=
-                    queue == null || queue.turns() == null ? 0 : (push.items().size() + 1L) * RECORD_BYTES;
+            Turns turns = queue == null ? null : queue.turns();
+            if (queue != null && turns != null) {
+                requestBytes += (push.items().size() + 1L) * RECORD_BYTES;
+                fairResults.countPush(queue, turns, push);
+            }
         }
     }
 
@@ -192,7 +198,7 @@ public final class Claims {
             claims.add(Claim.withoutQueue(Purpose.NEW_QUEUE));
         } else if (growth.addedBytes() > 0 && addedBytes > freedBytes) {
             charge(freedBytes > 0 ? Purpose.REWRITE : Purpose.DATA, queue, 0);
-        } else if (growth.itemRecords() > 0 || queue.turns() != null) {
+        } else if (growth.itemRecords() > 0 || fairResults.needHeap(queue)) {
             charge(Purpose.RESULT_RECORDS, queue, 0);
         }
     }
