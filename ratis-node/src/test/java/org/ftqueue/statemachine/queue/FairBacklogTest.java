@@ -41,7 +41,8 @@ class FairBacklogTest extends FairScenario {
     }
 
     private long bytesWithAllOnDisk() {
-        while (queue.machine.backlog().memory().movableBytes() > 0) {
+        for (int round = 0; queue.machine.backlog().memory().movableBytes() > 0; round++) {
+            assertThat(round).as("rounds of spills").isLessThan(1_000);
             queue.spill(Long.MAX_VALUE, 0);
         }
         return queue.machine.heldBytes();
@@ -128,6 +129,23 @@ class FairBacklogTest extends FairScenario {
             assertThat(new HashSet<>(delivered.subList(from, from + tenants.size())).size())
                     .isEqualTo(tenants.size());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theGroupsOfDeadLettersArePaidForInAdvance(boolean onDisk) {
+        List<String> tenants = tenants(2_000);
+        push("first", in("first"));
+        queue.apply(new QueueCommand.Reject(take()));
+        queue.apply(new QueueCommand.Purge(QueueRef.of(Label.of("jobs.dead"))));
+        pushRound(tenants);
+        tenants.forEach(tenant -> push("x", in(tenant).expiringAfter(1_000)));
+        long before = onDisk ? bytesWithAllOnDisk() : queue.machine.heldBytes();
+
+        after(1_000);
+
+        assertThat(details(JOBS).summary().size()).isEqualTo(tenants.size());
+        assertThat(queue.machine.heldBytes()).isLessThanOrEqualTo(before);
     }
 
     @Test

@@ -90,6 +90,16 @@ public record FairGroup(
         return OBJECT_BYTES + Group.heldBytes(name) + ready.heldBytes() + (pace.equals(Pace.FREE) ? 0 : PACE_BYTES);
     }
 
+    /** Returns whether it can still be here when one of its items has left. */
+    boolean outlastsAnItem() {
+        return itemCount() > 1 || (itemCount() == 1 && !pace.equals(Pace.FREE));
+    }
+
+    /** Returns the bytes of heap that a group of this name takes with one item in any queue, without a place in a line. */
+    long leastBytes() {
+        return OBJECT_BYTES + Group.heldBytes(name) + FIRST_NUMBER_BYTES;
+    }
+
     /** Returns the bytes of heap that it gains when all its items have become ready. */
     long reservedBytes() {
         return unready * NUMBER_BYTES + (unready > 0 && ready.size == 0 ? FIRST_NUMBER_BYTES : 0);

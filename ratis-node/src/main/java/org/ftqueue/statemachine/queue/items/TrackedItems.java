@@ -152,8 +152,7 @@ public final class TrackedItems implements TrackedItemsView {
         // A dead letter on disk makes its chunk and its group known in its new queue too.
         return ofItems
                 + onDisk.bytesOfSharedChunks(growingOnDisk)
-                + groups.bytesOf(growingOnDisk)
-                + (turns == null ? 0 : turns.reservedBytes());
+                + (turns == null ? groups.bytesOf(growingOnDisk) : turns.reservedBytes(growing));
     }
 
     @Override

@@ -74,6 +74,10 @@ public final class Turns {
     private long overrideBytes;
     private long reservedBytes;
 
+    // The groups that can be here and in the dead-letter queue at once, and what they take there.
+    private int splittable;
+    private long splitBytes;
+
     /** Each delivery asks for it several times. Any thread may set it. */
     private @Nullable FairGroup next;
 
@@ -95,6 +99,8 @@ public final class Turns {
         groupBytes = other.groupBytes;
         overrideBytes = other.overrideBytes;
         reservedBytes = other.reservedBytes;
+        splittable = other.splittable;
+        splitBytes = other.splitBytes;
     }
 
     // ---- groups
@@ -296,6 +302,10 @@ public final class Turns {
             groupBytes += sign * (group.heldBytes() + (place == null ? 0 : PLACE_BYTES));
             reservedBytes += sign * (group.reservedBytes() + (place == null ? PLACE_BYTES : 0));
         }
+        if (group.outlastsAnItem()) {
+            splittable += sign;
+            splitBytes += sign * (group.leastBytes() + PLACE_BYTES);
+        }
     }
 
     private void setPlaces(Line line, TreePSet<Place> places) {
@@ -348,8 +358,8 @@ public final class Turns {
         return OBJECT_BYTES + groupBytes + overrideBytes;
     }
 
-    /** Returns the bytes of heap that time alone can add, by making items ready. */
-    long reservedBytes() {
-        return reservedBytes;
+    /** Returns the bytes of heap that time alone can add, by making items ready, and so many of them dead letters with groups. */
+    long reservedBytes(long deadLetters) {
+        return reservedBytes + (deadLetters >= splittable ? splitBytes : splitBytes / splittable * deadLetters);
     }
 }
