@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GroupInfo;
 import org.ftqueue.api.GroupOverrides;
@@ -254,6 +255,21 @@ class FairQueueTest extends FairScenario {
         push("b", 2);
         queue.apply(new QueueCommand.RetryItems(JOBS, List.of(dead)));
         assertThat(groups()).extracting(GroupInfo::ready).containsExactly(3L, 2L);
+    }
+
+    @Test
+    void aMoveObeysTheLimitOfEachGroupUnlessItReturnsDeadLetters() throws IOException {
+        configure(FAIR.withGroupMaxItems(2));
+        push("a", 1);
+        queue.apply(new QueueCommand.Reject(take()));
+        QueueRef other = QueueRef.of(THEN);
+        Stream.of("b", "a", "a", "a")
+                .forEach(group -> queue.apply(new QueueCommand.Push(other, List.of(new byte[1]), in(group))));
+
+        assertRejected(new QueueCommand.Move(other, JOBS, 4), Reason.LIMIT_EXCEEDED, "group 'a' of queue 'jobs'");
+        queue.apply(new QueueCommand.Move(other, JOBS, 3));
+        queue.apply(new QueueCommand.Move(QueueRef.of(Label.of("jobs.dead")), JOBS, 1));
+        assertThat(groups()).extracting(GroupInfo::ready).containsExactly(3L, 1L);
     }
 
     // ---- listings and rejections

@@ -84,6 +84,16 @@ final class ModelTurns {
                 || queue.items.stream().filter(item -> item.group.equals(group)).count() + added <= most;
     }
 
+    /** Returns whether a move may add these items. Dead letters that return do not count. */
+    boolean admits(List<ModelItem> moved) {
+        return moved.stream()
+                .filter(item -> !item.origin.equals(Optional.of(queue.label)))
+                .collect(Collectors.groupingBy(item -> item.group, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .allMatch(group -> admits(group.getKey(), group.getValue().intValue()));
+    }
+
     // ---- turns
 
     /** Must follow each event that can give a group its first ready item, or take its last one. */

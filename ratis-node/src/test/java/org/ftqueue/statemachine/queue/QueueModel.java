@@ -360,7 +360,7 @@ public final class QueueModel {
             return Expected.refusal(Reason.MALFORMED);
         }
         List<ModelItem> taken = batch(from.oldest(), count, true);
-        if (!taken.isEmpty() && !state.fits(to, taken)) {
+        if (!taken.isEmpty() && !(state.fits(to, taken) && to.turns.admits(taken))) {
             return Expected.refusal(Reason.LIMIT_EXCEEDED);
         }
         from.pop(taken);

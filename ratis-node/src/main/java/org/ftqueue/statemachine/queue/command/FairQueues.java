@@ -1,6 +1,9 @@
 package org.ftqueue.statemachine.queue.command;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Label;
@@ -13,10 +16,12 @@ import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.store.StoredFailure;
+import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.queue.GroupOps;
 import org.jspecify.annotations.Nullable;
 
-/** Handles the overrides of groups, and says which settings and pushes a fair queue rejects. */
+/** Handles the overrides of groups, and says which settings, pushes and moves a fair queue rejects. */
 public final class FairQueues {
     private final QueueTable queues;
 
@@ -109,12 +114,39 @@ public final class FairQueues {
                             + "' has " + Capacity.items(items) + ", and " + added + " more would exceed its limit of "
                             + most + "; push again when workers have finished some, or raise --group-max-items");
         }
-        return items > 0 || turns.groupsWithItems() < mostGroups
-                ? null
-                : new Result.Rejected(
-                        Reason.LIMIT_EXCEEDED,
-                        turns.groupsWithItems() + " groups of queue '" + queue.label()
-                                + "' have items, and the limit is " + mostGroups
-                                + "; push again when workers have emptied some");
+        return items > 0 || turns.groupsWithItems() < mostGroups ? null : tooManyGroups(queue, turns, mostGroups);
+    }
+
+    /** Returns null if a move may add these items, as they were in their old queue. Dead letters that return always may come. */
+    static @Nullable Result moveRefusal(QueueView queue, List<StoredItem> items, int mostGroups) {
+        Turns turns = queue.turns();
+        if (turns == null) {
+            return null;
+        }
+        Map<Optional<Label>, Integer> added = new LinkedHashMap<>();
+        for (StoredItem item : items) {
+            StoredFailure failure = item.extras().failure();
+            if (failure == null || !failure.dead() || !failure.queue().equals(queue.label())) {
+                added.merge(Optional.ofNullable(item.extras().group()), 1, Integer::sum);
+            }
+        }
+        int groups = turns.groupsWithItems();
+        for (Map.Entry<Optional<Label>, Integer> group : added.entrySet()) {
+            Label name = group.getKey().orElse(null);
+            Result refusal = pushRefusal(queue, name, group.getValue(), mostGroups);
+            if (refusal != null) {
+                return refusal;
+            } else if (turns.get(name).itemCount() == 0 && ++groups > mostGroups) {
+                return tooManyGroups(queue, turns, mostGroups);
+            }
+        }
+        return null;
+    }
+
+    private static Result tooManyGroups(QueueView queue, Turns turns, int mostGroups) {
+        return new Result.Rejected(
+                Reason.LIMIT_EXCEEDED,
+                turns.groupsWithItems() + " groups of queue '" + queue.label() + "' have items, and the limit is "
+                        + mostGroups + "; push again when workers have emptied some");
     }
 }

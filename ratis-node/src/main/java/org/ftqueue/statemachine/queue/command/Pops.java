@@ -8,7 +8,6 @@ import org.ftqueue.api.QueueCommand.Pop;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
-import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.delivery.DeliveryCursor;
 import org.ftqueue.statemachine.queue.delivery.Next;
 import org.ftqueue.statemachine.queue.delivery.ReadyItems;
@@ -119,12 +118,13 @@ public final class Pops {
         }
         return queues.allOrNothing(Result::isRejected, () -> {
             List<StoredItem> items = moveOut(queues.write(from), move.count());
-            Result refusal = items.isEmpty() ? null : pushes.append(queues.write(to), stampNanos, items);
+            Result refusal =
+                    items.isEmpty() ? null : pushes.move(queues.write(from), queues.write(to), stampNanos, items);
             return refusal == null ? Result.number(items.size()) : refusal;
         });
     }
 
-    /** As {@link #removeFirst}, also from a paused queue. From level 3 on the items keep their records. */
+    /** As {@link #removeFirst}, also from a paused queue. */
     private List<StoredItem> moveOut(Queue queue, int wanted) {
         List<StoredItem> items = new ArrayList<>(Math.min(wanted, 16));
         long bytes = 0;
@@ -134,10 +134,7 @@ public final class Pops {
             if (!items.isEmpty() && bytes > QueueCommand.MAX_BATCH_BYTES) {
                 break;
             }
-            items.add(
-                    queues.follows(LevelRule.ITEM_RECORDS)
-                            ? item.with(item.extras().moved(queue.idOf(item), false))
-                            : item);
+            items.add(item);
             queue.remove(item, Departure.MOVED);
             cursor.advance(queue);
         }

@@ -316,8 +316,21 @@ public final class Pushes {
                 : item;
     }
 
-    /** Adds items that come from another queue, all or none. Returns null if they fit. */
-    public @Nullable Result append(Queue queue, long stampNanos, List<StoredItem> items) {
+    /** Adds items that are moved, as they were in their old queue, all or none. Returns null if they fit. */
+    public @Nullable Result move(QueueView from, Queue to, long stampNanos, List<StoredItem> items) {
+        Result refusal = FairQueues.moveRefusal(to, items, Fairness.MAX_GROUPS);
+        return refusal != null
+                ? refusal
+                : append(to, stampNanos, items.stream().map(item -> moved(from, item)).toList());
+    }
+
+    /** From level 3 on, a moved item keeps its record. */
+    private StoredItem moved(QueueView from, StoredItem item) {
+        return queues.follows(LevelRule.ITEM_RECORDS) ? item.with(item.extras().moved(from.idOf(item), false)) : item;
+    }
+
+    /** Adds items that come from another queue, all or none, whatever the limits of their groups are. Returns null if they fit. */
+    @Nullable Result append(Queue queue, long stampNanos, List<StoredItem> items) {
         Result refusal = Capacity.refusal(
                 queues,
                 queue,

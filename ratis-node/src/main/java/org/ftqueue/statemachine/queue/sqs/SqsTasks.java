@@ -205,8 +205,7 @@ public final class SqsTasks {
         if (denial != null || to == null) {
             return denial == null ? Result.noSuchQueue(QueueRef.of(target.get())) : denial;
         }
-        Result refusal =
-                pushes.append(to, stampNanos, List.of(item.with(item.extras().moved(from.idOf(item), false))));
+        Result refusal = pushes.move(from, to, stampNanos, List.of(item));
         if (refusal == null) {
             bytesLeft -= item.body().length();
             itemsLeft--;

@@ -2,6 +2,8 @@ package org.ftqueue.statemachine.queue.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.stream.IntStream;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueOptions;
@@ -30,6 +32,12 @@ class FairQueuesTest {
             queue.pushTracked(StoredItem.of(group, store.add(new byte[1]), 0, 0, extras), true, null);
         }
 
+        List<StoredItem> moved = IntStream.of(0, 2, 2, 3)
+                .mapToObj(group ->
+                        StoredItem.of(0, store.add(new byte[1]), 0, 0, ItemExtras.NONE.withGroup(Label.of(group))))
+                .toList();
+        assertThat(FairQueues.moveRefusal(queue, moved, 4)).isNull();
+        assertThat(FairQueues.moveRefusal(queue, moved, 3)).isInstanceOf(Result.Rejected.class);
         assertThat(FairQueues.pushRefusal(queue, Label.of(0), 1, 2)).isNull();
         assertThat(FairQueues.pushRefusal(queue, Label.of(2), 1, 2))
                 .isEqualTo(
