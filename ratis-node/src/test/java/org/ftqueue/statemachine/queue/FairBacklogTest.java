@@ -22,6 +22,7 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.SqsCommands;
+import org.ftqueue.ordering.Backlog;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.BeforeEach;
@@ -194,6 +195,26 @@ class FairBacklogTest extends FairScenario {
         assertThat(QueueReplies.decodeNumber(queue.apply(new QueueCommand.SkipLost(JOBS))))
                 .isEqualTo(100);
         assertThat(work(9)).containsExactly("b");
+    }
+
+    @Test
+    void aLostChunkOfALaterGroupDoesNotFailTheLoadsOfOthers() {
+        override("late", GroupOverrides.NONE.withPriority(5));
+        queue.apply(pushing("early", 100, ITEM_BYTES));
+        bytesWithAllOnDisk();
+        var intact = Set.copyOf(queue.chunks.stored.keySet());
+        queue.apply(pushing("late", 100, ITEM_BYTES));
+        bytesWithAllOnDisk();
+        queue.chunks.damaged.addAll(queue.chunks.stored.keySet());
+        queue.chunks.damaged.removeAll(intact);
+        assertThat(work(1)).containsExactly("early");
+        bytesWithAllOnDisk();
+
+        assertThat(queue.machine.backlog().view().load(new Backlog.Want(1, 1, List.of()), 1 << 20))
+                .isNotEmpty()
+                .allMatch(load -> load.read().get().join().whole());
+        assertThat(work(200)).hasSize(99);
+        assertThat(queue.hint()).contains("stalled");
     }
 
     @Test

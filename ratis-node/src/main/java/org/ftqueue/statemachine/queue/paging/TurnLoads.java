@@ -59,7 +59,10 @@ final class TurnLoads {
         if (want.isUrgent() || near.items().stream().anyMatch(StoredItem::isOnDisk)) {
             Upcoming.of(queue, now, aheadBytes, Upcoming.Reach.LOADED).forEach(loads::addAhead);
         }
-        ofGroups.addAhead(near.parts().iterator());
+        // A load that fails delays the next one, so only a request tries the missing chunk again.
+        ofGroups.addAhead(near.parts().stream()
+                .filter(first -> !ReadyItems.isMissing(queue, first))
+                .iterator());
     }
 
     /** Adds the item that is in the missing chunk, to try that again. */
