@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
+import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
@@ -22,6 +23,7 @@ import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem.Failure;
+import org.ftqueue.api.Rate;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.jspecify.annotations.Nullable;
 
@@ -297,6 +299,9 @@ final class ModelState {
         ModelQueue dead = find(QueueRef.of(label));
         if (dead == null) {
             dead = create(label, new QueueOptions(0, Optional.of(label)));
+            if (dead != null && queue.isFair()) {
+                dead.settings = dead.settings.withFairness(new Fairness(true, 0, Rate.NONE, 0));
+            }
         }
         if (dead == null || !fits(dead, List.of(item))) {
             return false;

@@ -20,6 +20,7 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.Rate;
+import org.ftqueue.api.SqsCommands;
 
 /** The groups of a fair {@link ModelQueue}. Leases and items are counted anew for each decision; an empty name is that of no group. */
 final class ModelTurns {
@@ -88,10 +89,17 @@ final class ModelTurns {
     boolean admits(List<ModelItem> moved) {
         return moved.stream()
                 .filter(item -> !item.origin.equals(Optional.of(queue.label)))
-                .collect(Collectors.groupingBy(item -> item.group, Collectors.counting()))
+                .collect(Collectors.groupingBy(this::groupOfMoved, Collectors.counting()))
                 .entrySet()
                 .stream()
                 .allMatch(group -> admits(group.getKey(), group.getValue().intValue()));
+    }
+
+    /** Returns the group that an item has after a move to this queue. */
+    Optional<Label> groupOfMoved(ModelItem item) {
+        return item.group.or(() -> Optional.ofNullable(item.attributes.values().get(SqsCommands.GROUP_ID))
+                .filter(id -> queue.isFair())
+                .map(Label::of));
     }
 
     // ---- turns

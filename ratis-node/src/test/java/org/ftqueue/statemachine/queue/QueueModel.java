@@ -367,6 +367,7 @@ public final class QueueModel {
         for (ModelItem item : taken) {
             ModelItem moved = item.moved();
             moved.expiresNanos = item.expiresNanos;
+            moved.group = to.turns.groupOfMoved(item);
             to.add(moved);
         }
         return Expected.number(taken.size());

@@ -41,6 +41,7 @@ class QueueModelTest {
         for (long seed : Tier.seeds(SEEDS)) {
             run(seed, seen);
         }
+        leaseAllThatAGroupMay(seen);
         assertThat(seen)
                 .as("the random commands meet every answer there is")
                 .contains(
@@ -117,6 +118,19 @@ class QueueModelTest {
                         Stream.of("Pop", "Top", "Take", "TakeItems", "Move", "Transaction", "DeleteItems", "RetryItems")
                                 .map(kind -> kind + " waits for a load")
                                 .toList());
+    }
+
+    /** Random commands seldom have all groups of a queue at their limit on leased items, and nothing else in the way. */
+    private static void leaseAllThatAGroupMay(TreeSet<String> seen) throws IOException {
+        Random random = new Random(1);
+        ModelRun run = new ModelRun(1, random, new RandomCommands(random), seen);
+        run.setLevel(Level.NEWEST);
+        run.nextEntry(true, false);
+        run.apply(new QueueCommand.Create(Label.of("jobs")));
+        run.apply(FairScenario.configuring(FairScenario.FAIR.withGroupMaxLeased(1)));
+        run.apply(FairScenario.pushing("a", 2, 8));
+        run.apply(PagedQueue.taking(2));
+        run.apply(PagedQueue.taking(2));
     }
 
     /** These queues have many chunks, tombstones and runs, and are compacted. */

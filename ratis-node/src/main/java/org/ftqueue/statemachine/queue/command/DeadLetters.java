@@ -70,9 +70,14 @@ public final class DeadLetters {
             return Optional.empty();
         }
         Queue dead = queues.write(QueueRef.of(label.get()));
+        boolean created = dead == null;
         if (dead == null) {
             // Its own dead-letter queue, so that an item that is dead stays where it is looked for.
             dead = queues.create(label.get(), new QueueOptions(0, label)).orElse(null);
+        }
+        if (dead != null && queue.turns() != null && (created || dead.sqs().wasCreatedBySqs())) {
+            // In any other queue, the dead letters of a tenant would be delivered one at a time.
+            FairQueues.turnOnIfAllowed(dead);
         }
         if (dead == null || Capacity.refusal(queues, dead, 1, item.body().length()) != null) {
             return Optional.empty();

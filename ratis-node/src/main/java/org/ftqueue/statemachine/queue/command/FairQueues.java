@@ -1,17 +1,21 @@
 package org.ftqueue.statemachine.queue.command;
 
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ftqueue.api.Attributes;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.SetGroup;
 import org.ftqueue.api.QueueCommand.UnsetGroup;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Rate;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
@@ -23,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles the overrides of groups, and says which settings, pushes and moves a fair queue rejects. */
 public final class FairQueues {
+    private static final Fairness WITHOUT_LIMITS = new Fairness(true, 0, Rate.NONE, 0);
+
     private final QueueTable queues;
 
     FairQueues(QueueTable queues) {
@@ -96,6 +102,21 @@ public final class FairQueues {
                             + ", and fairness is turned on or off only while it is empty; drain it, or move its items to a new queue");
         }
         return null;
+    }
+
+    /** Makes a queue fair, without limits, unless it is fair already, has items or is a FIFO queue. */
+    static void turnOnIfAllowed(Queue queue) {
+        if (queue.turns() == null && refusal(queue, WITHOUT_LIMITS) == null) {
+            queue.setSettings(queue.settings().withFairness(WITHOUT_LIMITS));
+            queue.resetTurns(new Turns(WITHOUT_LIMITS));
+        }
+    }
+
+    /** Returns the group that the attributes of a message of a standard SQS queue name. */
+    public static Optional<Label> tenantIn(Attributes attributes) {
+        return Optional.ofNullable(attributes.values().get(SqsCommands.GROUP_ID))
+                .filter(id -> !id.isEmpty() && id.getBytes(StandardCharsets.UTF_8).length <= Label.MAX_BYTES)
+                .map(Label::of);
     }
 
     /** Returns null if a push may add so many items to this group; null stands for the items without a group. */

@@ -27,6 +27,7 @@ import org.ftqueue.statemachine.queue.store.ItemExtras;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.statemachine.queue.store.Ties;
+import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.SqsItemFields;
@@ -318,10 +319,29 @@ public final class Pushes {
 
     /** Adds items that are moved, as they were in their old queue, all or none. Returns null if they fit. */
     public @Nullable Result move(QueueView from, Queue to, long stampNanos, List<StoredItem> items) {
-        Result refusal = FairQueues.moveRefusal(to, items, Fairness.MAX_GROUPS);
+        List<StoredItem> arriving = to.turns() == null
+                ? items
+                : items.stream().map(this::withTenant).toList();
+        Result refusal = FairQueues.moveRefusal(to, arriving, Fairness.MAX_GROUPS);
         return refusal != null
                 ? refusal
-                : append(to, stampNanos, items.stream().map(item -> moved(from, item)).toList());
+                : append(
+                        to,
+                        stampNanos,
+                        arriving.stream().map(item -> moved(from, item)).toList());
+    }
+
+    /** A message of a standard SQS queue that is not fair has its group only as an attribute. A move has loaded the item. */
+    private StoredItem withTenant(StoredItem item) {
+        ItemExtras extras = item.extras();
+        if (extras.group() != null || extras.attributeBytes() == 0) {
+            return item;
+        }
+        byte[] stored = store.bytesOf(item.body());
+        WireReader in = new WireReader(stored, extras.largeBytes(), extras.attributeBytes() - extras.largeBytes());
+        return FairQueues.tenantIn(ItemCodec.attributes(in))
+                .map(tenant -> item.with(extras.withGroup(tenant)))
+                .orElse(item);
     }
 
     /** From level 3 on, a moved item keeps its record. */
@@ -330,7 +350,8 @@ public final class Pushes {
     }
 
     /** Adds items that come from another queue, all or none, whatever the limits of their groups are. Returns null if they fit. */
-    @Nullable Result append(Queue queue, long stampNanos, List<StoredItem> items) {
+    @Nullable
+    Result append(Queue queue, long stampNanos, List<StoredItem> items) {
         Result refusal = Capacity.refusal(
                 queues,
                 queue,

@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine.queue.sqs;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import org.ftqueue.api.SqsCommands.SqsSend;
 import org.ftqueue.api.SqsReplies.Receipt;
 import org.ftqueue.api.SqsReplies.Status;
 import org.ftqueue.api.SqsReplies.Stored;
+import org.ftqueue.statemachine.queue.command.FairQueues;
 import org.ftqueue.statemachine.queue.command.Handler;
 import org.ftqueue.statemachine.queue.command.Pushes;
 import org.ftqueue.statemachine.queue.command.Result;
@@ -153,9 +153,7 @@ public final class SqsSends {
 
     /** The listener does not know whether a queue is fair, and sends the group as an attribute. */
     private static Optional<Label> groupIdOf(Message message) {
-        return Optional.ofNullable(message.attributes().values().get(SqsCommands.GROUP_ID))
-                .filter(id -> !id.isEmpty() && id.getBytes(StandardCharsets.UTF_8).length <= Label.MAX_BYTES)
-                .map(Label::of);
+        return FairQueues.tenantIn(message.attributes());
     }
 
     private static Receipt done(QueueView queue, long number) {

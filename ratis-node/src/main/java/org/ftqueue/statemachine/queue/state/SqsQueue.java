@@ -16,6 +16,7 @@ import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.machine.TextSize;
 import org.ftqueue.statemachine.queue.items.Deadline;
+import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
@@ -53,6 +54,11 @@ public record SqsQueue(Definition definition, long purgedBelow, Retention retent
 
     public boolean isUsed() {
         return heldBytes > 0;
+    }
+
+    /** Returns whether {@code CreateQueue} made the queue, on a cluster with a time of day. */
+    public boolean wasCreatedBySqs() {
+        return definition.createdMillis() != TimeOfDay.UNKNOWN;
     }
 
     public String text(SqsAttribute attribute) {
