@@ -40,7 +40,8 @@ public final class OutboxRelay implements AutoCloseable {
     private final OutboxTable table;
     private final FtqClient client;
     private final Clock clock;
-    private final RefusedQueues refused;
+    private final RefusedRows refused;
+    private final FullGroups groups;
     private final HeldBatches held;
     private final Thread thread = DaemonThreads.unstarted("ftq-outbox", this::run);
     private final AtomicBoolean started = new AtomicBoolean();
@@ -71,7 +72,8 @@ public final class OutboxRelay implements AutoCloseable {
         this.table = new OutboxTable(database);
         this.client = client;
         this.clock = clock;
-        this.refused = new RefusedQueues(clock);
+        this.refused = new RefusedRows(clock);
+        this.groups = new FullGroups(table, clock);
         this.held = new HeldBatches(table, clock);
         this.refreshAtNanos = clock.monotonicNanos();
     }
@@ -93,7 +95,8 @@ public final class OutboxRelay implements AutoCloseable {
 
     /** Moves all rows that the cluster accepts, on this thread. For tests and short programs. Also throws the client's exceptions. */
     public synchronized void flush() throws SQLException, InterruptedException {
-        refused.queues().clear();
+        refused.names().clear();
+        groups.refused().names().clear();
         held.endPause();
         boolean done;
         do {
@@ -108,9 +111,13 @@ public final class OutboxRelay implements AutoCloseable {
                 : Optional.ofNullable(failure);
     }
 
-    /** Returns the row and the reason for each queue whose oldest row the cluster refuses, and for up to 50 batches as {@code batch 'NAME'}. */
+    /**
+     * Returns the row and the reason for each queue whose oldest row the cluster refuses, for full groups as
+     * {@code group 'KEY' of queue 'LABEL'}, and for up to 50 batches as {@code batch 'NAME'}.
+     */
     public Map<String, String> refusals() {
         Map<String, String> reasons = new TreeMap<>(refused.reasons());
+        reasons.putAll(groups.refused().reasons());
         reasons.putAll(held.reasons());
         return reasons;
     }
@@ -129,7 +136,8 @@ public final class OutboxRelay implements AutoCloseable {
 
     /** Empties {@link #refusals}, as after their rows were deleted. Rows that are still there are tried again. */
     public synchronized void forgetRefusals() {
-        refused.queues().clear();
+        refused.names().clear();
+        groups.refused().names().clear();
         held.forgetReasons();
     }
 
@@ -163,7 +171,7 @@ public final class OutboxRelay implements AutoCloseable {
             forgetRefusals();
             return true;
         }
-        boolean done = new Transfer(table, client, refused, held, moved).run(refresh, this::worked);
+        boolean done = new Transfer(table, client, refused, groups, held, moved).run(refresh, this::worked);
         if (refresh) {
             refreshAtNanos = clock.monotonicNanos() + REFRESH_NANOS;
         }

@@ -186,13 +186,17 @@ final class OutboxTable {
                 .get(0);
     }
 
-    /** Returns a round of the oldest rows of all queues but these. A crash of the database cannot undo their commits. */
-    List<Row> oldestExcept(Set<String> queues) throws SQLException {
-        Object[] names = queues.toArray();
-        String where = (names.length == 0
+    /**
+     * Returns a round of the oldest rows, apart from those of these queues, with these {@linkplain #mark marks} or with these keys. A crash
+     * of the database cannot undo their commits.
+     */
+    List<Row> oldestExcept(Set<String> queues, List<String> marks, List<RowKey> keys) throws SQLException {
+        Object[] names = Stream.concat(queues.stream(), marks.stream()).toArray();
+        String where = (queues.isEmpty()
                         ? ""
-                        : "(queue NOT IN (?" + ", ?".repeat(names.length - 1)
-                                + ") OR (queue = '' AND batch <> '')) AND ")
+                        : "(queue NOT IN " + parameters(queues.size()) + " OR (queue = '' AND batch <> '')) AND ")
+                + (marks.isEmpty() ? "" : "(refusal IS NULL OR refusal NOT IN " + parameters(marks.size()) + ") AND ")
+                + (keys.isEmpty() ? "" : "NOT (" + among(keys) + ") AND ")
                 + NOT_WAITING_FOR_ITS_BATCH;
         List<Row> round = new ArrayList<>();
         long bytes = 0;
@@ -206,6 +210,12 @@ final class OutboxTable {
             }
         }
         return round;
+    }
+
+    /** Returns whether further rows may have been left out of this round. */
+    static boolean fillRound(List<Row> rows) {
+        return rows.size() == ROUND_ROWS
+                || rows.stream().mapToLong(row -> row.push().length).sum() > ROUND_BYTES / 2;
     }
 
     /** Returns this row, or none if it is gone. */
@@ -331,8 +341,7 @@ final class OutboxTable {
             return;
         }
         // A scan, which the optimizer prefers for most of a table, would wait for every row of an open transaction.
-        String sql = "DELETE o FROM ftq_outbox o FORCE INDEX (PRIMARY) WHERE id IN " + sqlList(ids) + " AND token IN "
-                + sqlList(tokens);
+        String sql = "DELETE o FROM ftq_outbox o FORCE INDEX (PRIMARY) WHERE " + among(keys);
         if (keys.equals(durablyDeleted)) {
             statements.update(sql);
         } else {
@@ -345,16 +354,41 @@ final class OutboxTable {
         return Stream.of(numbers).map(String::valueOf).collect(Collectors.joining(", ", "(", ")"));
     }
 
+    private static String parameters(int count) {
+        return "(?" + ", ?".repeat(count - 1) + ")";
+    }
+
+    private static String among(List<RowKey> keys) {
+        return "id IN " + sqlList(keys.stream().map(RowKey::id).toArray(Long[]::new)) + " AND token IN "
+                + sqlList(keys.stream().map(RowKey::token).toArray(Long[]::new));
+    }
+
+    /** Writes into {@code refusal} what these rows wait for. */
+    void mark(List<RowKey> keys, String mark) throws SQLException {
+        statements.update(
+                "UPDATE ftq_outbox" + (dialect() == Dialect.MYSQL ? " FORCE INDEX (PRIMARY)" : "")
+                        + " SET refusal = ? WHERE " + among(keys),
+                mark);
+    }
+
     void noteRefusal(RowKey key, String refusal) throws SQLException {
         statements.update(
-                "UPDATE ftq_outbox SET refusal = ? WHERE id = ? AND token = ?", refusal, key.id(), key.token());
+                "UPDATE ftq_outbox SET refusal = ? WHERE id = ? AND token = ?",
+                storable(refusal),
+                key.id(),
+                key.token());
     }
 
     void hold(RowKey key, String refusal) throws SQLException {
         statements.update(
                 "UPDATE ftq_outbox SET held = TRUE, refusal = ? WHERE id = ? AND token = ?",
-                refusal,
+                storable(refusal),
                 key.id(),
                 key.token());
+    }
+
+    /** A refusal can quote the name of a group, and PostgreSQL stores no NUL in a text. */
+    private static String storable(String refusal) {
+        return refusal.replace('\0', '?');
     }
 }

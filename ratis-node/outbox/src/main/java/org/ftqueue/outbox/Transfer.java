@@ -5,6 +5,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import org.ftqueue.api.Label;
@@ -42,18 +43,29 @@ final class Transfer {
 
     private final OutboxTable table;
     private final FtqClient client;
-    private final RefusedQueues refused;
+    private final RefusedRows refused;
+    private final FullGroups groups;
     private final HeldBatches held;
     private final LongAdder moved;
     private final Set<String> heldInRound = new HashSet<>();
     private final Label label;
     private Checkpoint checkpoint;
 
-    Transfer(OutboxTable table, FtqClient client, RefusedQueues refused, HeldBatches held, LongAdder moved)
+    /** Whether the last round had space left. */
+    private boolean caughtUp = true;
+
+    Transfer(
+            OutboxTable table,
+            FtqClient client,
+            RefusedRows refused,
+            FullGroups groups,
+            HeldBatches held,
+            LongAdder moved)
             throws SQLException, InterruptedException {
         this.table = table;
         this.client = client;
         this.refused = refused;
+        this.groups = groups;
         this.held = held;
         this.moved = moved;
         this.label = ownCheckpointQueue(table, client);
@@ -108,22 +120,39 @@ final class Transfer {
             if (move(table.find(due.getValue()).stream()
                     .filter(row -> !row.held() && row.queue().equals(due.getKey()))
                     .toList())) {
-                refused.queues().remove(due.getKey());
+                refused.names().remove(due.getKey());
             }
+        }
+        if (caughtUp) {
+            // The rows of full groups are the oldest, and would otherwise fill every round.
+            retryGroups();
         }
         boolean released = false;
         for (OutboxTable.Held due : held.due()) {
             released |= move(table.find(due.key()));
         }
         heldInRound.clear();
-        List<Row> rows = table.oldestExcept(refused.queues());
-        move(rows);
+        List<Row> rows = table.oldestExcept(
+                refused.names(), groups.marks(), groups.refused().rows());
+        move(groups.setAside(rows));
+        caughtUp = !OutboxTable.fillRound(rows);
         if (released) {
             held.endPause();
         } else if (!heldInRound.isEmpty()) {
             held.readReasons();
         }
         return released || !rows.isEmpty();
+    }
+
+    private void retryGroups() throws SQLException, InterruptedException {
+        for (Map.Entry<String, RowKey> due : groups.refused().due().entrySet()) {
+            List<Row> rows = table.find(due.getValue()).stream()
+                    .filter(row -> !row.held() && groups.awaitedBy(row).equals(Optional.of(due.getKey())))
+                    .toList();
+            if (rows.stream().noneMatch(row -> refused.names().contains(row.queue())) && move(rows)) {
+                groups.refused().names().remove(due.getKey());
+            }
+        }
     }
 
     /** Returns whether the rows were accepted at once. Otherwise it halves them until it has found those that are refused. */
@@ -139,7 +168,8 @@ final class Transfer {
             }
             if (rows.size() == 1) {
                 if (!rows.get(0).held()
-                        && !refused.queues().contains(rows.get(0).queue())) {
+                        && !refused.names().contains(rows.get(0).queue())
+                        && groups.awaitedBy(rows.get(0)).isEmpty()) {
                     // If the checkpoint alone is refused too, the row is not the cause.
                     push(List.of());
                 }
@@ -149,8 +179,8 @@ final class Transfer {
                 move(rows.subList(0, half));
                 move(rows.stream()
                         .skip(half)
-                        .filter(row ->
-                                row.isAboutItsBatch() || !refused.queues().contains(row.queue()))
+                        .filter(row -> row.isAboutItsBatch() || !refused.names().contains(row.queue()))
+                        .filter(row -> groups.awaitedBy(row).isEmpty())
                         .filter(row -> !heldInRound.contains(row.batch()))
                         .toList());
             }
@@ -195,14 +225,23 @@ final class Transfer {
             if (!row.held()) {
                 warn(row, "batch '" + batch + "'", reason);
             }
+            return;
+        }
+        // A row holds back either its group or its queue.
+        Optional<String> group = groups.blamed(row, refusal.reason(), reason);
+        if (group.isPresent()) {
+            refused.names().remove(row.queue());
         } else {
-            boolean noted = refused.has(row, reason);
-            if (refused.add(row, reason, refusal.reason() == Reason.NO_SUCH_QUEUE)) {
-                warn(row, "queue '" + row.queue() + "'", reason);
-            }
-            if (!noted) {
-                table.noteRefusal(row.key(), reason);
-            }
+            groups.awaitedBy(row).ifPresent(groups.refused().names()::remove);
+        }
+        RefusedRows waiting = group.isPresent() ? groups.refused() : refused;
+        String name = group.orElse(row.queue());
+        boolean noted = waiting.has(name, row, reason);
+        if (waiting.add(name, row, reason, refusal.reason() == Reason.NO_SUCH_QUEUE)) {
+            warn(row, group.orElse("queue '" + row.queue() + "'"), reason);
+        }
+        if (!noted) {
+            table.noteRefusal(row.key(), reason);
         }
     }
 

@@ -28,6 +28,7 @@ import org.ftqueue.Tier;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.BatchInfo;
+import org.ftqueue.api.Fairness;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
@@ -198,6 +199,42 @@ public abstract class OutboxCases {
             eventually(() -> sql("SELECT id FROM ftq_outbox").isEmpty());
             assertThat(relay.refusals()).isEmpty();
             assertThat(ftq.texts("missing")).containsExactly(many);
+        }
+    }
+
+    @Test
+    protected void aFullGroupHoldsBackOnlyItsOwnRowsAndKeepsTheirOrder() throws Exception {
+        Fairness.Change fair = Fairness.Change.NONE.withFair(true);
+        client.configure(QueueCommand.Configure.fairness(ref("jobs"), fair.withGroupMaxItems(2)))
+                .join();
+        PushOptions flood = PushOptions.NONE.inGroup(Label.of("Flood\0"));
+        List<String> many = IntStream.range(0, 600).mapToObj(String::valueOf).toList();
+        try (Connection connection = database().getConnection()) {
+            connection.setAutoCommit(false);
+            for (String body : many) {
+                Outbox.push(connection, Label.of("jobs"), Item.of(body), flood);
+            }
+            connection.commit();
+        }
+        commit("jobs", "a", "b", "c");
+        commit("jobs", "quiet", PushOptions.NONE.inGroup(Label.of("flood")));
+        try (OutboxRelay relay = relay()) {
+            relay.flush();
+            relay().flush();
+            assertThat(ftq.texts("jobs")).containsExactly("0", "1", "a", "b", "quiet");
+            assertThat(relay.refusals())
+                    .containsOnlyKeys("group 'Flood\0' of queue 'jobs'", "the unnamed group of queue 'jobs'");
+            assertThat(sql("SELECT refusal FROM ftq_outbox WHERE id = 3").get(0))
+                    .contains("--group-max-items");
+
+            client.configure(QueueCommand.Configure.fairness(ref("jobs"), fair.withGroupMaxItems(0)))
+                    .join();
+            commit("jobs", "last", flood);
+            nanos.addAndGet(TimeUnit.SECONDS.toNanos(5));
+            relay.start();
+            eventually(() -> sql("SELECT id FROM ftq_outbox").isEmpty());
+            assertThat(relay.refusals()).isEmpty();
+            assertThat(ftq.texts("jobs")).containsSubsequence(many).hasSize(605).endsWith("last");
         }
     }
 

@@ -1,5 +1,6 @@
 package org.ftqueue.outbox;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -9,50 +10,54 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.ftqueue.env.Clock;
 
-/** The queues whose oldest row the cluster has refused. Each waits for a pause that doubles. One thread writes; any thread reads. */
-final class RefusedQueues {
+/** The queues, or the groups, whose oldest row the cluster has refused. Each waits for a pause that doubles. One thread writes; any thread reads. */
+final class RefusedRows {
     private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final Map<String, Refusal> byQueue = new ConcurrentHashMap<>();
+    private final Map<String, Refusal> byName = new ConcurrentHashMap<>();
     private final Clock clock;
 
     private record Refusal(RowKey row, String reason, boolean missing, long atNanos, long pauseNanos) {}
 
-    RefusedQueues(Clock clock) {
+    RefusedRows(Clock clock) {
         this.clock = clock;
     }
 
     /** Notes a refusal, and returns whether it is the first one of this row. */
-    boolean add(OutboxTable.Row row, String reason, boolean queueIsMissing) {
-        Refusal before = byQueue.get(row.queue());
+    boolean add(String name, OutboxTable.Row row, String reason, boolean queueIsMissing) {
+        Refusal before = byName.get(name);
         long pauseNanos = before == null ? FIRST_PAUSE_NANOS : Math.min(2 * before.pauseNanos(), LONGEST_PAUSE_NANOS);
-        byQueue.put(row.queue(), new Refusal(row.key(), reason, queueIsMissing, clock.monotonicNanos(), pauseNanos));
+        byName.put(name, new Refusal(row.key(), reason, queueIsMissing, clock.monotonicNanos(), pauseNanos));
         return before == null || !before.row().equals(row.key());
     }
 
     /** Returns whether this row was last refused for this reason. */
-    boolean has(OutboxTable.Row row, String reason) {
-        Refusal last = byQueue.get(row.queue());
+    boolean has(String name, OutboxTable.Row row, String reason) {
+        Refusal last = byName.get(name);
         return last != null && last.row().equals(row.key()) && last.reason().equals(reason);
     }
 
-    /** Returns a view; a queue that is removed from it no longer waits. */
-    Set<String> queues() {
-        return byQueue.keySet();
+    /** Returns a view; a name that is removed from it no longer waits. */
+    Set<String> names() {
+        return byName.keySet();
     }
 
-    /** Returns the refused row of each queue whose pause has ended. */
+    /** Returns the refused row of each name whose pause has ended. */
     Map<String, RowKey> due() {
-        return byQueue.entrySet().stream()
+        return byName.entrySet().stream()
                 .filter(each -> clock.monotonicNanos() - each.getValue().atNanos()
                         >= each.getValue().pauseNanos())
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, each -> each.getValue().row()));
     }
 
+    List<RowKey> rows() {
+        return byName.values().stream().map(Refusal::row).toList();
+    }
+
     Set<String> missing() {
-        return byQueue.entrySet().stream()
+        return byName.entrySet().stream()
                 .filter(each -> each.getValue().missing())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -60,8 +65,8 @@ final class RefusedQueues {
 
     Map<String, String> reasons() {
         Map<String, String> reasons = new TreeMap<>();
-        byQueue.forEach(
-                (queue, refusal) -> reasons.put(queue, "row " + refusal.row().id() + ": " + refusal.reason()));
+        byName.forEach(
+                (name, refusal) -> reasons.put(name, "row " + refusal.row().id() + ": " + refusal.reason()));
         return reasons;
     }
 }
