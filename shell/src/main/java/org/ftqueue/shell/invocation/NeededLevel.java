@@ -7,6 +7,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail.UnknownOperation;
 import org.ftqueue.client.Fallback;
@@ -21,6 +22,9 @@ public final class NeededLevel {
     /** Begins at level 4, lists next to nothing, and needs no right. */
     private static final Query PROBE =
             new Query.ListBatches(Optional.of(Label.of(Character.toString(Character.MAX_CODE_POINT))));
+
+    /** Begins at level 5. Any other refusal than that of an earlier version will do, so the queue need not exist. */
+    private static final Query FIFTH_PROBE = new Query.ListGroups(QueueRef.of(1), 1, Optional.of(Label.of("probe")));
 
     private final Consumer<Query> read;
 
@@ -47,7 +51,8 @@ public final class NeededLevel {
             // An unknown option has no detail, so the cluster is asked for its level.
             if (needed.isAbove(Level.FIRST)
                     && (failure.detail(UnknownOperation.class).isPresent()
-                            || (needed.isAtLeast(Level.FOURTH) && refusedProbe().isPresent()))) {
+                            || (needed.isAtLeast(Level.FOURTH)
+                                    && refusedProbe(needed).isPresent()))) {
                 throw failure.because(remedy("this", needed) + " (" + Reason.MALFORMED + ")");
             }
             throw failure;
@@ -56,15 +61,15 @@ public final class NeededLevel {
 
     /** Throws a {@link Failure} that names the feature if the cluster answers that it is below level 4. An outage is no such answer. */
     public void requireResults(String feature) {
-        Optional<Failure> refusal = refusedProbe();
+        Optional<Failure> refusal = refusedProbe(Level.FOURTH);
         if (refusal.isPresent()) {
             throw refusal.get().because(remedy(feature, Level.FOURTH));
         }
     }
 
-    private Optional<Failure> refusedProbe() {
+    private Optional<Failure> refusedProbe(Level level) {
         try {
-            read.accept(PROBE);
+            read.accept(level.isAbove(Level.FOURTH) ? FIFTH_PROBE : PROBE);
             return Optional.empty();
         } catch (Failure failure) {
             if (failure.code() == ExitCode.INTERRUPTED) {

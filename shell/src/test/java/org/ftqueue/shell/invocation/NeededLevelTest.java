@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.util.List;
 import java.util.Optional;
+import org.ftqueue.api.Fairness;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
@@ -39,6 +40,17 @@ class NeededLevelTest {
         assertThat(refusal(below, UNIQUE, "unknown tag 8")).hasMessageContaining("level 4");
         assertThat(refusal(atLevel4, UNIQUE, "unknown tag 8")).hasMessageContaining("unknown tag 8");
         assertThat(refusal(below, new QueueCommand.Pause(JOBS), "too short")).hasMessageContaining("too short");
+    }
+
+    @Test
+    void fairnessNamesLevel5AtAClusterOfLevel4() {
+        QueueCommand fair = QueueCommand.Configure.fairness(JOBS, Fairness.Change.NONE.withFair(true));
+        NeededLevel older = new NeededLevel(probe -> {
+            if (probe instanceof QueueCommand.Query.ListGroups) {
+                throw malformed("opcode 82 is no queue query");
+            }
+        });
+        assertThat(refusal(older, fair, "unknown tag 8")).hasMessageContainingAll("level 5", "FTQueue 0.5.0");
     }
 
     @Test
