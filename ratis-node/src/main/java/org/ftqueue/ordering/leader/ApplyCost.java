@@ -42,20 +42,24 @@ final class ApplyCost {
         }
     }
 
-    /** Learns in the same way from an entry with so many items, of which this request had most. */
-    void learnItems(Envelope largest, int requests, long items, long nanos) {
-        if (items - requests >= LEAST_ITEMS) {
+    /**
+     * Learns in the same way from an entry with so many items, of which this request had most. One that few items have filled
+     * counts too, or an estimate that is too high would keep all entries too small to correct it.
+     */
+    void learnItems(Envelope largest, int requests, long items, boolean filled, long nanos) {
+        if (filled || items - requests >= LEAST_ITEMS) {
             int opcode = largest.command()[0] & 0xff;
             itemNanos.set(opcode, Math.min(nanos / items, lastItemNanos[opcode]));
             lastItemNanos[opcode] = nanos / items;
         }
     }
 
-    /** Returns the request with its items and their cost. */
-    Waiting weigh(Envelope request, Consumer<Outcome> answer, long nowNanos) {
+    /** Returns the request with its items and their cost. On a slow disk, where an entry takes long anyway, more of them fit into one. */
+    Waiting weigh(Envelope request, Consumer<Outcome> answer, long nowNanos, long latestEntryNanos) {
+        long fillingNanos = Math.max(ITEMS_NANOS, Math.min(latestEntryNanos / 4, ENTRY_NANOS));
         int items = TouchedItems.of(request);
         long nanos = items == 1 ? 0 : (items - 1) * itemNanos.get(request.command()[0] & 0xff);
-        long bytes = Math.min(nanos, ENTRY_NANOS) * LogEntryCodec.SOFT_LIMIT_BYTES / ITEMS_NANOS;
+        long bytes = Math.min(nanos, ENTRY_NANOS) * LogEntryCodec.SOFT_LIMIT_BYTES / fillingNanos;
         return new Waiting(request, answer, nowNanos, items, (int) bytes);
     }
 

@@ -154,7 +154,7 @@ public final class EntryBatcher {
             return;
         }
         waitingBytes.addAndGet(envelope.command().length);
-        Waiting request = cost.weigh(envelope, answer, nowNanos);
+        Waiting request = cost.weigh(envelope, answer, nowNanos, pace.latestNanos());
         overtaking.arrived(request);
         waiting.add(request);
         if (waitingCount.incrementAndGet() >= expected) {

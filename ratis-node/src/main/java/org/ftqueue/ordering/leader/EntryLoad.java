@@ -56,7 +56,8 @@ final class EntryLoad {
     /** Tells the cost how long the entry took with its so many requests. */
     void teach(ApplyCost cost, int requests, long nanos) {
         if (mostItems != null) {
-            cost.learnItems(mostItems.envelope(), requests, items, nanos);
+            cost.learnItems(
+                    mostItems.envelope(), requests, items, itemBytes >= LogEntryCodec.SOFT_LIMIT_BYTES / 2, nanos);
         }
     }
 }

@@ -194,6 +194,36 @@ class NeighboursTest extends BatcherRig {
     }
 
     @Test
+    void onASlowDiskManyTakesShareAnEntry() {
+        learnThatATakeNeeds(1_000_000);
+        send(request(QUIET, 1, 10));
+        Batch slow = take();
+        nanos = 502_000_000;
+        slow.begin();
+        slow.now(0, new Outcome.Applied(Position.NONE, new byte[0]));
+        batcher.applied(slow);
+
+        for (int session = 0; session <= 64; session++) {
+            send(bulkTake(session + 1));
+        }
+        finish(take());
+        assertThat(take().size()).isEqualTo(64);
+    }
+
+    @Test
+    void anEstimateThatIsTooHighIsCorrectedByTheSmallEntriesThatItCauses() {
+        ApplyCost cost = new ApplyCost();
+        Envelope take = bulkTake(1);
+        cost.learnItems(take, 1, 300, false, 30_000_000);
+        cost.learnItems(take, 1, 300, false, 30_000_000);
+        int before = cost.weigh(take, outcome -> {}, 0, 0).itemBytes();
+
+        cost.learnItems(take, 6, 60, true, 60_000);
+
+        assertThat(cost.weigh(take, outcome -> {}, 0, 0).itemBytes()).isLessThan(before / 5);
+    }
+
+    @Test
     void takesThatFindFewItemsStillShareAnEntry() {
         learnThatATakeNeeds(10_000);
         for (int session = 0; session <= 64; session++) {

@@ -40,6 +40,9 @@ final class ReadLane {
     /** Whether a read runs, or the rest after one. */
     private boolean occupied;
 
+    /** Whether the last read took so long that a few like it would make all others late. */
+    private volatile boolean slow;
+
     /** {@code restNanos} returns the pause after a read that began at the given time, and has just ended. */
     ReadLane(
             Limits limits,
@@ -78,7 +81,7 @@ final class ReadLane {
         Queued next;
         boolean crowded;
         synchronized (this) {
-            crowded = waiting.size() > limits.mostLate();
+            crowded = slow || waiting.size() > limits.mostLate();
             next = waiting.poll();
             if (next == null) {
                 occupied = false;
@@ -94,6 +97,7 @@ final class ReadLane {
                 next.task().answer().accept(Recipient.DROPPED);
             } else {
                 next.task().run();
+                slow = clock.monotonicNanos() - startNanos > LONGEST_WAIT_NANOS;
                 pauseNanos = restNanos.applyAsLong(startNanos);
             }
         } finally {

@@ -74,6 +74,25 @@ class ScanPacerTest {
         assertThat(nowNanos).as("no old state is kept for long").isLessThan(2 * ReadLane.LONGEST_WAIT_NANOS);
     }
 
+    @Test
+    void aFewReadsOfAHangingChunkDoNotHoldUpTheOthers() {
+        Deque<Runnable> background = new ArrayDeque<>();
+        ScanPacer shared = new ScanPacer(background::add, (task, nanos) -> background.add(task), () -> nowNanos);
+        List<String> answered = new ArrayList<>();
+        Supplier<Outcome> hanging = () -> {
+            nowNanos += 1_000_000_000;
+            return evaluate();
+        };
+        for (int i = 0; i < 4; i++) {
+            shared.execute(new ScanPacer.Task(hanging, new Connection("follower", answered)));
+        }
+        while (!background.isEmpty()) {
+            background.remove().run();
+        }
+
+        assertThat(answered).containsExactly("follower", "BUSY", "BUSY", "BUSY");
+    }
+
     private void endRest() {
         Rest rest = rests.remove();
         nowNanos += rest.nanos();
