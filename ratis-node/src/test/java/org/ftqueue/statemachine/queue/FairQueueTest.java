@@ -24,6 +24,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionDetail.GroupFull;
 import org.ftqueue.api.RejectionDetail.Obstacle;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -251,7 +252,8 @@ class FairQueueTest extends FairScenario {
         queue.apply(new QueueCommand.Reject(take()));
         push("a", 2);
         assertRejected(pushing("a", 1, 8), Reason.LIMIT_EXCEEDED, "group 'a' of queue 'jobs' has 2 items");
-        assertThat(((Outcome.Rejected) queue.ask(pushing("a", 1, 8))).detail()).isEmpty();
+        assertThat(((Outcome.Rejected) queue.ask(pushing("a", 1, 8))).detail())
+                .contains(new GroupFull("jobs", "a", 2, 2, 1));
         push("b", 2);
         queue.apply(new QueueCommand.RetryItems(JOBS, List.of(dead)));
         assertThat(groups()).extracting(GroupInfo::ready).containsExactly(3L, 2L);
