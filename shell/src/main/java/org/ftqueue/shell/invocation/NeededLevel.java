@@ -23,7 +23,7 @@ public final class NeededLevel {
     private static final Query PROBE =
             new Query.ListBatches(Optional.of(Label.of(Character.toString(Character.MAX_CODE_POINT))));
 
-    /** Begins at level 5. Any other refusal than that of an earlier version will do, so the queue need not exist. */
+    /** Begins at level 5. Only an earlier version calls its operation unknown, so the queue need not exist. */
     private static final Query FIFTH_PROBE = new Query.ListGroups(QueueRef.of(1), 1, Optional.of(Label.of("probe")));
 
     private final Consumer<Query> read;
@@ -75,7 +75,13 @@ public final class NeededLevel {
             if (failure.code() == ExitCode.INTERRUPTED) {
                 throw failure;
             }
-            return Optional.of(failure).filter(Fallback::isTooNew);
+            // The later probe is also malformed for a queue that is not fair.
+            return Optional.of(failure)
+                    .filter(
+                            level.isAbove(Level.FOURTH)
+                                    ? refusal -> refusal.detail(UnknownOperation.class)
+                                            .isPresent()
+                                    : Fallback::isTooNew);
         }
     }
 

@@ -51,6 +51,11 @@ class NeededLevelTest {
             }
         });
         assertThat(refusal(older, fair, "unknown tag 8")).hasMessageContainingAll("level 5", "FTQueue 0.5.0");
+
+        NeededLevel current = new NeededLevel(probe -> {
+            throw malformed("only a fair queue has a list of its groups");
+        });
+        assertThat(refusal(current, fair, "a FIFO queue")).hasMessageContaining("a FIFO queue");
     }
 
     @Test
