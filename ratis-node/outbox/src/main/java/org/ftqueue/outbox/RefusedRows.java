@@ -38,6 +38,17 @@ final class RefusedRows {
         return last != null && last.row().equals(row.key()) && last.reason().equals(reason);
     }
 
+    /** Returns whether an older row of this row's queue is refused. */
+    boolean holdsBack(OutboxTable.Row row) {
+        Refusal refusal = byName.get(row.queue());
+        return refusal != null && refusal.row().id() < row.key().id();
+    }
+
+    /** Ends the wait of this row's queue, if it waits for this row. */
+    void removeIfItIs(OutboxTable.Row row) {
+        byName.computeIfPresent(row.queue(), (queue, refusal) -> refusal.row().equals(row.key()) ? null : refusal);
+    }
+
     /** Returns a view; a name that is removed from it no longer waits. */
     Set<String> names() {
         return byName.keySet();

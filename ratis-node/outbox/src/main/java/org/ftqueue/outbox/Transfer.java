@@ -119,6 +119,7 @@ final class Transfer {
         for (Map.Entry<String, RowKey> due : refused.due().entrySet()) {
             if (move(table.find(due.getValue()).stream()
                     .filter(row -> !row.held() && row.queue().equals(due.getKey()))
+                    .filter(row -> groups.awaitedBy(row).isEmpty())
                     .toList())) {
                 refused.names().remove(due.getKey());
             }
@@ -149,8 +150,11 @@ final class Transfer {
             List<Row> rows = table.find(due.getValue()).stream()
                     .filter(row -> !row.held() && groups.awaitedBy(row).equals(Optional.of(due.getKey())))
                     .toList();
-            if (rows.stream().noneMatch(row -> refused.names().contains(row.queue())) && move(rows)) {
+            if (rows.stream().noneMatch(refused::holdsBack) && move(rows)) {
                 groups.refused().names().remove(due.getKey());
+                // Its further rows may be older than the one for which the queue waits. The next round finds that one
+                // again.
+                rows.forEach(row -> refused.names().remove(row.queue()));
             }
         }
     }
@@ -230,7 +234,7 @@ final class Transfer {
         // A row holds back either its group or its queue.
         Optional<String> group = groups.blamed(row, refusal.reason(), reason);
         if (group.isPresent()) {
-            refused.names().remove(row.queue());
+            refused.removeIfItIs(row);
         } else {
             groups.awaitedBy(row).ifPresent(groups.refused().names()::remove);
         }

@@ -239,6 +239,35 @@ public abstract class OutboxCases {
     }
 
     @Test
+    protected void aMalformedRowNeitherOvertakesItsFullGroupNorKeepsEarlierRowsWaiting() throws Exception {
+        Fairness.Change fair = Fairness.Change.NONE.withFair(true);
+        client.configure(QueueCommand.Configure.fairness(ref("jobs"), fair.withGroupMaxItems(1)))
+                .join();
+        sql(
+                "INSERT INTO ftq_outbox (queue, body, group_key, delay_ms) VALUES ('jobs', '1', 'g', 0), ('jobs', '2', 'g', 0),"
+                        + " ('jobs', '3', 'g', 0), ('jobs', '4', 'h', 0), ('jobs', '5', 'h', 0), ('jobs', '6', 'g', -1)");
+        try (OutboxRelay relay = relay()) {
+            relay.flush();
+            assertThat(ftq.texts("jobs")).containsExactly("1", "4");
+
+            client.configure(QueueCommand.Configure.fairness(ref("jobs"), fair.withGroupMaxItems(2)))
+                    .join();
+            nanos.addAndGet(TimeUnit.SECONDS.toNanos(5));
+            relay.start();
+            eventually(() -> ftq.texts("jobs").containsAll(List.of("2", "5")));
+
+            client.configure(QueueCommand.Configure.fairness(ref("jobs"), fair.withGroupMaxItems(0)))
+                    .join();
+            sql("UPDATE ftq_outbox SET delay_ms = 0");
+            eventually(() -> {
+                nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
+                return sql("SELECT id FROM ftq_outbox").isEmpty();
+            });
+            assertThat(ftq.texts("jobs")).containsSubsequence("1", "2", "3", "6");
+        }
+    }
+
+    @Test
     protected void aSmallRowDoesNotOvertakeOneThatDoesNotFit() throws Exception {
         client.configure(new QueueCommand.Configure(
                         ref("jobs"), Optional.empty(), Optional.empty(), OptionalLong.empty(), OptionalLong.of(5)))
