@@ -84,6 +84,9 @@ final class ManyTenants {
         if (ledger.notOnce() > 0 || mostLeased > MAX_LEASED || burst > RATE.burst()) {
             throw new IllegalStateException("a job was lost or repeated, or a limit was exceeded");
         }
+        long drained = System.nanoTime();
+        run.cluster().nodes().forEach(run.cluster()::awaitCaughtUp);
+        run.row("the restarted node has caught up | %.0f s after the last job", OutageRun.secondsSince(drained));
         client.destroy(queue, true).join();
     }
 
