@@ -109,7 +109,7 @@ class GroupCommandsIT {
         assertThat(DESK.inProcess()
                         .run("queue", "push", "named", "b", "--group", name)
                         .err())
-                .contains("\\u001b[2J")
+                .contains("=1+1,?[2J<b>?")
                 .hasLineCount(1);
     }
 }

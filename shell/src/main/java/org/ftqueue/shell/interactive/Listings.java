@@ -109,7 +109,7 @@ final class Listings {
     /** Returns the largest groups that have names; throws if the queue is not fair. */
     static List<Suggestion> groups(FtqClient client, QueueRef queue, long timeoutNanos)
             throws InterruptedException, ExecutionException, TimeoutException {
-        Future<Answer> page = client.staleRead(new Query.ListGroups(queue, Query.MAX_PAGE, Optional.empty()));
+        Future<Answer> page = client.read(new Query.ListGroups(queue, Query.MAX_PAGE, Optional.empty()));
         return GroupOps.LIST_GROUPS.decodeReply(applied(page, timeoutNanos).reply()).groups().stream()
                 .flatMap(group ->
                         group.group().stream().map(name -> new Suggestion(name.toString(), group.ready() + " ready")))
