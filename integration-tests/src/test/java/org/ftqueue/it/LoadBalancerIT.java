@@ -87,6 +87,12 @@ class LoadBalancerIT {
             qSize 5
             qPop 5
             qDestroy 5
+            queue create shared
+            queue set shared --fair on
+            group set shared ann --priority 1
+            group list shared
+            group unset shared ann
+            queue destroy shared
             queue list
             queue limits
             watch --count 1 queue size jobs
@@ -172,6 +178,7 @@ class LoadBalancerIT {
             Map.entry("causal", "a lab with its own servers"),
             Map.entry("clocks", "a lab with its own servers"),
             Map.entry("bench wire", "starts its own clusters"),
+            Map.entry("outbox", "needs a database server"),
             Map.entry("cert", "only reads and writes files"),
             Map.entry("config", "only reads files"),
             Map.entry("completion", "prints a script"),
