@@ -31,6 +31,7 @@ final class ManyQueues {
     private static final int BULK = 100;
 
     private final TestCluster cluster;
+    private final NodeMeter meter;
     private final List<FtqClient> clients;
     private final int queues;
     private final AtomicInteger turn = new AtomicInteger();
@@ -43,6 +44,7 @@ final class ManyQueues {
 
     private ManyQueues(TestCluster cluster, List<FtqClient> clients, int queues) {
         this.cluster = cluster;
+        this.meter = new NodeMeter(cluster);
         this.clients = clients;
         this.queues = queues;
     }
@@ -115,12 +117,12 @@ final class ManyQueues {
     private List<Round> rounds(NeighbourSpeed.Run run, int workers, int takes) throws InterruptedException {
         List<Round> rounds = new ArrayList<>();
         for (int round = 0; round <= run.rounds(); round++) {
-            double microsBefore = cpuMicros();
+            double microsBefore = meter.cpuMicros();
             long begun = System.nanoTime();
             NeighbourSpeed.rateOf(
                     ClosedLoop.run(worker -> work(clients.get(worker), takes), workers, 0, run.seconds()));
             long jobs = finished.sumThenReset();
-            rounds.add(new Round(jobs / OutageRun.secondsSince(begun), (cpuMicros() - microsBefore) / jobs));
+            rounds.add(new Round(jobs / OutageRun.secondsSince(begun), (meter.cpuMicros() - microsBefore) / jobs));
             System.out.println(takes + " at once: " + rounds.get(round));
         }
         return rounds.subList(1, rounds.size());
@@ -141,16 +143,7 @@ final class ManyQueues {
                 .thenRun(() -> finished.add(takes));
     }
 
-    private double cpuMicros() {
-        return cluster.nodes().stream()
-                .map(node -> ProcessHandle.of(cluster.pid(node)).orElseThrow())
-                .mapToDouble(process ->
-                        process.info().totalCpuDuration().orElseThrow().toNanos() / 1e3)
-                .sum();
-    }
-
     private double busyAnswers() {
-        NodeMeter meter = new NodeMeter(cluster);
         return cluster.nodes().stream()
                 .mapToDouble(node -> meter.metric(node, "ftqueue_rejections_total{reason=\"BUSY\""))
                 .sum();
