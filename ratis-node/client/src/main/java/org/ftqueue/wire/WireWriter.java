@@ -189,10 +189,11 @@ public final class WireWriter {
         return at;
     }
 
+    /** Grows by at least a quarter, so that many short fields take linear time at any length. */
     private void grow() {
         byte[] full = bytes;
         bytes = full.length == 0 || length > SpareArrays.LENGTH
-                ? SpareArrays.take(length)
+                ? SpareArrays.take(Math.max(length, full.length + full.length / 4))
                 : new byte[Math.max(length, full.length * 2)];
         System.arraycopy(full, 0, bytes, 0, full.length);
         SpareArrays.giveBack(full);

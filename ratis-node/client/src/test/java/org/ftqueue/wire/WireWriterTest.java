@@ -123,4 +123,21 @@ class WireWriterTest {
                     .hasMessage("name is not UTF-8");
         }
     }
+
+    /** A client or a follower sends all waiting requests at once when it has found a new leader. */
+    @Test
+    void aBurstOfShortFieldsIsCopiedAFewTimesInAll() {
+        int burstBytes = 16 << 20;
+        WireWriter out = new WireWriter(0);
+        long copied = 0;
+        while (out.length() < burstBytes) {
+            int capacity = out.array().length;
+            out.u64(out.length());
+            if (out.array().length != capacity) {
+                copied += capacity;
+                assertThat(copied).isLessThan(5L * burstBytes);
+            }
+        }
+        assertThat(out.array().length).isLessThanOrEqualTo(burstBytes / 4 * 5);
+    }
 }
