@@ -3,6 +3,7 @@ package org.ftqueue.edge;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -88,7 +89,8 @@ public final class RequestRouter {
 
         @Override
         public Object client() {
-            return origin.address();
+            // All callers of SQS have one address.
+            return Map.entry(origin.address(), origin.identity());
         }
 
         /** What became of it where it was sent to. */

@@ -18,6 +18,11 @@ public interface Recipient extends Consumer<Outcome> {
         return "";
     }
 
+    /** Returns whether another node has sent the request, over a connection that all its clients share. Any thread; does not block. */
+    default boolean isForwarded() {
+        return false;
+    }
+
     /** Returns the {@link #client} of a callback. All callbacks that are no {@code Recipient} have the same. */
     static Object clientOf(Consumer<Outcome> answer) {
         return answer instanceof Recipient recipient ? recipient.client() : "";

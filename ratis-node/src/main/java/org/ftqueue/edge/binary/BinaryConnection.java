@@ -466,6 +466,11 @@ final class BinaryConnection implements Connection.Handler {
         }
 
         @Override
+        public boolean isForwarded() {
+            return nodeLink;
+        }
+
+        @Override
         public void accept(Outcome known) {
             outcome = known;
             if (known instanceof Outcome.Applied applied) {

@@ -121,7 +121,18 @@ public final class Batch implements ReplicatedStateMachine.Answers {
 
     @Override
     public void later(int ordinal, Supplier<Outcome> evaluation) {
-        outcomes[ordinal] = evaluation;
+        // Not through this, or a waiting read would keep the whole entry in the heap.
+        LongSupplier room = roomBytes;
+        Supplier<Outcome> bounded = () -> unlessTooMuch(evaluation.get(), room);
+        outcomes[ordinal] = evaluation instanceof ReplicatedStateMachine.Scan
+                ? (ReplicatedStateMachine.Scan) bounded::get
+                : bounded;
+    }
+
+    /** These answers are made one at a time, so they exceed the budget by at most one. */
+    private static Outcome unlessTooMuch(Outcome read, LongSupplier roomBytes) {
+        boolean large = read instanceof Outcome.Applied applied && applied.reply().length >= OutputBudget.LARGE_BYTES;
+        return large && roomBytes.getAsLong() <= 0 ? ReadTurns.TOO_MUCH : read;
     }
 
     /** Hands out the collected outcomes; those that take a while are evaluated by {@code background}, and those that wait for a load are parked. */

@@ -17,6 +17,8 @@ import org.ftqueue.ordering.leader.turns.Overtaking;
 import org.ftqueue.wire.demand.TouchedItems;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Counts what the log gets before the request of a quiet client, while others flood the leader. */
 class NeighboursTest extends BatcherRig {
@@ -25,6 +27,11 @@ class NeighboursTest extends BatcherRig {
     private static final QueueRef JOBS = QueueRef.of(1);
 
     private record Connection(Object client) implements Recipient {
+        @Override
+        public boolean isForwarded() {
+            return client.equals("follower");
+        }
+
         @Override
         public boolean waits() {
             return true;
@@ -141,6 +148,65 @@ class NeighboursTest extends BatcherRig {
 
         assertThat(drain().stream().map(each -> each.command().length))
                 .containsExactly(MEBIBYTE, MEBIBYTE, MEBIBYTE, 3, MEBIBYTE, MEBIBYTE, MEBIBYTE, 10, 2);
+    }
+
+    @Test
+    void aCommandStaysBehindTheReadOfItsClient() {
+        flood(8, 1, MEBIBYTE);
+        send(request(QUIET, 1, 1));
+        Connection own = new Connection("own");
+        batcher.add(Envelope.read(Machine.QUEUE, new byte[30]), own);
+        batcher.add(request(9, 1, 20), own);
+        batcher.add(request(9, 2, 10), new Connection("after a reconnect"));
+
+        assertThat(drain().stream().map(each -> each.command().length)).containsSubsequence(30, 20, 10);
+    }
+
+    @Test
+    void aNewClientOfAFollowerDoesNotWaitForTheFloodOfAnother() {
+        Connection follower = new Connection("follower");
+        for (int number = 1; number <= 32; number++) {
+            batcher.add(request(1, number, MEBIBYTE), follower);
+        }
+        batcher.add(Envelope.open(), follower);
+        batcher.add(Envelope.read(Machine.QUEUE, new byte[2]), follower);
+
+        assertThat(drain().stream().limit(8).map(Envelope::kind)).contains(Envelope.Kind.OPEN, Envelope.Kind.READ);
+    }
+
+    @ParameterizedTest(name = "a light entry takes {0} ns and a heavy one 300: {1} in flight")
+    @CsvSource({"200, 8", "10, 2"})
+    void thePipelineStaysLongWhereALightEntryIsSlowToo(long lightNanos, int entries) {
+        bulkFits = true;
+        for (int number = 1; number <= 2; number++) {
+            send(request(QUIET, number, 10));
+            nanos = number * lightNanos;
+            apply(take(), 1);
+        }
+        flood(16, 3, MEBIBYTE);
+        nanos = 2 * lightNanos + 300;
+        apply(take(), 1);
+
+        send(request(QUIET, 3, 10));
+        for (int entry = 0; entry < 20; entry++) {
+            apply(take(), 1);
+        }
+        assertThat(submitted).hasSize(entries);
+    }
+
+    @Test
+    void aResultFromDiskIsNotSentWhileUnsentAnswersFillTheirBudget() {
+        Outcome result = new Outcome.Applied(Position.NONE, new byte[MEBIBYTE]);
+        List<Outcome> answers = new ArrayList<>();
+        output.holds((int) output.room() - MEBIBYTE);
+        for (int read = 0; read < 2; read++) {
+            batcher.add(Envelope.read(Machine.QUEUE, new byte[2]), answers::add);
+            Batch batch = take();
+            batch.later(0, () -> result);
+            batcher.applied(batch);
+            output.holds(MEBIBYTE);
+        }
+        assertThat(answers).containsExactly(result, ReadTurns.TOO_MUCH);
     }
 
     @Test

@@ -23,6 +23,12 @@ public final class Overtaking {
     /** The pipeline stays short for so long after a light request, so that the next one finds it short. */
     public static final long SHARED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /**
+     * The pipeline stays long while a heavy entry takes less than so many times as long as a light one. Its time then goes into a slow
+     * fsync or a round trip, which a short pipeline would not save.
+     */
+    private static final int HARMFUL_SLOWDOWN = 5;
+
     private final WaitingRequests waiting;
     private final Clock clock;
     private final AtomicLong inFlightBytes = new AtomicLong();
@@ -33,15 +39,23 @@ public final class Overtaking {
     /** How long the last heavy entry took. */
     private volatile long heavyNanos;
 
+    private volatile long heavyEndedNanos;
+
+    /** How long an entry takes that meets no heavy one; 0 while that is unknown. */
+    private volatile long lightNanos;
+
+    private volatile long lastLightNanos;
+
     public Overtaking(WaitingRequests waiting, Clock clock) {
         this.waiting = waiting;
         this.clock = clock;
         this.sharedUntilNanos = clock.monotonicNanos();
+        this.heavyEndedNanos = sharedUntilNanos;
     }
 
     /** Must be told of each request of a client. */
     public void arrived(Waiting request) {
-        if (isHeavy() && request.isLight()) {
+        if (isHeavy() && request.isLight() && heavyNanos >= HARMFUL_SLOWDOWN * lightNanos) {
             sharedUntilNanos = request.sinceNanos() + SHARED_NANOS;
         }
     }
@@ -50,7 +64,7 @@ public final class Overtaking {
         return waiting.heavyBytes() + inFlightBytes.get() >= HEAVY_BYTES;
     }
 
-    /** Returns whether a light request has lately met heavy ones. */
+    /** Returns whether a light request has lately met heavy ones that delay it. */
     public boolean isShared() {
         return clock.monotonicNanos() - sharedUntilNanos < 0;
     }
@@ -86,8 +100,16 @@ public final class Overtaking {
     public void ended(boolean express, long heavyBytes, long sentNanos) {
         expressEntries.addAndGet(express ? -1 : 0);
         inFlightBytes.addAndGet(-heavyBytes);
-        if (heavyBytes >= HEAVY_BYTES) {
-            heavyNanos = clock.monotonicNanos() - sentNanos;
+        long nowNanos = clock.monotonicNanos();
+        long tookNanos = nowNanos - sentNanos;
+        // The faster of the last two light entries counts, and any entry that was faster still.
+        boolean undisturbed = heavyBytes == 0 && !express && sentNanos - heavyEndedNanos >= 0;
+        lightNanos = Math.min(tookNanos, undisturbed ? lastLightNanos : lightNanos);
+        if (undisturbed) {
+            lastLightNanos = tookNanos;
+        } else if (heavyBytes >= HEAVY_BYTES) {
+            heavyNanos = tookNanos;
+            heavyEndedNanos = nowNanos;
         }
     }
 }

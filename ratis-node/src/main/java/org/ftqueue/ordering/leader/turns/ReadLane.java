@@ -9,6 +9,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.Clock;
 import org.ftqueue.ordering.Recipient;
+import org.jspecify.annotations.Nullable;
 
 /** Evaluates reads one at a time, and their clients in turn. Each read that waits keeps an old state in the heap. Thread-safe. */
 final class ReadLane {
@@ -18,7 +19,7 @@ final class ReadLane {
     private static final Outcome TOO_MANY =
             Outcome.rejected(Reason.BUSY, "too many reads wait on this node; send this request again");
 
-    private record Queued(ScanPacer.Task task, long sinceNanos) {}
+    private record Queued(ScanPacer.Task task, Object client, long sinceNanos) {}
 
     /**
      * The limits of a lane.
@@ -40,8 +41,8 @@ final class ReadLane {
     /** Whether a read runs, or the rest after one. */
     private boolean occupied;
 
-    /** Whether the last read took so long that a few like it would make all others late. */
-    private volatile boolean slow;
+    /** The client of the last read, if that took so long that a few like it would make all others late. */
+    private volatile @Nullable Object slowClient;
 
     /** {@code restNanos} returns the pause after a read that began at the given time, and has just ended. */
     ReadLane(
@@ -64,7 +65,7 @@ final class ReadLane {
         synchronized (this) {
             accepted = waiting.size() < (waiting.has(client) ? 1 : 2) * limits.mostWaiting();
             if (accepted) {
-                waiting.add(client, new Queued(task, clock.monotonicNanos()));
+                waiting.add(client, new Queued(task, client, clock.monotonicNanos()));
             }
             starts = !occupied;
             occupied = true;
@@ -81,7 +82,7 @@ final class ReadLane {
         Queued next;
         boolean crowded;
         synchronized (this) {
-            crowded = slow || waiting.size() > limits.mostLate();
+            crowded = slowClient != null || waiting.size() > limits.mostLate();
             next = waiting.poll();
             if (next == null) {
                 occupied = false;
@@ -90,14 +91,16 @@ final class ReadLane {
         }
         long startNanos = clock.monotonicNanos();
         long pauseNanos = 0;
+        // One slow read of another client is no reason to refuse, or each retry could meet the next one.
+        int waits = slowClient == null || next.client().equals(slowClient) ? 1 : 2;
         try {
-            if (crowded && startNanos - next.sinceNanos() > LONGEST_WAIT_NANOS) {
+            if (crowded && startNanos - next.sinceNanos() > waits * LONGEST_WAIT_NANOS) {
                 next.task().answer().accept(TOO_MANY);
             } else if (!Recipient.waits(next.task().answer())) {
                 next.task().answer().accept(Recipient.DROPPED);
             } else {
                 next.task().run();
-                slow = clock.monotonicNanos() - startNanos > LONGEST_WAIT_NANOS;
+                slowClient = clock.monotonicNanos() - startNanos > LONGEST_WAIT_NANOS ? next.client() : null;
                 pauseNanos = restNanos.applyAsLong(startNanos);
             }
         } finally {

@@ -91,6 +91,14 @@ class ScanPacerTest {
         }
 
         assertThat(answered).containsExactly("follower", "BUSY", "BUSY", "BUSY");
+
+        answered.clear();
+        shared.execute(new ScanPacer.Task(hanging, new Connection("follower", answered)));
+        shared.execute(new ScanPacer.Task(this::evaluate, new Connection("other", answered)));
+        while (!background.isEmpty()) {
+            background.remove().run();
+        }
+        assertThat(answered).containsExactly("follower", "other");
     }
 
     private void endRest() {
