@@ -7,12 +7,14 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
@@ -31,6 +33,7 @@ final class ResultReads implements AutoCloseable {
     private static final int BULK = 500;
     private static final int RESULT_BYTES = 1_000;
     private static final int READERS = 16;
+    private static final int BURST = 40_000;
     private static final long PUSH_EVERY_MILLIS = 5;
     private static final double SETTLING_SECONDS = 0.3;
 
@@ -65,6 +68,13 @@ final class ResultReads implements AutoCloseable {
                     build.busy.add(build.rateBesidePushes(run.seconds()));
                 }
             }
+            // 0.4.0 would need more than the timeout of a read.
+            ResultReads ours = Objects.requireNonNull(builds.get(FtqSystem.NAME));
+            run.row(
+                    "results by id from disk",
+                    FtqSystem.NAME,
+                    "one client that asks for " + BURST + " at once, a second",
+                    Stream.generate(ours::rateOfBurst).limit(3).toList());
         } finally {
             builds.values().forEach(ResultReads::close);
         }
@@ -98,6 +108,13 @@ final class ResultReads implements AutoCloseable {
 
     private double rate(double seconds) throws InterruptedException {
         return NeighbourSpeed.rateOf(ClosedLoop.run(this::read, READERS, SETTLING_SECONDS, seconds));
+    }
+
+    /** The worker of a batch's follow-up reads the results of its members like this. */
+    private double rateOfBurst() {
+        long begun = System.nanoTime();
+        Batches.run(BURST, BURST, step -> read(0));
+        return BURST / OutageRun.secondsSince(begun);
     }
 
     /** The newest results may still be in the heap, and are left out. */

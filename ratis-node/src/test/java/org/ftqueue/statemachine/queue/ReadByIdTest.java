@@ -21,6 +21,8 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.items.PackDirectory;
+import org.ftqueue.statemachine.queue.state.ColdIds;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +78,34 @@ class ReadByIdTest extends JobScenario {
             assertThat(item.id()).isEqualTo(id);
             assertThat(queue.chunks.readBytes.get()).isBetween((long) resultBytes, blockBytes);
         }
+    }
+
+    @Test
+    void thePartOfAResultIsFoundWithoutPassingOverAllParts() {
+        queue.apply(QueueCommand.Configure.keepDone(JOBS, 3_600_000));
+        pushJobs(3_000);
+        Lease late = queue.take(1).get(0).lease();
+        Random random = new Random(1);
+        for (int taken = 1; taken < ids.size(); taken += 16) {
+            var running = new ArrayList<>(queue.take(16));
+            Collections.shuffle(running, random);
+            running.forEach(job -> queue.apply(new QueueCommand.AcknowledgeWith(job.lease(), new byte[400])));
+        }
+        queue.apply(new QueueCommand.AcknowledgeWith(late, Item.of("late")));
+        queue.order(queue.machine.backlog().view().spills(Long.MAX_VALUE, 64 << 20, 4 << 10, id -> 0, id -> false));
+        QueueView done = ((QueueSnapshot) queue.machine.freeze())
+                .queues().stream().filter(QueueView::holdsDone).findFirst().orElseThrow();
+        assertThat(done.fresh().cold().size()).isGreaterThan(200);
+
+        int guessed = 0;
+        for (ItemId id : ids) {
+            guessed += ColdIds.likelyPart(done.fresh().cold(), id) == null ? 0 : 1;
+            assertThat(status(id).id()).isEqualTo(id);
+        }
+        assertThat(guessed).isGreaterThan(ids.size() * 9 / 10);
+        assertThat(status(ids.get(0)).result().orElseThrow())
+                .as("far from its neighbours")
+                .isEqualTo(Item.of("late"));
     }
 
     @Test

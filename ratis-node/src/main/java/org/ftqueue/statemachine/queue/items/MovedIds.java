@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.TreeSet;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.HeapSize;
@@ -25,6 +26,10 @@ public final class MovedIds {
 
     /** Queue id, era, lowest and highest number, and the length of the runs that follow. */
     private static final int ORIGIN_BYTES = 28;
+
+    private static final int LOWEST_AT = 8;
+    private static final int HIGHEST_AT = 16;
+    private static final int RUN_BYTES_AT = 24;
 
     /** For each queue id and era: the origin, then for each run its distance from the one before and its length. */
     private final byte[] packed;
@@ -74,6 +79,26 @@ public final class MovedIds {
 
     public boolean isEmpty() {
         return packed.length == 0;
+    }
+
+    /** Returns whether an id with the queue and era of this one, and at least its number, is here. Reads no runs. */
+    public boolean reaches(ItemId id) {
+        return overlaps(id, Long.MAX_VALUE);
+    }
+
+    /** Returns whether this id is here. Reads runs only if it is within their range. */
+    public boolean has(ItemId id) {
+        return overlaps(id, id.number()) && !among(new TreeSet<>(List.of(id))).isEmpty();
+    }
+
+    private boolean overlaps(ItemId from, long throughNumber) {
+        ByteBuffer in = ByteBuffer.wrap(packed);
+        for (int at = 0; at + ORIGIN_BYTES <= packed.length; at += ORIGIN_BYTES + in.getInt(at + RUN_BYTES_AT)) {
+            if (in.getInt(at) == from.queueId() && in.getInt(at + Integer.BYTES) == from.era()) {
+                return in.getLong(at + HIGHEST_AT) >= from.number() && in.getLong(at + LOWEST_AT) <= throughNumber;
+            }
+        }
+        return false;
     }
 
     /** Returns those of the wanted ids that are here. Skips the runs of an origin if none is in their range. */

@@ -3,8 +3,6 @@ package org.ftqueue.statemachine.queue.items;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableSet;
-import org.ftqueue.api.ItemId;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.queue.store.ItemStore;
@@ -44,11 +42,6 @@ public record PackDirectory(List<Block> blocks) {
         /** Returns whether the item with this number may be here. */
         public boolean covers(long number) {
             return number >= first && number <= last;
-        }
-
-        /** Returns whether an item that came from another queue with one of these ids is here. */
-        public boolean hasMoved(NavigableSet<ItemId> ids) {
-            return !moved.isEmpty() && !moved.among(ids).isEmpty();
         }
 
         /** Returns its items from the bytes of its two ranges. */

@@ -7,11 +7,41 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the parts on disk in which items may be, by their ids and without reading a chunk. */
 public final class ColdIds {
 
+    /** So many parts from the estimated one on are looked at. */
+    private static final int NEAR_PARTS = 8;
+
     private ColdIds() {}
+
+    /**
+     * Returns the part with an id from another queue, in logarithmic time if the items came about in the order of their ids, as done
+     * items do. Null does not mean that the id is absent; {@link #partsWith} tells that.
+     */
+    public static @Nullable ColdPart likelyPart(NavigableMap<Long, ColdPart> parts, ItemId id) {
+        if (parts.isEmpty()) {
+            return null;
+        }
+        long low = parts.firstKey();
+        for (long high = parts.lastKey(); low < high; ) {
+            ColdPart middle = parts.ceilingEntry((low + high) >>> 1).getValue();
+            if (middle.moved().reaches(id)) {
+                high = Math.min((low + high) >>> 1, middle.first());
+            } else {
+                low = middle.last() + 1;
+            }
+        }
+        Map.Entry<Long, ColdPart> next = parts.ceilingEntry(low);
+        for (int seen = 0; next != null && seen < NEAR_PARTS; seen++, next = parts.higherEntry(next.getKey())) {
+            if (next.getValue().moved().has(id)) {
+                return next.getValue();
+            }
+        }
+        return null;
+    }
 
     /** Returns the parts by their keys. Passes over all parts of the queue once, unless all the items are in the heap. */
     public static NavigableMap<Long, ColdPart> partsWith(QueueView queue, List<ItemId> ids) {
@@ -35,7 +65,9 @@ public final class ColdIds {
         if (!wanted.isEmpty()) {
             queue.parts()
                     .takeWhile(part -> !wanted.isEmpty())
-                    .filter(part -> !part.moved().isEmpty())
+                    .filter(part -> wanted.size() == 1
+                            ? part.moved().has(wanted.first())
+                            : !part.moved().isEmpty())
                     .forEachOrdered(part -> {
                         // An id is in one place, and the runs of a part are read only for those that are still wanted.
                         for (ItemId id : part.moved().among(wanted)) {

@@ -1,15 +1,14 @@
 package org.ftqueue.statemachine.queue.view;
 
 import java.io.IOException;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.NoSuchElementException;
 import java.util.PriorityQueue;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -91,19 +90,30 @@ public final class ColdReader {
     /** Returns the item with this id, wherever it is in the queue, or null. */
     @Nullable
     StoredItem find(QueueView queue, ItemId id) {
-        NavigableSet<ItemId> ids = new TreeSet<>(List.of(id));
+        StoredItem known = queue.find(id);
+        if (known != null) {
+            return known;
+        }
+        ColdPart likely = queue.holdsDone() ? ColdIds.likelyPart(queue.fresh().cold(), id) : null;
+        StoredItem found = likely == null ? null : findIn(List.of(likely), queue, id);
+        return found != null
+                ? found
+                : findIn(ColdIds.partsWith(queue, List.of(id)).values(), queue, id);
+    }
+
+    private @Nullable StoredItem findIn(Collection<ColdPart> parts, QueueView queue, ItemId id) {
         boolean own = id.queueId() == queue.id();
-        for (ColdPart part : ColdIds.partsWith(queue, List.of(id)).values()) {
+        for (ColdPart part : parts) {
             StoredItem found = findIn(
                     part,
-                    block -> (own && block.covers(id.number())) || block.hasMoved(ids),
+                    block -> (own && block.covers(id.number())) || block.moved().has(id),
                     item -> !item.extras().has(Ties.BODY_OF_DONE)
                             && queue.idOf(item).equals(id));
             if (found != null) {
                 return found;
             }
         }
-        return queue.find(id);
+        return null;
     }
 
     /** Returns the item of a list that has this number, or null. */
