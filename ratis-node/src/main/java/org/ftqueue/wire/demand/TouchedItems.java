@@ -28,7 +28,9 @@ public final class TouchedItems {
         try {
             if (QueueOps.PUSH.begins(bytes)) {
                 return bytes.length < SHORT_PUSH_BYTES ? 1 : ofPush(new WireReader(bytes, 1, bytes.length - 1));
-            } else if (bytes.length > MOST_DECODED_BYTES || QueueOps.find(bytes) == null) {
+            } else if (QueueOps.ACK.begins(bytes)
+                    || bytes.length > MOST_DECODED_BYTES
+                    || QueueOps.find(bytes) == null) {
                 return 1;
             }
             int items = 0;

@@ -99,7 +99,9 @@ public final class QueueRanking {
         PriorityQueue<QueueView> kept = new PriorityQueue<>(
                 order.thenComparing(Comparator.comparingInt(QueueView::id).reversed()));
         for (QueueView queue : listing.queues().values()) {
-            kept.add(queue);
+            if (kept.size() < count || (count > 0 && order.compare(queue, kept.element()) > 0)) {
+                kept.add(queue);
+            }
             if (kept.size() > count) {
                 kept.poll();
             }
