@@ -88,6 +88,23 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
                 environment);
     }
 
+    /** A node that must be replaced names flags of {@code ftq node start}, which {@code ftq local} does not have. */
+    @Override
+    Failure ended(NodeId id, Process process) throws IOException {
+        String last = String.join("", logTail(id, 1));
+        if (!last.contains(" with --join")) {
+            return super.ended(id, process);
+        }
+        String cause = last.replaceFirst("^ftq: ", "").replaceFirst("; [^;]* with --join.*", "");
+        String here = " --dir " + ShellWord.of(root());
+        String remedy = ids().size() < 3
+                ? "restore its data, or start a new cluster in another --dir"
+                : "while a majority of the nodes runs, replace it with 'ftq local add" + here
+                        + "' and then 'ftq local remove " + id + here + "'";
+        return Failure.configuration(id + " exited with code " + process.exitValue() + ": " + cause + "; " + remedy
+                + "; see " + directory.log(id));
+    }
+
     private List<String> arguments(NodeId id, List<String> more) {
         List<String> arguments = new ArrayList<>(List.of("node", "start"));
         arguments.addAll(List.of("--config", directory.clusterFile().toString(), "--id", id.value()));

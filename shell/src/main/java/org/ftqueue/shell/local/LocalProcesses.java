@@ -115,7 +115,7 @@ public abstract class LocalProcesses<I> {
         while (true) {
             for (Map.Entry<I, Process> one : started.entrySet()) {
                 if (!one.getValue().isAlive()) {
-                    throw process(one.getKey()).ended(name(one.getKey()), one.getValue());
+                    throw ended(one.getKey(), one.getValue());
                 }
             }
             boolean late = System.nanoTime() > deadlineNanos;
@@ -129,6 +129,11 @@ public abstract class LocalProcesses<I> {
             }
             TimeUnit.NANOSECONDS.sleep(BETWEEN_PROBES.toNanos());
         }
+    }
+
+    /** Returns the error for a started process that has exited. */
+    Failure ended(I id, Process process) throws IOException {
+        return process(id).ended(name(id), process);
     }
 
     /** For {@link #await}. */
