@@ -9,6 +9,7 @@ from itertools import count
 
 from . import _details, _wire
 from ._overload import DrainRate
+from ._reads import UnsentReads
 from ._route import Route
 from ._session import Callback, Refusal, Request, Session
 from ._settings import Settings
@@ -57,6 +58,7 @@ class Dispatcher:
         #: Reads, requests about the session, and commands that are asked for by their id.
         self._unnumbered: dict[Request, None] = {}
         self._unsent_unnumbered: list[Request] = []
+        self._unsent_reads = UnsentReads()
         #: By correlation, oldest attempt first.
         self._in_flight: dict[int, Request] = {}
         self._awaits: dict[int, Callable[[int], None]] = {}
@@ -108,7 +110,10 @@ class Dispatcher:
             self._drain.last_deadline = request.deadline
         else:
             self._unnumbered[request] = None
-            self._unsent_unnumbered.append(request)
+            if request.kind == _wire.READ:
+                self._unsent_reads.add(request)
+            else:
+                self._unsent_unnumbered.append(request)
             if request.holds_back:
                 self._barrier = request
 
@@ -129,11 +134,10 @@ class Dispatcher:
             if session.unsent and not session.id and not self._opening:
                 self._open_session()
             unsent, self._unsent_unnumbered = self._unsent_unnumbered, []
+            if self._unsent_reads:
+                unsent += self._unsent_reads.release(session.earliest_deadline())
             for each in unsent:
-                if self._is_early(each):
-                    self._unsent_unnumbered.append(each)
-                else:
-                    self._send(each)
+                self._send(each)
             while request := session.next_to_send():
                 self._send(request)
         self._route.flush()
@@ -211,9 +215,6 @@ class Dispatcher:
 
     def _is_busy(self) -> bool:
         return self.pending() > 0
-
-    def _is_early(self, request: Request) -> bool:
-        return request.kind == _wire.READ and self._session.earliest_deadline() < request.deadline
 
     def _add_own(self, kind: int, callback: Callback) -> None:
         request = Request(kind, _NO_COMMAND, callback)
@@ -309,6 +310,7 @@ class Dispatcher:
 
     def _end_unnumbered(self, request: Request) -> None:
         del self._unnumbered[request]
+        self._unsent_reads.discard(request)
         request.abandoned = True
         if request.number:
             request.end_unknown("no answer in time")
@@ -323,7 +325,7 @@ class Dispatcher:
             self._unconnected_seconds = 0
             self._session.withdraw()
             for request in [*self._unnumbered, *(() if self._session.withdrawing else self._session.outstanding)]:
-                if not self._is_early(request):
+                if request not in self._unsent_reads:
                     self._send(request)
         self.flush()
 

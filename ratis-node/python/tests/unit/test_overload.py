@@ -18,12 +18,12 @@ class OverloadTest(unittest.TestCase):
             self.dispatcher = _dispatcher.Dispatcher(mock.Mock(timeout=10, addresses=[]), loop)
         self.dispatcher._session.id = _wire.POSITION.pack(1, 0)
 
-    def submit(self, count):
+    def submit(self, count, kind=_wire.COMMAND):
         def ended(_, error):
             self.ends[type(error).__name__ if error else "applied"] += 1
 
         for _ in range(count):
-            self.dispatcher.add(_session.Request(_wire.COMMAND, commands.Command(b"x", bytes), ended))
+            self.dispatcher.add(_session.Request(kind, commands.Command(b"x", bytes), ended))
         self.dispatcher.flush()
 
     def answer(self, after_seconds, status=_wire.APPLIED, reply=b""):
@@ -41,6 +41,22 @@ class OverloadTest(unittest.TestCase):
             self.submit(4 * WINDOW)
             self.answer(1)
         self.assertEqual((self.ends["applied"], set(self.ends)), (20 * WINDOW, {"applied", "RejectedError"}))
+
+    def test_reads_that_time_out_without_a_connection_leave_nothing_behind(self):
+        self.dispatcher._route.is_ready.return_value = False
+        self.submit(100, _wire.READ)
+        self.answer(11)
+        self.assertEqual((sum(self.ends.values()), self.dispatcher._unsent_reads._order), (100, []))
+
+    def test_reads_behind_commands_are_not_looked_at_for_each_answer(self):
+        self.submit(4 * WINDOW)
+        self.now += 0.01
+        self.submit(500, _wire.READ)
+        session = self.dispatcher._session
+        with mock.patch.object(session, "earliest_deadline", wraps=session.earliest_deadline) as looks:
+            self.dispatcher.send_all()
+        self.assertEqual(looks.call_count, 1)
+        self.assertEqual([self.answer(0.01) for _ in range(5)], [WINDOW] * 4 + [500])
 
     def test_a_backlog_from_a_long_pause_is_executed_whole(self):
         self.submit(10 * WINDOW)

@@ -6,15 +6,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.ftqueue.api.Envelope;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.Recipient;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The requests of clients that wait for an entry. They leave in the order of their arrival while one entry takes them all. Otherwise
- * sessions take {@link Turns} by bytes, and each keeps its own order. A read has no session, and keeps its place among the requests of
- * its connection, unless a follower has forwarded it. Confined to the thread that fills entries, unless a method says otherwise.
+ * sessions take {@link Turns} by bytes, and each keeps its own order. A read has no session, and stays behind the last request of its
+ * connection. Confined to the thread that fills entries, unless a method says otherwise.
  */
 public final class WaitingRequests {
     /** The requests that one call of {@link #sort} has taken from the arrivals. */
@@ -27,18 +26,13 @@ public final class WaitingRequests {
         }
     }
 
-    private record Sorted(Waiting request, Object key, Object client, Wave wave) {
-        SessionId session() {
-            return request.envelope().session();
-        }
-    }
+    private record Sorted(Waiting request, Object key, Object client, Wave wave) {}
 
     /** All of them came after those in {@link #turns}. */
     private final ConcurrentLinkedQueue<Waiting> arrivals = new ConcurrentLinkedQueue<>();
 
     private final Turns<Sorted> turns = new Turns<>(sorted -> sorted.request().costBytes());
     private final Map<Object, Sorted> lastOfClient = new HashMap<>();
-    private final Map<SessionId, Sorted> lastOfSession = new HashMap<>();
     private final ArrayDeque<Wave> waves = new ArrayDeque<>();
     private volatile @Nullable Wave oldest;
 
@@ -94,33 +88,15 @@ public final class WaitingRequests {
         oldest = waves.peek();
         for (Waiting next; wave.left <= most && (next = arrivals.poll()) != null; wave.left++) {
             Object client = Recipient.clientOf(next.answer());
-            Sorted sorted = new Sorted(next, lineOf(next, client), client, wave);
-            if (!(next.answer() instanceof Recipient recipient && recipient.isForwarded())) {
-                lastOfClient.put(client, sorted);
+            Object key = next.envelope().session();
+            if (key.equals(SessionId.NONE)) {
+                Sorted before = lastOfClient.get(client);
+                key = before == null ? client : before.key();
             }
-            if (!sorted.session().equals(SessionId.NONE)) {
-                lastOfSession.put(sorted.session(), sorted);
-            }
-            turns.add(sorted.key(), sorted);
+            Sorted sorted = new Sorted(next, key, client, wave);
+            lastOfClient.put(client, sorted);
+            turns.add(key, sorted);
         }
-    }
-
-    /** Returns the key of the line in which a request waits: that of the request which it must follow, or else its own. */
-    private Object lineOf(Waiting next, Object client) {
-        SessionId session = next.envelope().session();
-        Sorted ofSession = lastOfSession.get(session);
-        if (ofSession != null) {
-            return ofSession.key();
-        }
-        Sorted ofClient = lastOfClient.get(client);
-        if (ofClient != null && (isRead(next) || isRead(ofClient.request()))) {
-            return ofClient.key();
-        }
-        return session.equals(SessionId.NONE) ? client : session;
-    }
-
-    private static boolean isRead(Waiting request) {
-        return request.envelope().kind() == Envelope.Kind.READ;
     }
 
     /** Returns the next request; null if there is none. */
@@ -143,9 +119,6 @@ public final class WaitingRequests {
     private Waiting forget(Sorted sorted) {
         if (lastOfClient.get(sorted.client()) == sorted) {
             lastOfClient.remove(sorted.client());
-        }
-        if (lastOfSession.get(sorted.session()) == sorted) {
-            lastOfSession.remove(sorted.session());
         }
         if (--sorted.wave().left == 0) {
             while (!waves.isEmpty() && waves.element().left == 0) {
