@@ -88,14 +88,15 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
                 environment);
     }
 
-    /** A node that must be replaced names flags of {@code ftq node start}, which {@code ftq local} does not have. */
+    /** A node without any data names flags of {@code ftq node start}, which {@code ftq local} does not have. */
     @Override
     Failure ended(NodeId id, Process process) throws IOException {
         String last = String.join("", logTail(id, 1));
-        if (!last.contains(" with --join")) {
+        int remedyAt = last.indexOf("; start " + id + " with --bootstrap");
+        if (remedyAt < 0) {
             return super.ended(id, process);
         }
-        String cause = last.replaceFirst("^ftq: ", "").replaceFirst("; [^;]* with --join.*", "");
+        String cause = last.substring(0, remedyAt).replaceFirst("^ftq: ", "");
         String here = " --dir " + ShellWord.of(root());
         String remedy = ids().size() < 3
                 ? "restore its data, or start a new cluster in another --dir"

@@ -42,6 +42,20 @@ class LocalDirectoryTest {
     }
 
     @Test
+    void aNodeWithDamagedDataKeepsItsOwnRemedies() throws IOException {
+        LocalDirectory directory = LocalDirectory.create(temporary);
+        LocalCluster cluster = new NewCluster("local", 3).writeTo(directory);
+        String line = "the log is damaged; restore that file, or start n1 on an empty directory with --join";
+        Files.createDirectories(directory.log(N1).getParent());
+        Files.writeString(directory.log(N1), "ftq: " + line + "\n");
+
+        assertThat(cluster.ended(
+                        N1, new ProcessBuilder("false").start().onExit().join()))
+                .hasMessageContaining(line)
+                .hasMessageNotContaining("local remove");
+    }
+
+    @Test
     void aClusterIsFoundedOnce() throws IOException {
         LocalDirectory directory = LocalDirectory.create(temporary);
         assertThat(directory.founded()).isFalse();
