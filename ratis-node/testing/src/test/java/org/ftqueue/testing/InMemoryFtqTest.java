@@ -65,6 +65,22 @@ class InMemoryFtqTest {
     }
 
     @Test
+    void aBusyWorkerPrefetchesNoJobsThatAnUrgentTenantWouldWaitFor(InMemoryFtq ftq, FtqClient client) {
+        Label bob = Label.of("bob");
+        ftq.fair("jobs").set(bob, GroupOverrides.NONE.withPriority(1)).join();
+        ftq.pushInGroup("jobs", "ann", "a1", "a2", "a3", "a4");
+        List<String> seen = new ArrayList<>();
+        client.work("jobs", item -> {
+            seen.add(item.text());
+            if (item.text().equals("a2")) {
+                ftq.pushInGroup("jobs", "bob", "b1", "b2");
+            }
+        });
+        ftq.runDueJobs();
+        assertThat(seen).containsExactly("a1", "a2", "b1", "b2", "a3", "a4");
+    }
+
+    @Test
     void tenantsTakeTurnsAndTheirRatesFollowTheClock(InMemoryFtq ftq, FtqClient client) {
         Groups groups = ftq.fair("jobs");
         Label ann = Label.of("ann");
