@@ -93,6 +93,11 @@ public final class RequestRouter {
             return Map.entry(origin.address(), origin.identity());
         }
 
+        @Override
+        public boolean isPipelined() {
+            return Recipient.isPipelined(client);
+        }
+
         /** What became of it where it was sent to. */
         @Override
         public void accept(Outcome outcome) {

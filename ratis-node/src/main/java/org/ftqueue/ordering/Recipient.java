@@ -18,9 +18,17 @@ public interface Recipient extends Consumer<Outcome> {
         return "";
     }
 
-    /** Returns whether another node has sent the request, over a connection that all its clients share. Any thread; does not block. */
-    default boolean isForwarded() {
+    /**
+     * Returns whether one caller sends the requests of this {@link #client}, in an order. That is false for a connection that callers
+     * share, such as a follower's. Any thread; does not block.
+     */
+    default boolean isPipelined() {
         return false;
+    }
+
+    /** Returns whether a callback is a {@code Recipient} that {@linkplain #isPipelined() is pipelined}. */
+    static boolean isPipelined(Consumer<Outcome> answer) {
+        return answer instanceof Recipient recipient && recipient.isPipelined();
     }
 
     /** Returns the {@link #client} of a callback. All callbacks that are no {@code Recipient} have the same. */

@@ -466,8 +466,8 @@ final class BinaryConnection implements Connection.Handler {
         }
 
         @Override
-        public boolean isForwarded() {
-            return nodeLink;
+        public boolean isPipelined() {
+            return !nodeLink;
         }
 
         @Override

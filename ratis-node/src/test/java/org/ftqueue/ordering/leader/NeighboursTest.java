@@ -28,8 +28,8 @@ class NeighboursTest extends BatcherRig {
 
     private record Connection(Object client) implements Recipient {
         @Override
-        public boolean isForwarded() {
-            return client.equals("follower");
+        public boolean isPipelined() {
+            return !client.equals("follower");
         }
 
         @Override
@@ -150,11 +150,12 @@ class NeighboursTest extends BatcherRig {
                 .containsExactly(MEBIBYTE, MEBIBYTE, MEBIBYTE, 3, MEBIBYTE, MEBIBYTE, MEBIBYTE, 10, 2);
     }
 
-    @Test
-    void aCommandStaysBehindTheReadOfItsClient() {
+    @ParameterizedTest
+    @CsvSource({"own", "follower"})
+    void aCommandStaysBehindTheReadOfItsConnection(String connection) {
         flood(8, 1, MEBIBYTE);
         send(request(QUIET, 1, 1));
-        Connection own = new Connection("own");
+        Connection own = new Connection(connection);
         batcher.add(Envelope.read(Machine.QUEUE, new byte[30]), own);
         batcher.add(request(9, 1, 20), own);
         batcher.add(request(9, 2, 10), new Connection("after a reconnect"));
@@ -170,8 +171,9 @@ class NeighboursTest extends BatcherRig {
         }
         batcher.add(Envelope.open(), follower);
         batcher.add(Envelope.read(Machine.QUEUE, new byte[2]), follower);
+        batcher.add(request(QUIET, 1, 10), follower);
 
-        assertThat(drain().stream().limit(8).map(Envelope::kind)).contains(Envelope.Kind.OPEN, Envelope.Kind.READ);
+        assertThat(drain().stream().skip(8).map(each -> each.command().length)).containsOnly(MEBIBYTE);
     }
 
     @ParameterizedTest(name = "a light entry takes {0} ns and a heavy one 300: {1} in flight")

@@ -3,6 +3,7 @@ package org.ftqueue.ordering.leader.turns;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,26 @@ final class Turns<T> {
     T peek() {
         Line<T> line = current == null ? order.peek() : current;
         return line == null ? null : line.requests.peek();
+    }
+
+    /** Returns the first request of this key; null if there is none. */
+    @Nullable
+    T firstOf(Object key) {
+        Line<T> line = lines.get(key);
+        return line == null ? null : line.requests.peek();
+    }
+
+    /** Removes the first request of this key out of turn. There must be one. The next request takes its place in the order. */
+    void removeFirstOf(Object key) {
+        Line<T> line = Objects.requireNonNull(lines.get(key));
+        line.requests.remove();
+        size--;
+        if (line.requests.isEmpty()) {
+            lines.remove(key);
+            if (!order.remove(line)) {
+                current = null;
+            }
+        }
     }
 
     /** Removes and returns what {@link #peek} does. */

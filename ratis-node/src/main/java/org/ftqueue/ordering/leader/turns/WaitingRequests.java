@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The requests of clients that wait for an entry. They leave in the order of their arrival while one entry takes them all. Otherwise
- * sessions take {@link Turns} by bytes, and each keeps its own order. A read has no session, and stays behind the last request of its
- * connection. Confined to the thread that fills entries, unless a method says otherwise.
+ * sessions take {@link Turns} by bytes, and each keeps its own order. A read has no session. No later command of its connection passes
+ * it, and it stays behind the earlier ones unless callers share the connection.
+ *
+ * <p>Confined to the thread that fills entries, unless a method says otherwise.
  */
 public final class WaitingRequests {
     /** The requests that one call of {@link #sort} has taken from the arrivals. */
@@ -26,7 +28,7 @@ public final class WaitingRequests {
         }
     }
 
-    private record Sorted(Waiting request, Object key, Object client, Wave wave) {}
+    private record Sorted(Waiting request, Object key, Object client, Wave wave, long serial) {}
 
     /** All of them came after those in {@link #turns}. */
     private final ConcurrentLinkedQueue<Waiting> arrivals = new ConcurrentLinkedQueue<>();
@@ -35,6 +37,7 @@ public final class WaitingRequests {
     private final Map<Object, Sorted> lastOfClient = new HashMap<>();
     private final ArrayDeque<Wave> waves = new ArrayDeque<>();
     private volatile @Nullable Wave oldest;
+    private long serials;
 
     private final AtomicInteger heavyCount = new AtomicInteger();
     private final AtomicLong heavyBytes = new AtomicLong();
@@ -93,26 +96,44 @@ public final class WaitingRequests {
                 Sorted before = lastOfClient.get(client);
                 key = before == null ? client : before.key();
             }
-            Sorted sorted = new Sorted(next, key, client, wave);
-            lastOfClient.put(client, sorted);
+            Sorted sorted = new Sorted(next, key, client, wave, serials++);
+            if (Recipient.isPipelined(next.answer())) {
+                lastOfClient.put(client, sorted);
+            }
             turns.add(key, sorted);
         }
     }
 
     /** Returns the next request; null if there is none. */
     public @Nullable Waiting peek() {
-        Sorted next = turns.peek();
+        Sorted read = readBeforeTurn();
+        Sorted next = read == null ? turns.peek() : read;
         return next == null ? arrivals.peek() : next.request();
     }
 
     /** Removes and returns the next request; null if there is none. */
     public @Nullable Waiting poll() {
-        Sorted sorted = turns.poll();
+        Sorted sorted = readBeforeTurn();
+        if (sorted == null) {
+            sorted = turns.poll();
+        } else {
+            turns.removeFirstOf(sorted.key());
+        }
         Waiting next = sorted == null ? arrivals.poll() : forget(sorted);
         if (next != null) {
             countIfHeavy(next, -1);
         }
         return next;
+    }
+
+    /** Returns a request without a session that its connection sent before the one whose turn it is; null if there is none. */
+    private @Nullable Sorted readBeforeTurn() {
+        Sorted next = turns.peek();
+        if (next == null) {
+            return null;
+        }
+        Sorted read = turns.firstOf(next.client());
+        return read != null && read.serial() < next.serial() ? read : null;
     }
 
     @SuppressWarnings("ReferenceEquality") // Equal requests are different ones here.
