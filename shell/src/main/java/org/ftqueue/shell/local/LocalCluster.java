@@ -97,11 +97,11 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
             return super.ended(id, process);
         }
         String cause = last.substring(0, remedyAt).replaceFirst("^ftq: ", "");
-        String here = " --dir " + ShellWord.of(root());
         String remedy = ids().size() < 3
                 ? "restore its data, or start a new cluster in another --dir"
-                : "while a majority of the nodes runs, replace it with 'ftq local add" + here
-                        + "' and then 'ftq local remove " + id + here + "'";
+                : "while a majority of the nodes runs, replace it with 'ftq local add --dir " + ShellWord.of(root())
+                        + "' and then 'ftq local remove " + ShellWord.of(id.value()) + " --dir " + ShellWord.of(root())
+                        + "'";
         return Failure.configuration(id + " exited with code " + process.exitValue() + ": " + cause + "; " + remedy
                 + "; see " + directory.log(id));
     }
