@@ -9,7 +9,7 @@
 name: ftqueue
 
 x-ftq: &ftq
-  image: ftqueue:0.5.0
+  image: ftqueue:0.6.0
   pull_policy: never
 
 x-node: &node

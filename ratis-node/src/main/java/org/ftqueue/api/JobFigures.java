@@ -13,4 +13,9 @@ public record JobFigures(
         long uncountedReturns,
         long failingSchedules,
         int unfinishedBatches,
-        int blockedBatches) {}
+        int blockedBatches) {
+    /** Creates figures without uncounted returns. */
+    public JobFigures(QueueOutcomes outcomes, long failingSchedules, int unfinishedBatches, int blockedBatches) {
+        this(outcomes, 0, failingSchedules, unfinishedBatches, blockedBatches);
+    }
+}

@@ -29,11 +29,14 @@ public record Level(int number, String since) {
     /** The level of FTQueue 0.5.0; {@code changes.md} lists what it changes. */
     public static final Level FIFTH = new Level(5, "0.5.0");
 
+    /** The level of FTQueue 0.6.0; {@code changes.md} lists what it changes. */
+    public static final Level SIXTH = new Level(6, "0.6.0");
+
     /** What this version can do. */
-    public static final Level NEWEST = FIFTH;
+    public static final Level NEWEST = SIXTH;
 
     /** All levels that this version knows, in ascending order. */
-    public static final List<Level> KNOWN = List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH);
+    public static final List<Level> KNOWN = List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH);
 
     private static final int HIGHEST = 0xFFFF;
 
