@@ -45,6 +45,7 @@
     <jline.version>3.30.16</jline.version>
     <progressbar.version>0.10.2</progressbar.version>
     <ascii-table.version>1.12.1</ascii-table.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <pcollections.version>4.0.2</pcollections.version>
     <re2j.version>1.8</re2j.version>
     <chartjs.version>4.5.1</chartjs.version>
@@ -275,6 +276,11 @@
         <groupId>com.github.freva</groupId>
         <artifactId>ascii-table</artifactId>
         <version>${ascii-table.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>
