@@ -178,14 +178,14 @@ public final class OutcomeSpeed {
         compare("done items with results", kept, plain);
         kept.work(kept.left, BULK_WORKERS, BULK);
         run.row("heap for each of %,d done items | %.2f bytes", count, (stateBytes() - before) / count);
-        double[] millis = new Random(1)
+        List<Double> millis = new Random(1)
                 .ints(LOOKUPS, 0, count)
-                .mapToDouble(number -> lookUp(new ItemId(kept.id, number, 0)))
+                .mapToObj(number -> lookUp(new ItemId(kept.id, number, 0)))
                 .sorted()
-                .toArray();
+                .toList();
         run.row(
                 "status of a random one | median %.1f ms, 99th percentile %.1f ms",
-                millis[LOOKUPS / 2], millis[LOOKUPS * 99 / 100 - 1]);
+                Spread.of(millis).median(), millis.get(LOOKUPS * 99 / 100 - 1));
     }
 
     private double lookUp(ItemId id) {

@@ -107,21 +107,18 @@ public final class ReleaseSpeed {
         for (Workload load : Workload.ALL) {
             List<Double> rates = ours.of(load).rates();
             List<Double> otherRates = baseline.of(load).rates();
-            double[] ratios = IntStream.range(0, rates.size())
-                    .mapToDouble(pair -> rates.get(pair) / otherRates.get(pair))
-                    .sorted()
-                    .toArray();
-            // Spread takes the larger of the two in the middle, which would favour this build.
-            double median = (ratios[(ratios.length - 1) / 2] + ratios[ratios.length / 2]) / 2;
+            Spread ratios = Spread.of(IntStream.range(0, rates.size())
+                    .mapToObj(pair -> rates.get(pair) / otherRates.get(pair))
+                    .toList());
             table.row(
                     "%s | %,.0f | %,.0f | **%.2f** | %.2f | %.2f | %.2f | %d",
                     load.name(),
                     mean(rates),
                     mean(otherRates),
-                    median,
+                    ratios.median(),
                     mean(rates) / mean(otherRates),
-                    ratios[0],
-                    ratios[ratios.length - 1],
+                    ratios.min(),
+                    ratios.max(),
                     failures(ours, baseline, load));
         }
         return table;

@@ -7,16 +7,18 @@ import java.util.function.ToDoubleFunction;
 /**
  * One figure of several repetitions.
  *
- * @param median of an even number the larger of the two in the middle
+ * @param median of an even number of repetitions, the mean of the two in the middle
  */
 public record Spread(double median, double min, double max) {
 
     /** Not numbers if there are no repetitions. */
     public static <T> Spread of(List<T> repetitions, ToDoubleFunction<T> figure) {
         double[] sorted = repetitions.stream().mapToDouble(figure).sorted().toArray();
-        return sorted.length == 0
-                ? new Spread(Double.NaN, Double.NaN, Double.NaN)
-                : new Spread(sorted[sorted.length / 2], sorted[0], sorted[sorted.length - 1]);
+        if (sorted.length == 0) {
+            return new Spread(Double.NaN, Double.NaN, Double.NaN);
+        }
+        double median = (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+        return new Spread(median, sorted[0], sorted[sorted.length - 1]);
     }
 
     public static Spread of(List<Double> figures) {

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import org.ftqueue.it.bench.Spread;
 
 /** What was measured, as Markdown. Rows and columns are in the order in which they came first. */
 final class Tables {
@@ -37,14 +38,14 @@ final class Tables {
                 """);
         for (List<Run> ofLoad : groups(runs, run -> List.of(run.operation(), run.clients()))) {
             List<List<Run>> ofKinds = groups(ofLoad, Run::client);
-            double[] rates = sorted(ofKinds.get(0), Run::operationsPerSecond);
-            double base = median(ofKinds.get(0), Run::operationsPerSecond);
+            Spread rates = Spread.of(ofKinds.get(0), Run::operationsPerSecond);
+            double base = rates.median();
             for (List<Run> repetitions : ofKinds) {
                 Run first = repetitions.get(0);
                 text.append('|');
                 cell(text, "%s | %d | %s", first.operation(), first.clients(), first.client());
                 if (repetitions.equals(ofKinds.get(0))) {
-                    cell(text, "1.00 (%.2f to %.2f)", rates[0] / base, rates[rates.length - 1] / base);
+                    cell(text, "1.00 (%.2f to %.2f)", rates.min() / base, rates.max() / base);
                 } else {
                     cell(text, "%.2f", median(repetitions, Run::operationsPerSecond) / base);
                 }
@@ -76,13 +77,7 @@ final class Tables {
                 .values());
     }
 
-    /** Of an even number the mean of the two in the middle. */
     private static double median(List<Run> runs, ToDoubleFunction<Run> figure) {
-        double[] sorted = sorted(runs, figure);
-        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
-    }
-
-    private static double[] sorted(List<Run> runs, ToDoubleFunction<Run> figure) {
-        return runs.stream().mapToDouble(figure).sorted().toArray();
+        return Spread.of(runs, figure).median();
     }
 }
