@@ -1,0 +1,63 @@
+# What the tests need besides JDK and Maven. .ci/run and .ci/release source this file, after they have set $tools to the directory
+# for Python environments.
+PATH=$PATH:/usr/sbin:/sbin
+
+# The options of Maven that tell the tests where these are.
+installed=(-Dftq.python=/usr/bin/python3 -Dftq.celery="$tools/celery/bin/celery" -Dftq.django="$tools/django/bin/python")
+
+# Installs Debian's packages for the first two tiers, and the packages $@.
+packages() {
+  local needed missing=()
+  for needed in setsid:util-linux kill:procps git:git mount:mount mkfs.ext4:e2fsprogs ip:iproute2 adduser:adduser \
+    openssl:openssl curl:curl chromium:chromium haproxy:haproxy mmdebstrap:mmdebstrap node:nodejs npm:npm; do
+    # The program: a builtin of this shell is no use to others.
+    type -P "${needed%:*}" >/dev/null || missing+=("${needed#*:}")
+  done
+  for needed in python3-venv python3-pip python3-setuptools-whl python3-wheel-whl \
+    python3-gevent python3-eventlet python3-django python3-gunicorn python3-click python3-psycopg2 \
+    python3-boto3 awscli python3-celery python3-pycurl postgresql mariadb-server "$@"; do
+    [ "$(dpkg-query -W -f '${db:Status-Status}' "$needed" 2>/dev/null)" = installed ] || missing+=("$needed")
+  done
+  if [ ${#missing[@]} != 0 ]; then
+    echo "installing ${missing[*]}"
+    apt-get update -qq
+    DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
+  fi
+}
+
+# Installs the Python packages $2... into the environment $1, unless an earlier call has.
+python-environment() {
+  local directory=$1
+  shift
+  if [ "$(cat "$directory/pinned" 2>/dev/null)" = "$*" ]; then return; fi
+  rm -rf "$directory"
+  if type -P micromamba >/dev/null; then
+    micromamba create -q -y -p "$directory" --override-channels -c conda-forge "$@"
+  else
+    /usr/bin/python3 -m venv --system-site-packages "$directory"
+    "$directory/bin/pip" install -q "$@"
+  fi
+  echo "$*" >"$directory/pinned"
+}
+
+# For the recipes of celery.md. With pip, pycurl is Debian's. Debian's older Celery runs in SqsFailoverIT.
+current-celery() {
+  local pinned=(celery==5.6.3 kombu==5.6.2 boto3==1.43.107)
+  if type -P micromamba >/dev/null; then pinned+=(pycurl==7.47.0); fi
+  python-environment "$tools/celery" "${pinned[@]}"
+}
+
+# For django.md. Debian's Python is too old for Django 6, and newer builds of mysqlclient cannot log in to MariaDB.
+current-django() {
+  if ! type -P micromamba >/dev/null; then
+    echo "Django 6 needs Python 3.12 or later, and there is no micromamba to install it" >&2
+    return 1
+  fi
+  python-environment "$tools/django" python=3.12 pip django==6.0.3 gunicorn==25.1.0 gevent==25.9.1 uvicorn==0.54.0 \
+    psycopg==3.3.3 mysqlclient==2.2.4
+}
+
+python-environments() {
+  current-celery
+  current-django
+}
