@@ -1,6 +1,7 @@
 """Client of FTQueue, a replicated job queue. Start with `Tasks`, `connect` or `connect_async`."""
 
 from . import commands
+from ._hooks import RunningJob
 from .batches import AsyncBatches, Batches
 from .client import AsyncClient, AsyncTransaction, Client, Result, Transaction, connect, connect_async
 from .errors import (
@@ -12,6 +13,7 @@ from .errors import (
     QueueFull,
     Reason,
     RejectedError,
+    RetryLaterError,
     UnavailableError,
     WorkerFaultError,
 )
@@ -52,6 +54,8 @@ __all__ = [
     "RejectedError",
     "Result",
     "ResultNotKeptError",
+    "RetryLaterError",
+    "RunningJob",
     "Schedule",
     "ScheduleOptions",
     "Task",

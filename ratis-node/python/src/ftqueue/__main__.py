@@ -5,17 +5,22 @@ import sys
 from argparse import ArgumentParser
 from importlib import import_module
 
-from . import _work_command
+from . import _reload, _work_command
+from ._relaunch import Launch
 from .tasks import Tasks
 
 
 def _load(target: str, parser: ArgumentParser) -> Tasks:
-    """An error inside the module keeps its traceback."""
+    """An error inside the module keeps its traceback, unless it is a wrong option."""
     name, _, variable = target.partition(":")
     if not all(part.isidentifier() for part in name.split(".")) or name.endswith(".py"):
         parser.error(f"{name!r} is not the name of a module; for the file shop/jobs.py, write shop.jobs:tasks")
     try:
         module = import_module(name)
+    except (TypeError, ValueError) as error:
+        if not (place := _work_command.place_of_mistake(error)):
+            raise
+        parser.exit(1, f"error: {place}: {error}\n")
     except ModuleNotFoundError as error:
         if not f"{name}.".startswith(f"{error.name}."):
             raise
@@ -34,12 +39,14 @@ def _main() -> int:
     work = parser.add_subparsers(required=True, metavar="COMMAND").add_parser("work", help="run tasks", description=summary)
     work.add_argument("target", metavar="MODULE:tasks", help="a module, and its variable that holds the Tasks")
     _work_command.add_flags(work)
-    flags = parser.parse_args()
+    flags, launch = parser.parse_args(), Launch()
+    if flags.reload and _reload.supervise(launch):
+        return 0
     tasks = _load(flags.target, work)
     # This does nothing if the module has set up logging.
     logging.basicConfig(level=logging.INFO, format="%(asctime)s %(levelname)s %(name)s: %(message)s")
     try:
-        tasks.work(flags.queues, **_work_command.work_options(vars(flags)))
+        tasks._worker().work(flags.queues or tasks.queues, _work_command.work_options(vars(flags)), launch, flags.preload)
     except _work_command.EXPLAINED as error:
         print(f"error: {error}", file=sys.stderr)
         return 1

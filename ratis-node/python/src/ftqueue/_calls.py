@@ -3,19 +3,18 @@
 import asyncio
 import inspect
 import sys
-import traceback
 from collections.abc import Callable
 from concurrent.futures import Future
 from functools import partial
-from itertools import pairwise
 
+from ._exits import ExitIsSuccess
 from ._work_item import WorkItem, handled
 from .errors import WorkerFaultError
 
 
 def call(handler: Callable[[WorkItem], object], item: WorkItem) -> BaseException | None:
     """Runs a blocking handler, and returns its failure or None."""
-    token, exit_is_success, returned = handled.set(item), _ExitIsSuccess(item), None
+    token, exit_is_success, returned = handled.set(item), ExitIsSuccess(item), None
     try:
         with exit_is_success:
             returned = _waited(handler(item))
@@ -34,7 +33,7 @@ def call(handler: Callable[[WorkItem], object], item: WorkItem) -> BaseException
 async def await_handler(handler: Callable[[WorkItem], object], item: WorkItem) -> None:
     """Runs a handler in this task, and raises its failure. The caller deals with a pending interrupt."""
     handled.set(item)
-    exit_is_success, returned = _ExitIsSuccess(item), None
+    exit_is_success, returned = ExitIsSuccess(item), None
     try:
         with exit_is_success:
             returned = await _awaited(handler(item))
@@ -58,28 +57,9 @@ def blame(item: WorkItem, raised: BaseException) -> BaseException:
     return raised
 
 
-class _ExitIsSuccess:
-    """Suppresses an exit with code 0 that the job has chosen itself, as a click command does when it has finished."""
-
-    def __init__(self, item: WorkItem) -> None:
-        self._item = item
-
-    def __enter__(self) -> None:
-        pass
-
-    def __exit__(self, kind: object, raised: BaseException | None, trace: object) -> bool:
-        if not isinstance(raised, SystemExit) or raised.code not in (0, None):
-            return False
-        return not self._item._interrupted and not _is_from_signal_handler(raised)
-
-
-def _is_from_signal_handler(raised: BaseException) -> bool:
-    """A signal handler runs on top of whatever the main thread does, and gets the interrupted frame as an argument."""
-    for (outer, _), (inner, _) in pairwise(traceback.walk_tb(raised.__traceback__)):
-        for local in inner.f_locals.values():
-            if any(each is outer for each in (local if type(local) is tuple else [local])):
-                return True
-    return False
+def is_uncancelled(task: "asyncio.Task[object]") -> bool:
+    """Before Python 3.11 a task cannot take its cancellation back."""
+    return hasattr(task, "cancelling") and not task.cancelling()
 
 
 def _waiter(result: object) -> Callable[[], object] | None:

@@ -2,9 +2,10 @@
 
 import traceback
 from contextlib import suppress
+from types import FrameType
 
 from ._tls import ACCESS_KEY
-from .errors import PermanentFailureError, WorkerFaultError
+from .errors import PermanentFailureError, RetryLaterError, WorkerFaultError
 
 _MOST_REASON_BYTES, _MOST_FRAMES = 1024, 64
 
@@ -14,6 +15,7 @@ class DescribedError(Exception):
 
     stack = ""
     frames: tuple[str, ...] = ()
+    after: float | None = None
 
 
 class _DescribedImportError(DescribedError, ImportError):
@@ -32,15 +34,25 @@ def portable(raised: BaseException) -> BaseException:
         return WorkerFaultError(describe(raised))
     else:
         error = (_DescribedImportError if isinstance(raised, ImportError) else DescribedError)(describe(raised))
-    error.stack, error.frames = stack_of(raised), _frames_of(raised)
+    error.stack, error.frames, error.after = stack_of(raised), _frames_of(raised), retry_delay(raised)
     return error
+
+
+def retry_delay(raised: BaseException) -> float | None:
+    """Returns the seconds until the next attempt if the handler has chosen them, or else None."""
+    return raised.after if isinstance(raised, (RetryLaterError, DescribedError)) else None
 
 
 def stack_of(raised: BaseException) -> str:
     """Returns the traceback from the handler on."""
     if isinstance(raised, DescribedError):
         return raised.stack
-    return _without_keys("".join(traceback.format_tb(raised.__traceback__)[1:]))
+    frames = [(frame, line) for frame, line in traceback.walk_tb(raised.__traceback__) if not is_ours(frame)]
+    return _without_keys("".join(traceback.StackSummary.extract(iter(frames)).format()))
+
+
+def is_ours(frame: FrameType) -> bool:
+    return str(frame.f_globals.get("__package__")).partition(".")[0] == __package__
 
 
 def with_frames(reason: str, raised: BaseException | None) -> str:
@@ -64,7 +76,7 @@ def _frames_of(raised: BaseException | None) -> tuple[str, ...]:
         for cause in _with_causes(raised)
         if not isinstance(cause, PermanentFailureError)
         for frame, line in traceback.walk_tb(cause.__traceback__)
-        if str(frame.f_globals.get("__package__")).partition(".")[0] != __package__
+        if not is_ours(frame)
     ]
     return tuple(reversed(frames[-_MOST_FRAMES:]))
 

@@ -12,13 +12,16 @@ from types import FrameType
 from typing import Any
 
 from . import _green
-from ._calls import await_handler, blame, call, require_no_interrupt
+from ._calls import await_handler, blame, call, is_uncancelled, require_no_interrupt
 from ._engine import Engine, Mailbox
+from .errors import WorkerFaultError
 from .worker import Ended, WorkItem, WorkOptions
 
 
 class HandlerThreads:
     """Runs blocking handlers on daemon threads, so that a handler that never ends cannot keep the process alive."""
+
+    fault: WorkerFaultError | None = None
 
     def __init__(self, options: WorkOptions, engine: Engine) -> None:
         if inspect.iscoroutinefunction(options.handler):
@@ -40,7 +43,8 @@ class HandlerThreads:
         self._calls.put((item, ended))
 
     def interrupt(self, item: WorkItem) -> None:
-        pass
+        if cancel := item._run.cancel:
+            cancel()
 
     def blocker(self, paused: bool) -> object:
         return None
@@ -48,11 +52,8 @@ class HandlerThreads:
     def _serve(self) -> None:
         for item, ended in iter(self._calls.get, None):
             self._wake_engine()
-            self._engine.mailbox.leave(partial(ended, self._call(item)))
+            self._engine.mailbox.leave(partial(ended, call(self._options.handler, item)))
             self._wake_engine()
-
-    def _call(self, item: WorkItem) -> BaseException | None:
-        return call(self._options.handler, item)
 
     def _wake_engine(self) -> None:
         # Each waiting call has a free thread, which comes here before its handler. So quick handlers are settled together.
@@ -62,6 +63,8 @@ class HandlerThreads:
 
 class HandlerTasks:
     """Runs handlers as tasks of the caller's event loop. An interrupted one is cancelled."""
+
+    fault: WorkerFaultError | None = None
 
     def __init__(self, options: WorkOptions, engine: Engine, mailbox: Mailbox) -> None:
         self._handler, self._engine, self._mailbox = options.handler, engine, mailbox
@@ -97,7 +100,7 @@ class HandlerTasks:
     async def _run(self, item: WorkItem, ended: Ended) -> None:
         try:
             await await_handler(self._handler, item)
-            if not (id(item) in self._cancelled and _is_uncancelled(self._tasks[id(item)][0])):
+            if not (id(item) in self._cancelled and is_uncancelled(self._tasks[id(item)][0])):
                 require_no_interrupt(item)
         except BaseException as raised:
             self._engine.post(partial(ended, blame(item, raised)))
@@ -105,11 +108,6 @@ class HandlerTasks:
             self._engine.post(partial(ended, None), self._mailbox.loop)
         self._tasks.pop(id(item), None)
         self._cancelled.discard(id(item))
-
-
-def _is_uncancelled(task: "asyncio.Task[None]") -> bool:
-    """Before Python 3.11 a task cannot take its cancellation back."""
-    return hasattr(task, "cancelling") and not task.cancelling()
 
 
 _listeners: list[Callable[[], None]] = []

@@ -139,8 +139,14 @@ class ClientLoop(asyncio.SelectorEventLoop):
     def __init__(self, green_library: str) -> None:
         self._green = GreenSelector(green_library) if green_library else None
         # Not epoll: a forked child would share its state with the parent. Eventlet removes poll even if it leaves threads alone.
-        super().__init__(self._green or getattr(selectors, "PollSelector", selectors.SelectSelector)())
+        self._watcher = self._green or getattr(selectors, "PollSelector", selectors.SelectSelector)()
+        super().__init__(self._watcher)
         self.fork_guard = ForkGuard(self)
+
+    def watched_files(self) -> list[Any]:
+        """Returns the file descriptors of its connections. For any thread but its own."""
+        with self.fork_guard.paused():
+            return list(self._watcher.get_map() or ())
 
     def running(self) -> AbstractContextManager[None]:
         """Must surround each run of the loop."""

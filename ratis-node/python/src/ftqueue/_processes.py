@@ -1,280 +1,342 @@
 """Runs handlers in processes, which can be killed.
 
-    thread of the worker  <->  supervisor process  <->  handler process
+    engine's thread  <-- jobs and answers -->  handler process
+    keeper thread  <-- starts and ends -->  supervisor process, the parent of that handler process
 
-A fork copies the locks that other threads hold at that moment, such as that of standard error while the death of a handler is
-logged. So the supervisors are forked before the work begins. Each has one thread, forks its handler process and the
-replacements, and kills it if the worker dies.
+A handler process is a fork of the program, or runs the worker's command again and so imports the application itself.
 """
 
+import asyncio
 import inspect
 import logging
-import os
-import pickle
-import signal
-import sys
+import socket
 import threading
-import traceback
-from collections.abc import Callable, Sequence
+import time
+from collections import deque
+from collections.abc import Callable
 from contextlib import ExitStack, suppress
+from enum import Enum, auto
 from functools import partial
-from multiprocessing.connection import Connection, Pipe, wait
 from queue import SimpleQueue
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from . import _green
-from ._calls import call
-from ._engine import Engine, close_all, own_engines
-from ._failures import DescribedError, describe, portable
-from ._handlers import HandlerThreads, stop_signals
-from ._results import Results
-from .commands import Command
+from ._deaths import REPORT_SECONDS
+from ._engine import Engine, complete
+from ._failures import DescribedError
+from ._pipes import EXIT, REPORTED, Answer, BlockingPipe, LoopPipe, Report, Settled, Started
+from ._run import CANCELLABLE, Limits
+from ._supervisor import Supervisor, kill
 from .errors import WorkerFaultError
-from .worker import GRACE_SECONDS, WorkItem, WorkOptions
+from .worker import GRACE_SECONDS, Ended, WorkItem, WorkOptions
 
-#: Every other message to a child is a pickled item.
-_KILL, _EXIT = b"kill", b"exit"
-_POLL_SECONDS = 0.1
+#: How long a cancelled coroutine may clean up. The kill must come before the worker gives up on the handler.
+_CANCEL_SECONDS = 3.0
+#: How long a process may take for its hooks and exit handlers.
+_EXIT_SECONDS = 2 * GRACE_SECONDS
+#: How long a job waits at least for a process that imports the application.
+_IMPORT_SECONDS = 300.0
 
 log = logging.getLogger("ftqueue")
 
 
-def _flush() -> None:
-    for stream in (sys.stdout, sys.stderr):
-        with suppress(AttributeError, OSError, ValueError):
-            stream.flush()
+class _Job(NamedTuple):
+    item: WorkItem
+    ended: Ended
 
 
-def _kill(pid: int) -> None:
-    """Kills a process, and the programs that it has started. It may not have its own group yet."""
-    for kill in (os.kill, os.killpg):
-        with suppress(ProcessLookupError, PermissionError):
-            kill(pid, signal.SIGKILL)
+class _State(Enum):
+    STARTING = auto()
+    IDLE = auto()
+    RUNNING = auto()
+    #: Its last job has ended, and it waits for the settlement: to report that job's death, or to exit.
+    SETTLING = auto()
+    ENDING = auto()
 
 
-class _Child:
-    """A forked process and the pipe to it. SIGTERM and Ctrl-C leave it alone, since the worker decides when it ends."""
+class _Process:
+    """The worker's view of one handler process, confined to the engine's thread. Each message from it ends with `changed`."""
 
-    def __init__(self, main: Callable[[Connection], None]) -> None:
-        self.pipe, theirs = Pipe()
-        self._death = ""
-        _flush()
-        self.pid = os.fork()
-        if not self.pid:
-            self._run(main, theirs)
-        theirs.close()
+    def __init__(self, options: WorkOptions, loop: asyncio.AbstractEventLoop, changed: Callable[[], None]) -> None:
+        self._options, self._loop, self._changed = options, loop, changed
+        self.state, self.jobs, self.has_started = _State.STARTING, 0, False
+        self.job: _Job | None = None
+        #: Why it could not start.
+        self.failure = ""
+        self._pid = self._unsettled = 0
+        self._cancellable = False
+        self._reported: asyncio.Future[bool] | None = None
+        self._killer: asyncio.TimerHandle | None = None
 
-    def _run(self, main: Callable[[Connection], None], pipe: Connection) -> None:
-        try:
-            os.setsid()
-            self.pipe.close()
-            signal.set_wakeup_fd(-1)
-            signal.signal(signal.SIGCHLD, signal.SIG_DFL)
-            # A copy in a further child would hide the death of this one.
-            os.register_at_fork(after_in_child=pipe.close)
-            with stop_signals(lambda: None), suppress(EOFError, ConnectionError):
-                main(pipe)
-            os._exit(0)
-        except BaseException:
-            traceback.print_exc()
-        finally:
-            os._exit(1)
+    def attach(self, pid: int, pipe: socket.socket, cancellations: socket.socket) -> None:
+        self._pid, self._pipe, self._cancellations = pid, LoopPipe(self._loop, pipe, self._receive), BlockingPipe(cancellations)
+        if self.state is _State.ENDING:
+            self.kill()
 
-    def death(self, options: int = os.WNOHANG) -> str:
-        """Returns how it ended; nothing while it runs."""
-        if not self._death:
-            try:
-                pid, status = os.waitpid(self.pid, options)
-            except ChildProcessError:  # The program reaps its children itself.
-                self._death = "ended"
-            else:
-                if pid:
-                    code = os.waitstatus_to_exitcode(status)
-                    self._death = f"exited with code {code}" if code >= 0 else f"was killed by signal {-code}"
-        return self._death
+    def run(self, job: _Job) -> bool:
+        """Returns False if the process has died, and has not got the job."""
+        if not self._pipe.send(job.item):
+            self.kill()
+            return False
+        self.state, self.job, self._cancellable = _State.RUNNING, job, False
+        self.jobs += 1
+        return True
 
-    def kill(self) -> str:
-        """Ends it now, and returns how it ended."""
-        if not self._death:
-            _kill(self.pid)
-        self.pipe.close()
-        return self.death(0)
+    def interrupt(self, item: WorkItem) -> None:
+        if self._cancellable:
+            self._kill_after(_CANCEL_SECONDS)
+            with suppress(OSError):
+                self._cancellations.send(item.lease)
+        else:
+            self.kill()
 
-    def ask_to_exit(self) -> None:
-        with suppress(OSError):
-            self.pipe.send_bytes(_EXIT)
+    def kill(self) -> None:
+        self.state = _State.ENDING
+        if self._pid:
+            kill(self._pid)
 
-    def await_exit(self, seconds: float) -> None:
-        """Kills it if that takes longer."""
-        with suppress(OSError):
-            self.pipe.poll(seconds)
-        self.kill()
-
-
-class _Answer(NamedTuple):
-    """How a handler has ended: with a failure, or with the parts of its `Results`."""
-
-    raised: BaseException | None
-    steps: Sequence[Command[Any]] = ()
-    value: bytes | None = None
-    returned_text: bool = False
-
-
-def _initialize(initializer: Callable[[], object]) -> str:
-    """Returns why the initializer has failed, or nothing."""
-    try:
-        if inspect.iscoroutine(returned := initializer()):
-            returned.close()
-            return "returned a coroutine; it must be a plain function"
-    except BaseException as error:
-        return f"raised {describe(error)}"
-    return ""
-
-
-def _handle(options: WorkOptions, supervisor: Connection) -> None:
-    """The handler process. It reports the outcome of the initializer, and then answers each item."""
-    if options.initializer:
-        failure = _initialize(options.initializer)
-        _flush()
-        supervisor.send(failure)
-    for message in iter(supervisor.recv_bytes, _EXIT):
-        item: WorkItem = pickle.loads(message)
-        results = item._results = Results()
-        raised = call(options.handler, item)
-        _flush()
-        done = _Answer(None, list(results), results.value, results.returned_text)
-        supervisor.send(done if raised is None else _Answer(portable(raised)))
-    close_all()
-
-
-class _Supervisor:
-    """The supervisor process. It answers each item twice: with the pid of the handler process, and then as that does."""
-
-    def __init__(self, options: WorkOptions) -> None:
-        self._options, self._worker_pid = options, os.getpid()
-        self._child: _Child | None = None
-        #: How many items the child has answered.
-        self._jobs = 0
-
-    def run(self, worker: Connection) -> None:
-        try:
-            while self._first_ready(worker) and (message := worker.recv_bytes()) != _EXIT:
-                # A kill can cross the answer.
-                if message != _KILL:
-                    self._relay(message, worker)
-            self._retire()
-        finally:
-            if self._child:
-                self._child.kill()
+    def _kill_after(self, seconds: float | None) -> None:
+        if self._killer:
+            self._killer.cancel()
+        self._killer = None if seconds is None else self._loop.call_later(seconds, self.kill)
 
     def _retire(self) -> None:
-        if self._child:
-            self._child.ask_to_exit()
-            self._child.await_exit(GRACE_SECONDS)
-            self._child = None
+        self.state = _State.ENDING
+        self._pipe.send(EXIT)
+        self._kill_after(_EXIT_SECONDS)
 
-    def _first_ready(self, *pipes: Connection) -> Connection:
-        # Other children of the worker have copies of its pipe, so its death need not close that.
-        while os.getppid() == self._worker_pid:
-            if ready := wait(pipes, 5 * _POLL_SECONDS):
-                return next(pipe for pipe in pipes if pipe in ready)
-        raise EOFError
+    def ended(self, how: str) -> None:
+        expected, self.state = self.state is _State.ENDING, _State.ENDING
+        if self._pid:
+            self._pid = 0
+            self._pipe.close()
+            self._cancellations.socket.close()
+        self._kill_after(None)
+        if self._reported:
+            complete(self._reported, False, None)
+        if self.job:
+            self.job.ended(DescribedError(how))
+        elif not expected and not self.has_started:
+            self.failure = self.failure or f"{how} {'in the initializer' if self._options.initializer else 'at its start'}"
+        elif not expected:
+            log.warning("%s while it was idle, and is replaced", how)
 
-    def _relay(self, item: bytes, worker: Connection) -> None:
-        if self._child and not self._child.pipe.closed and self._child.pipe.poll():
-            log.warning("an idle handler process %s, and is replaced", self._child.kill())
-        if not self._child or self._child.pipe.closed:
-            self._child = _Child(partial(_handle, self._options))
-            self._jobs = 0
-        child = self._child
-        worker.send(child.pid)
-        if not self._jobs and (failure := self._await_start(child, worker)):
-            worker.send(_Answer(WorkerFaultError(failure)))
+    def _receive(self, message: object) -> None:
+        if isinstance(message, Answer) and self.job:
+            self._answered(self.job, message)
+        elif isinstance(message, Limits) and self.job:
+            self.job.item._run.limit(message)
+        elif message == CANCELLABLE:
+            self._cancellable = True
+        elif message == REPORTED and self._reported:
+            self._kill_after(None)
+            complete(self._reported, True, None)
+        elif isinstance(message, Started):
+            self.failure, self.has_started = message.failure, not message.failure
+            self._go_on()
+        self._changed()
+
+    def _answered(self, job: _Job, answer: Answer) -> None:
+        self.job, item = None, job.item
+        self._kill_after(None)
+        item._results.extend(answer.steps)
+        item._results.value, item._results.returned_text = answer.value, answer.returned_text
+        item._run.exited, item._run.task_failed = answer.exited, answer.task_failed
+        if answer.awaits_settlement:
+            self._unsettled += 1
+            item._run.on_settled.append(partial(self._settled, item))
+        if answer.holds_failure:
+            self._reported = self._loop.create_future()
+            item._run.report = partial(self._report, item, self._reported)
+            item._run.on_settled.insert(0, self._release)
+        self._go_on()
+        job.ended(answer.raised)
+
+    def _report(self, item: WorkItem, reported: "asyncio.Future[bool]", line: str) -> "asyncio.Future[bool]":
+        self._pipe.send(Report(item.lease, line))
+        self._kill_after(REPORT_SECONDS)
+        return reported
+
+    def _release(self, acknowledged: bool) -> None:
+        self._reported = None
+
+    def _settled(self, item: WorkItem, acknowledged: bool) -> None:
+        self._unsettled -= 1
+        self._pipe.send(Settled(item.lease, acknowledged))
+        if self.state is _State.SETTLING:
+            self._go_on()
+            self._changed()
+
+    def _go_on(self) -> None:
+        """Chooses the state of a process that has no job."""
+        if self.state is _State.ENDING:
             return
-        with suppress(EOFError, OSError):
-            child.pipe.send_bytes(item)
-            if self._first_ready(child.pipe, worker) is child.pipe:
-                worker.send_bytes(child.pipe.recv_bytes())
-                self._jobs += 1
-                if self._jobs >= self._options.jobs_per_process:
-                    self._retire()
-                return
-        worker.send(_Answer(DescribedError(f"the handler's process {child.kill()}")))
-
-    def _await_start(self, child: _Child, worker: Connection) -> str:
-        """Returns why a new child cannot handle items, or nothing. Without an initializer, it can at once."""
-        if not self._options.initializer:
-            return ""
-        with suppress(EOFError, OSError):
-            if self._first_ready(child.pipe, worker) is child.pipe:
-                if failure := child.pipe.recv():
-                    self._retire()
-                return f"the initializer {failure}" if failure else ""
-        return f"the handler's process {child.kill()} in the initializer"
+        spent = self.failure or self.jobs >= self._options.jobs_per_process
+        if self._reported or (spent and self._unsettled):
+            self.state = _State.SETTLING
+        elif spent:
+            self._retire()
+        else:
+            self.state = _State.IDLE
 
 
-class HandlerProcesses(HandlerThreads):
-    """Each thread waits for a handler in a process. An interrupted handler is killed."""
+class _Keeper:
+    """A thread that has one supervisor start one process after the other. Its end needs no engine, which may be closed."""
+
+    def __init__(self, fork: Callable[[], Supervisor], engine: Engine, ended: Callable[["_Keeper", str], None]) -> None:
+        self._fork, self._engine, self._ended = fork, engine, ended
+        self._supervisor: Supervisor | None = fork()
+        #: The processes to start; None ends the thread.
+        self.orders: SimpleQueue[_Process | None] = SimpleQueue()
+        self.thread = threading.Thread(target=self._keep, name="ftqueue-keeper", daemon=True)
+        self._pid, self._closing = 0, False
+        self._pipes: tuple[socket.socket, ...] = ()
+
+    def begin_close(self) -> None:
+        """Has the process exit after the messages that it has got."""
+        self._closing = True
+        self.orders.put(None)
+        for pipe in self._pipes:
+            with suppress(OSError):
+                pipe.shutdown(socket.SHUT_WR)
+
+    def close(self, deadline: float) -> None:
+        if self.thread.is_alive():
+            self.thread.join(max(deadline - time.monotonic(), 0))
+            if pid := self._pid:
+                log.warning("a handler process has not exited within %g s, and is killed", _EXIT_SECONDS)
+                kill(pid)
+            self.thread.join(GRACE_SECONDS)
+        self._close_supervisor()
+        if not self._engine.thread.is_alive():
+            for pipe in self._pipes:
+                pipe.close()
+
+    def _close_supervisor(self) -> str:
+        supervisor, self._supervisor = self._supervisor, None
+        return supervisor.close() if supervisor else "is missing"
+
+    def _keep(self) -> None:
+        while (process := self.orders.get()) and not self._closing:
+            try:
+                how = f"the handler's process {self._start(process).await_end()}"
+            except (EOFError, OSError) as error:
+                how = f"the supervisor of the handler's process {self._close_supervisor()}"
+                if self._pid:
+                    kill(self._pid)
+                else:
+                    how = f"the handler's process failed with {error!r}"
+            self._pid = 0
+            self._engine.post(partial(self._ended, self, how))
+
+    def _start(self, process: _Process) -> Supervisor:
+        supervisor = self._supervisor = self._supervisor or self._fork()
+        with ExitStack() as ours, ExitStack() as theirs:
+            pairs = [(ours.enter_context(a), theirs.enter_context(b)) for a, b in (socket.socketpair() for _ in range(2))]
+            self._pid = supervisor.start([far for _, far in pairs])
+            ours.pop_all()
+        self._pipes = tuple(near for near, _ in pairs)
+        self._engine.post(partial(process.attach, self._pid, *self._pipes))
+        if self._closing:
+            self.begin_close()
+        return supervisor
+
+
+class HandlerProcesses:
+    """Gives each job to the first process that is ready. An interrupted handler is killed, unless it can be cancelled."""
 
     def __init__(self, options: WorkOptions, engine: Engine) -> None:
         if inspect.iscoroutinefunction(options.handler):
             raise TypeError("a handler in a process must be a plain function; it may call asyncio.run")
         if library := _green.library():
             raise ValueError(f"handler processes would copy all greenlets of {library}; use parallel, or an unpatched program")
-        super().__init__(options, engine)
-        self._supervisors: list[_Child] = []
-        self._idle: SimpleQueue[_Child] = SimpleQueue()
-        self._forking = threading.Lock()
+        self._options, self._engine = options, engine
+        #: An import takes time, so such processes start before they are needed, and outside the timeout of a job.
+        self._imports = options.application.launch is not None
+        self._keepers: list[_Keeper] = []
+        self._processes: dict[_Keeper, _Process] = {}
+        self._waiting: deque[_Job] = deque()
+        self._closing = self._any_has_started = False
+        self.fault: WorkerFaultError | None = None
 
     def __enter__(self) -> "HandlerProcesses":
+        fork = partial(Supervisor, self._options, threading.Lock())
         try:
             for _ in range(self._options.parallel):
-                self._idle.put(self._fork())
-            super().__enter__()
+                self._keepers.append(_Keeper(fork, self._engine, self._process_ended))
+            for keeper in self._keepers:
+                keeper.thread.start()
+                if self._imports:
+                    self._engine.post(partial(self._launch, keeper))
         except BaseException:
             self.__exit__()
             raise
         return self
 
     def __exit__(self, *error: object) -> None:
-        super().__exit__()
-        for supervisor in self._supervisors:
-            supervisor.ask_to_exit()
-        for supervisor in self._supervisors:
-            supervisor.await_exit(2 * GRACE_SECONDS)
+        self._closing, deadline = True, time.monotonic() + _EXIT_SECONDS
+        for keeper in self._keepers:
+            keeper.begin_close()
+        for keeper in self._keepers:
+            keeper.close(deadline)
 
-    def _fork(self) -> _Child:
-        with self._forking, ExitStack() as pauses:
-            for engine in own_engines():
-                pauses.enter_context(engine.loop.fork_guard.paused())
-            new = _Child(_Supervisor(self._options).run)
-            self._supervisors = [*(each for each in self._supervisors if not each.pipe.closed), new]
-            return new
+    def start(self, item: WorkItem, ended: Ended) -> None:
+        self._waiting.append(_Job(item, ended))
+        self._assign()
+        if self._waiting and self._imports:
+            item._run.restart_timeout(max(self._options.timeout, _IMPORT_SECONDS))
 
-    def _call(self, item: WorkItem) -> BaseException | None:
-        supervisor, pid = self._idle.get(), 0
-        try:
-            if supervisor.death():
-                log.warning("the supervisor of a handler process %s, and is replaced", supervisor.kill())
-                supervisor = self._fork()
-            supervisor.pipe.send(item)
-            pid = supervisor.pipe.recv()
-            return self._await_answer(supervisor.pipe, item)
-        except (EOFError, OSError) as error:
-            death = supervisor.kill()
-            if not pid:
-                return WorkerFaultError(f"a handler process cannot be started: {error!r}")
-            _kill(pid)
-            return DescribedError(f"the supervisor of the handler's process {death}")
-        finally:
-            self._idle.put(supervisor)
+    def interrupt(self, item: WorkItem) -> None:
+        for process in self._processes.values():
+            if process.job and process.job.item is item:
+                process.interrupt(item)
+        if job := next((each for each in self._waiting if each.item is item), None):
+            self._waiting.remove(job)
+            if starting := self._starting():
+                starting[0].kill()
+            job.ended(WorkerFaultError("no handler process has started in time"))
 
-    def _await_answer(self, pipe: Connection, item: WorkItem) -> BaseException | None:
-        while not pipe.poll(_POLL_SECONDS):
-            if item._interrupted:
-                pipe.send_bytes(_KILL)
-                break
-        answer: _Answer = pipe.recv()
-        item._results.extend(answer.steps)
-        item._results.value, item._results.returned_text = answer.value, answer.returned_text
-        return answer.raised
+    def blocker(self, paused: bool) -> object:
+        return None
+
+    def _starting(self) -> list[_Process]:
+        return [each for each in self._processes.values() if each.state is _State.STARTING]
+
+    def _assign(self) -> None:
+        for process in self._processes.values():
+            if not self._waiting:
+                return
+            if process.state is _State.IDLE and process.run(self._waiting[0]):
+                run = self._waiting.popleft().item._run
+                if run.deadline:
+                    run.restart_timeout(self._options.timeout)
+        for keeper in self._keepers:
+            if keeper not in self._processes and len(self._waiting) > len(self._starting()):
+                self._launch(keeper)
+
+    def _launch(self, keeper: _Keeper) -> None:
+        self._processes[keeper] = _Process(self._options, self._engine.loop, self._assign)
+        keeper.orders.put(self._processes[keeper])
+
+    def _process_ended(self, keeper: _Keeper, how: str) -> None:
+        process = self._processes[keeper]
+        if self._closing:
+            process.state = _State.ENDING
+        process.ended(how)
+        self._any_has_started |= any(each.has_started for each in self._processes.values())
+        del self._processes[keeper]
+        if self._closing:
+            return
+        if process.failure:
+            self._start_failed(WorkerFaultError(process.failure))
+        elif self._imports and process.jobs:
+            self._launch(keeper)
+        self._assign()
+
+    def _start_failed(self, fault: WorkerFaultError) -> None:
+        if self._imports and not self._any_has_started:
+            self.fault = fault
+        if self._waiting:
+            self._waiting.popleft().ended(fault)
+        elif not self.fault:
+            log.warning("%s; another process starts when a job needs it", fault)

@@ -97,6 +97,7 @@ def read_item(reader: Reader) -> QueuedItem:
     attribute_bytes, body_bytes = reader.fields(_replies._ATTRIBUTES_BODY)
     result = reader.take(_number(tags, _RESULT_BYTES)) if _RESULT_BYTES in tags else None
     attributes, body = _replies._attributes(Reader(reader.take(attribute_bytes))), reader.take(body_bytes)
+    failure, failed_since = _replies._failure(Reader(tags[_FAILURE])) if _FAILURE in tags else (None, None)
     return QueuedItem(
         id=item_id,
         queue=queue,
@@ -109,7 +110,8 @@ def read_item(reader: Reader) -> QueuedItem:
         due_at=_time(tags.get(_DUE_AT, b"")),
         expires_at=_time(tags.get(_EXPIRES_AT, b"")),
         holder=_holder(Reader(tags[_HOLDER])) if _HOLDER in tags else None,
-        failure=_replies._failure(Reader(tags[_FAILURE])) if _FAILURE in tags else None,
+        failure=failure,
+        _failed_since=failed_since,
         group=_text(tags, _GROUP),
         batch=_text(tags, _BATCH),
         done_at=_time(tags.get(_DONE_AT, b"")),

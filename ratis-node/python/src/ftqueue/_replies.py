@@ -93,7 +93,7 @@ def _taken_item(reader: Reader) -> Item:
     attribute_bytes, body_bytes = reader.fields(_ATTRIBUTES_BODY)
     attributes = _attributes(Reader(reader.take(attribute_bytes))) if attribute_bytes else {}
     pushed_at = _time(tags.get(_PUSHED_AT, b""))
-    failure = _failure(Reader(tags[_FAILURE])) if _FAILURE in tags else None
+    failure = _failure(Reader(tags[_FAILURE]))[0] if _FAILURE in tags else None
     group, batch = _text(tags, _GROUP), _text(tags, _BATCH)
     item = Item(reader.take(body_bytes), lease, item_id, queue, deliveries, attributes, pushed_at, failure, group, batch=batch)
     item._taken_millis = int.from_bytes(tags.get(_HOLDER, b"")[:8], "big")
@@ -108,11 +108,13 @@ def _attributes(reader: Reader) -> dict[str, str]:
     return attributes
 
 
-def _failure(reader: Reader) -> Failure:
+def _failure(reader: Reader) -> tuple[Failure, datetime | None]:
+    """Also returns when the failed attempt began."""
+    since = b""
     at, queue, _deliveries, reason, worker = _time(reader.take(8)), reader.text(), reader.take(4), reader.text(2), ""
     if reader.has_more():
-        _since, _identity, worker = reader.take(8), reader.text(), reader.text()
-    return Failure(reason, at, queue, worker)
+        since, _identity, worker = reader.take(8), reader.text(), reader.text()
+    return Failure(reason, at, queue, worker), _time(since)
 
 
 def _item_id(queue_id: int, position: int, era: int = 0) -> str:

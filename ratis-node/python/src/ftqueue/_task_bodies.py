@@ -3,8 +3,13 @@
 import hashlib
 import inspect
 import json
+import logging
 import math
-from collections.abc import Mapping, Sequence
+import sys
+from collections.abc import Callable, Mapping, Sequence
+from concurrent.futures import Future
+from importlib import import_module
+from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from . import commands
@@ -17,6 +22,10 @@ _MISFIT = "the arguments do not fit task"
 #: The result of a task that returns None. It is stored too, so that a missing result is never mistaken for it.
 NO_VALUE = b"null"
 
+_told_dropped: set[str] = set()
+
+log = logging.getLogger("ftqueue")
+
 _encode = json.JSONEncoder(ensure_ascii=False, check_circular=False).encode
 
 
@@ -28,12 +37,13 @@ class UnknownTaskError(LookupError):
 
 
 class Call(NamedTuple):
-    """`id` is set by a producer that needs one before the cluster has the item."""
+    """`id` is set by a producer that needs one before the cluster has the item. `more` has any further fields."""
 
     task: str
     args: Sequence[Any]
     kwargs: Mapping[str, Any]
     id: str | None = None
+    more: Mapping[str, Any] = MappingProxyType({})
 
     def require_fit(self, signature: inspect.Signature) -> None:
         """Raises TypeError unless the function accepts so many arguments, with these names."""
@@ -45,11 +55,34 @@ class Call(NamedTuple):
     def encode(self) -> bytes:
         """Raises TypeError or ValueError for an argument that is not JSON."""
         for name, value in (*enumerate(self.args, 1), *self.kwargs.items()):
-            if found := _not_json(value, 0):
+            if found := not_json(value):
                 remedy = "pass None, bool, int, float, str, list or dict, such as the id of an object"
                 raise TypeError(f"argument {name!r} of task {self.task} is not JSON: it has {found}; {remedy}")
-        fields = {"task": self.task, "args": self.args, "kwargs": self.kwargs}
+        fields = {"task": self.task, "args": self.args, "kwargs": self.kwargs, **self.more}
         return _utf8(fields if self.id is None else {**fields, "id": self.id})
+
+
+def signature_of(function: Callable[..., object]) -> inspect.Signature:
+    """Returns what a caller may pass. A decorator may supply arguments, and an annotation may name what is not imported."""
+    lazily = {"annotation_format": import_module("annotationlib").Format.STRING} if sys.version_info >= (3, 14) else {}
+    try:
+        return inspect.signature(function, follow_wrapped=False, **lazily)
+    except ValueError:  # It is written in C.
+        return inspect.signature(lambda *args, **kwargs: None)
+
+
+def require_arguments(args: object, kwargs: object) -> None:
+    """Raises TypeError unless these can be unpacked as meant. A str would become one argument for each character."""
+    if not isinstance(args, (list, tuple)) or not isinstance(kwargs, Mapping):
+        raise TypeError("args must be a list, such as [7], and kwargs a dict")
+
+
+def task_of(body: bytes) -> str:
+    """Returns the name of the task that a body calls; nothing for any other body."""
+    try:
+        return decode(body).task
+    except PermanentFailureError:
+        return ""
 
 
 def was_not_understood(task: str, reason: str) -> bool:
@@ -58,13 +91,13 @@ def was_not_understood(task: str, reason: str) -> bool:
 
 
 def decode(body: bytes) -> Call:
-    """Raises PermanentFailureError for a body that no version could run. Unknown fields are ignored."""
+    """Raises PermanentFailureError for a body that no version could run."""
     try:
         fields = _decode(body.decode("utf-8-sig"))
     except (ValueError, RecursionError) as error:
         raise PermanentFailureError(f"the body is not JSON: {error}") from None
     if isinstance(fields, dict):
-        call = Call(fields.get("task", ""), fields.get("args", []), fields.get("kwargs", {}), fields.get("id"))
+        call = Call(fields.pop("task", ""), fields.pop("args", []), fields.pop("kwargs", {}), fields.pop("id", None), fields)
         if call.task and tuple(map(type, call[:3])) == (str, list, dict):
             return call if isinstance(call.id, str) else call._replace(id=None)
     raise PermanentFailureError('the body is not a call of a task; one looks like {"task": "NAME", "args": [], "kwargs": {}}')
@@ -73,11 +106,23 @@ def decode(body: bytes) -> Call:
 def encode_result(task: str, value: object) -> bytes:
     """Raises PermanentFailureError if the value cannot be stored, since a retry would only repeat the task's effects."""
     try:
-        if found := _not_json(value, 0):
+        if found := not_json(value):
             raise ValueError(f"it has {found}, which is not JSON; return an id, or nothing")
         return commands._result(_utf8(value))
     except ValueError as error:
         raise PermanentFailureError(f"task {task} has run, but its return value cannot be stored: {error}") from None
+
+
+def is_undone(value: object) -> bool:
+    """Tells whether a task has only returned its work, which nobody will run."""
+    return inspect.isawaitable(value) or inspect.isgenerator(value) or inspect.isasyncgen(value) or isinstance(value, Future)
+
+
+def note_dropped(task: str, why: Exception) -> None:
+    """Logs the first return value of each task that is not stored although its job is done."""
+    if task not in _told_dropped:
+        _told_dropped.add(task)
+        log.warning("%s. The job is done. This is logged once", why)
 
 
 def unique_key(task: str, key: str) -> str:
@@ -90,7 +135,7 @@ def unique_key(task: str, key: str) -> str:
     return scoped if len(scoped.encode()) <= _MOST_KEY_BYTES else hashlib.sha256(scoped.encode()).hexdigest()
 
 
-def _not_json(value: object, depth: int) -> str:
+def not_json(value: object, depth: int = 0) -> str:
     """Describes the first part that JSON cannot hold, or that it would change beyond making a list of a tuple."""
     if value is None or isinstance(value, (str, int)):
         return ""
@@ -106,7 +151,7 @@ def _not_json(value: object, depth: int) -> str:
     if not isinstance(value, (list, tuple)) or hasattr(value, "_fields"):
         return f"a value of type {type(value).__name__}"
     for part in value:
-        if found := _not_json(part, depth + 1):
+        if found := not_json(part, depth + 1):
             return found
     return ""
 

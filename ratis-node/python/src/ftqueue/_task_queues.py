@@ -6,13 +6,13 @@ import threading
 import time
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import nullcontext
+from functools import partial
 from typing import Any
 
 from . import commands
 from ._handlers import stop_signals
 from ._settings import resolve
-from ._work_item import WorkItem
-from ._work_options import Flag, WorkOptions
+from ._work_options import Flag
 from .client import Client, connect
 from .commands import Duration
 from .errors import OutcomeUnknownError, Reason, RejectedError, UnavailableError
@@ -64,15 +64,11 @@ class TaskQueues:
     def close_batch(self, name: str) -> None:
         self.client.batches.close(name)
 
-    def work(self, queues: Sequence[str], handler: Callable[[WorkItem], object], options: Mapping[str, Any]) -> None:
-        """Prepares the queues, however long the cluster is away, and then works like `Client.work`."""
-        options = {"fair": len(queues) > 1, **options}
-        if self._await_queues(queues, WorkOptions(queues, handler, **options).stop):
-            log.info("the worker takes jobs from %s", ", ".join(queues))
-            self.client.work(queues, handler, **options)
+    def prepare(self, queues: Sequence[str], stop: Flag | None, *afterwards: Callable[[], None]) -> bool:
+        """Prepares the queues and runs the further steps, however long the cluster is away.
 
-    def _await_queues(self, queues: Sequence[str], stop: Flag | None) -> bool:
-        """Returns False after a signal or `stop`. Another thread makes the calls, since each can last as long as its timeout."""
+        Returns False after a signal or `stop`. Another thread makes the calls, since each can last as long as its timeout.
+        """
         # No Event: a signal handler must not take a lock.
         stopped = False
         failures: list[Exception] = []
@@ -86,7 +82,7 @@ class TaskQueues:
 
         def prepare() -> None:
             try:
-                self._prepare_all(queues, is_stopped)
+                self._insist([*(partial(self._prepare, queue) for queue in queues), *afterwards], is_stopped)
             except Exception as error:
                 failures.append(error)
 
@@ -104,11 +100,10 @@ class TaskQueues:
             raise failures[0]
         return True
 
-    def _prepare_all(self, queues: Sequence[str], is_stopped: Callable[[], bool]) -> None:
-        left = list(queues)
+    def _insist(self, left: list[Callable[[], None]], is_stopped: Callable[[], bool]) -> None:
         while left and not is_stopped():
             try:
-                self._prepare(left[0])
+                left[0]()
                 del left[0]
             except (UnavailableError, OutcomeUnknownError, RejectedError) as error:
                 if is_stopped() or (isinstance(error, RejectedError) and not error.reason.retryable):

@@ -1,10 +1,12 @@
 """The flags that `python -m ftqueue work` and `manage.py ftqueue_worker` share."""
 
 import re
+import traceback
 from argparse import ArgumentParser, ArgumentTypeError
 from collections.abc import Mapping
 from typing import Any
 
+from ._failures import is_ours
 from .errors import FtqError, WorkerFaultError
 
 #: A worker that ends with one of these has a message that says all. Any other exception keeps its traceback.
@@ -18,9 +20,11 @@ def add_flags(parser: ArgumentParser) -> None:
     add = parser.add_argument
     add("--queue", action="append", dest="queues", metavar="LABEL", help="a queue to serve; can be repeated (default: all)")
     add("--in-order", action="store_true", help="serve the first queue that has a job, instead of all in turn")
-    add("--parallel", type=int, metavar="N", help="jobs at once, each on a thread (default: 1)")
+    add("--parallel", type=int, metavar="N", help="jobs at once, on threads and one event loop (default: 1)")
     add("--processes", type=int, metavar="N", help="jobs at once, each in a process that can be killed")
     add("--jobs-per-process", type=int, metavar="N", help="replace a process after so many jobs")
+    add("--preload", action="store_true", help="fork the processes after one import; they then share its connections")
+    add("--reload", action="store_true", help="for development: restart when a Python file below this directory changes")
     add("--grace", type=_seconds, default=20, metavar="TIME", help="time for running jobs after SIGTERM (default: 20s)")
     add("--timeout", type=_seconds, metavar="TIME", help="timeout for each run (default: 1h)")
     add("--lease", type=_seconds, metavar="TIME", help="time until a dead worker's jobs are redelivered (default: 30s)")
@@ -32,8 +36,17 @@ def add_flags(parser: ArgumentParser) -> None:
 
 def work_options(flags: Mapping[str, Any]) -> dict[str, Any]:
     """Returns the options of `Client.work` for the parsed flags."""
+    if flags["preload"] and flags["processes"] is None:
+        raise ValueError("--preload is for handlers in processes; give --processes too")
     options = {name: flags[name] for name in _OPTIONS if flags[name] is not None}
     return {**options, "fair": False} if flags["in_order"] else options
+
+
+def place_of_mistake(error: Exception) -> str:
+    """Returns the application's file and line if this package has refused an argument from there; otherwise nothing."""
+    frames = list(traceback.walk_tb(error.__traceback__))
+    theirs = [(frame, line) for frame, line in frames if not is_ours(frame)]
+    return f"{theirs[-1][0].f_code.co_filename}, line {theirs[-1][1]}" if theirs and is_ours(frames[-1][0]) else ""
 
 
 def _seconds(text: str) -> float:

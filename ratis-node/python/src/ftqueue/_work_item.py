@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec
 
 from . import _tracing, commands
 from ._results import Added, Results
+from ._run import Run
 from .commands import Command
 from .items import Item
 
@@ -40,6 +41,7 @@ class WorkItem(Item):
 
     interrupted: bool = field(default=False, repr=False, compare=False)
     _results: Results = field(default_factory=Results, repr=False)
+    _run: Run = field(default_factory=Run, repr=False, compare=False)
 
     #: The value of `interrupted`, for the worker's own use.
     _interrupted = False

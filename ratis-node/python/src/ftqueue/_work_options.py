@@ -3,9 +3,14 @@
 import math
 import random
 from collections.abc import Callable
+from contextlib import AbstractContextManager, nullcontext
+from dataclasses import dataclass
 from typing import Protocol
 
 from . import commands
+from ._deaths import Reporter, log_death
+from ._relaunch import Launch
+from ._run import Cluster, backoff_seconds, timeout_seconds
 from ._work_item import WorkItem
 from .commands import Duration, Queues
 
@@ -19,12 +24,25 @@ class Flag(Protocol):
     def is_set(self) -> bool: ...
 
 
+@dataclass(frozen=True)
+class Application:
+    """What tasks add to the options of a worker."""
+
+    around_process: Callable[[], AbstractContextManager[None]] = nullcontext
+    report_death: Reporter = log_death
+    #: How a handler process imports the application itself. Without it, that process is a fork.
+    launch: Launch | None = None
+
+
 def _limit(what: str, most: int | None) -> float:
     return math.inf if most is None else commands._within(what, most, 1, 2**63)
 
 
 class WorkOptions:
     """The arguments of `work`, checked."""
+
+    #: Set by whoever starts the work.
+    cluster: Cluster | None = None
 
     def __init__(
         self,
@@ -44,7 +62,9 @@ class WorkOptions:
         grace: Duration | None = None,
         initializer: Callable[[], object] | None = None,
         jobs_per_process: int | None = None,
+        _application: Application | None = None,
     ) -> None:
+        self.application = _application or Application()
         self.queues, self.handler, self.name, self.fair = commands._queue_list(queues), handler, name, fair
         self.parallel = commands._within("parallel", parallel, 1, 10_000)
         self.in_processes = processes is not None
@@ -60,17 +80,15 @@ class WorkOptions:
         self.jobs_per_process = _limit("jobs_per_process", jobs_per_process)
         self.grace = math.inf if grace is None else commands._millis("grace", grace) / 1000
         self.lease = commands._within("lease in milliseconds", commands._millis("lease", lease), 1000, 604_800_000) / 1000
-        self.timeout = commands._within("timeout in milliseconds", commands._millis("timeout", timeout), 1, 2**40) / 1000
-        self.first_delay, self.longest_delay = (commands._millis("backoff", delay) / 1000 for delay in backoff)
+        self.timeout, self.backoff = timeout_seconds(timeout), backoff_seconds(backoff)
         self.count = _limit("count", count)
         self.until_empty, self.stop = until_empty, stop
         commands.take(queues, name=name)
-        if self.first_delay > self.longest_delay:
-            raise ValueError("backoff is the first and the longest delay, such as (1, 600)")
         if not callable(handler):
             raise TypeError(f"the handler must be a function that takes an item, not {type(handler).__name__}")
 
-    def delay_after(self, deliveries: int) -> float:
+    def delay_after(self, deliveries: int, of_task: tuple[float, float] | None = None) -> float:
         """Returns the backoff in seconds. It doubles with each delivery, and has jitter also at its upper bound."""
-        most = min(self.longest_delay, self.first_delay * 2.0 ** min(deliveries - 1, 60) * 1.5)
-        return _jitter.uniform(max(self.first_delay, most / 1.5), most)
+        first, longest = of_task or self.backoff
+        most = min(longest, first * 2.0 ** min(deliveries - 1, 60) * 1.5)
+        return _jitter.uniform(max(first, most / 1.5), most)

@@ -28,6 +28,7 @@ from ._methods import (
     _blocking_list,
     _like,
 )
+from ._processes import HandlerProcesses
 from ._session import Callback, Request
 from ._settings import Settings, resolve
 from ._unread import WatchedFuture
@@ -121,13 +122,6 @@ def _raised(future: Future[Any], error: BaseException) -> bool:
     return future.done() and future.exception() is error
 
 
-def _in_processes(options: WorkOptions, engine: Engine) -> HandlerThreads:
-    # Importing multiprocessing takes time that other programs need not spend.
-    from ._processes import HandlerProcesses
-
-    return HandlerProcesses(options, engine)
-
-
 def _seconds(wait: Duration) -> float:
     return commands._millis("wait", wait) / 1000
 
@@ -166,8 +160,9 @@ def _blocking_work(check: Callable[P, WorkOptions]) -> Callable[Concatenate[Clie
         uncounted. It raises if the worker cannot go on. reference/python.md has the other options.
         """
         options, engine = check(*args, **kwargs), client._engine_to_wait_for()
+        options.cluster = client
         ended, callback = client._future()
-        handlers = _in_processes(options, engine) if options.in_processes else HandlerThreads(options, engine)
+        handlers = HandlerProcesses(options, engine) if options.in_processes else HandlerThreads(options, engine)
         with handlers, _working(engine, options, handlers, callback) as stop_now:
             try:
                 ended.result()
@@ -183,8 +178,10 @@ def _awaitable_work(check: Callable[P, WorkOptions]) -> Callable[Concatenate[Asy
     async def work(client: AsyncClient, /, *args: P.args, **kwargs: P.kwargs) -> None:
         """Works like `Client.work`, with up to `parallel` handlers as tasks. Cancelling the call cancels them."""
         options, engine = check(*args, **kwargs), client._engine()
+        options.cluster = blocking = Client(client._settings)
+        blocking._engines = dict(client._engines)
         ended, callback = client._future()
-        processes = _in_processes(options, engine) if options.in_processes else None
+        processes = HandlerProcesses(options, engine) if options.in_processes else None
         handlers = processes or HandlerTasks(options, engine, client._mailbox())
         # The worker may be one task of a program that ends at these signals.
         with processes or nullcontext(), _working(engine, options, handlers, callback, pass_on=True) as stop_now:

@@ -426,6 +426,12 @@ def _give_back(item: Item | Lease, how: int, delay: Duration, reason: str) -> Co
     return Command(b"\x13" + _lease(item) + fields, _replies.nothing)
 
 
+def _telling_death(settlement: Command[None]) -> Command[bool]:
+    """Returns a release or a rejection whose reply says whether the item is known to be a dead letter now."""
+    opcode = settlement.encoded[0]
+    return Command(settlement.encoded, lambda reply: any(reply[:1]) if opcode == 0x13 else opcode == 0x0D)
+
+
 def _within(what: str, value: int, least: int, most: int) -> int:
     if type(value) is bool or not isinstance(value, int):
         raise TypeError(f"{what} must be an int, not {type(value).__name__}")

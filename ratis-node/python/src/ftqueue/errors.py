@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from datetime import datetime, timedelta, timezone
 from enum import Enum
 from typing import TYPE_CHECKING, Any
 
@@ -120,6 +121,28 @@ class OutcomeUnknownError(FtqError):
 
 class PermanentFailureError(Exception):
     """Raised by a handler: this item can never succeed. It becomes a dead letter at once."""
+
+
+class RetryLaterError(Exception):
+    """Raised by a handler: this attempt has failed, and the next comes `after` so many seconds, or at that time.
+
+    It uses up a delivery like any failure. A time in the past means at once.
+    """
+
+    def __init__(self, after: float | timedelta | datetime) -> None:
+        if isinstance(after, datetime):
+            if after.utcoffset() is None:
+                raise ValueError("the time of a retry needs a time zone")
+            after = after - datetime.now(timezone.utc)
+        seconds = after.total_seconds() if isinstance(after, timedelta) else float(after)
+        if not seconds <= 366 * 86_400:
+            raise ValueError(f"a retry must be at most 366 days ahead, not {seconds:g} seconds")
+        #: The delay in seconds.
+        self.after = max(seconds, 0)
+        super().__init__(self.after)
+
+    def __str__(self) -> str:
+        return f"retry after {self.after:g} s"
 
 
 class WorkerFaultError(Exception):

@@ -61,7 +61,8 @@ class Job(Generic[R]):
             last = f"; its last attempt failed with {item.failure.reason}" if item.failure else ""
             raise TimeoutError(f"job {self.id} is still {item.state} after wait={wait}{last}")
         if item.result is None:
-            raise ResultNotKeptError(f"job {self.id} is done, but has no result: space was short, or it was acknowledged by hand")
+            causes = "space was short, its value could not be stored, or it was acknowledged by hand"
+            raise ResultNotKeptError(f"job {self.id} is done, but has no result: {causes}")
         value: R = json.loads(item.result)
         return value
 

@@ -1,6 +1,6 @@
 """What the cluster reports about queues, groups, items and batches. Later versions may add fields."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Literal
 
@@ -127,6 +127,8 @@ class QueuedItem:
     done_at: datetime | None
     #: None unless it was acknowledged with a result.
     result: bytes | None
+    #: When the attempt of `failure` began.
+    _failed_since: datetime | None = field(default=None, repr=False, compare=False)
 
     @property
     def text(self) -> str:

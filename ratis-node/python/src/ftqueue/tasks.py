@@ -13,19 +13,24 @@ from functools import update_wrapper
 from pathlib import Path
 from typing import Any, Generic, ParamSpec, Protocol, TypeVar, overload
 
-from . import _task_bodies, commands
+from . import _event_loop, _task_bodies, commands
+from ._hooks import Hook, Hooks
+from ._periodic import Periodic
+from ._run import Limits
 from ._task_bodies import Call, UnknownTaskError
 from ._task_queues import TaskQueues
+from ._task_worker import Definition, TaskWorker
 from ._work_item import WorkItem, handled
 from .client import AsyncTransaction, Client, Transaction
 from .commands import Duration
-from .errors import PermanentFailureError, WorkerFaultError
+from .errors import FtqError, PermanentFailureError
 from .items import Pushed
 from .jobs import Job
 from .records import QueuedItem
 
 P = ParamSpec("P")
 R = TypeVar("R")
+H = TypeVar("H", bound=Hook)
 
 
 class _Store(Protocol):
@@ -67,6 +72,8 @@ class Tasks:
         self._cluster = TaskQueues({"addresses": addresses, **options}, keep_done)
         self._store: _Store = self._cluster
         self._tasks: dict[str, Task[..., Any]] = {}
+        self._periodic: dict[str, Periodic] = {}
+        self._hooks = Hooks()
 
     @property
     def client(self) -> Client:
@@ -85,15 +92,35 @@ class Tasks:
     def task(self, function: Callable[P, R], /) -> Task[P, R]: ...
 
     @overload
-    def task(self, /, *, queue: str = "default", name: str | None = None, max_deliveries: int | None = None) -> _Decorator: ...
+    def task(
+        self,
+        /,
+        *,
+        queue: str = "default",
+        name: str | None = None,
+        max_deliveries: int | None = None,
+        timeout: Duration | None = None,
+        backoff: tuple[Duration, Duration] | None = None,
+    ) -> _Decorator: ...
 
     def task(
-        self, function: Any = None, /, *, queue: str = "default", name: str | None = None, max_deliveries: int | None = None
+        self,
+        function: Any = None,
+        /,
+        *,
+        queue: str = "default",
+        name: str | None = None,
+        max_deliveries: int | None = None,
+        timeout: Duration | None = None,
+        backoff: tuple[Duration, Duration] | None = None,
     ) -> Any:
-        """Registers a function under `name` (default: MODULE.FUNCTION). `max_deliveries` can be lower than that of the queue."""
+        """Registers a function under `name` (default: MODULE.FUNCTION).
+
+        `max_deliveries` can be lower than that of the queue. `timeout` and `backoff` replace those of the worker.
+        """
 
         def register(function: Callable[..., Any]) -> Task[..., Any]:
-            task: Task[..., Any] = Task(self, function, queue, name, max_deliveries)
+            task: Task[..., Any] = Task(self, function, queue, name, max_deliveries, timeout, backoff)
             former = self._tasks.get(task.name)
             if former and not _is_redefinition(former.function, function):
                 raise ValueError(f"there is already a task {task.name!r}; give this one another name")
@@ -101,6 +128,39 @@ class Tasks:
             return task
 
         return register if function is None else register(function)
+
+    def periodic(
+        self,
+        task: Task[..., Any],
+        /,
+        *,
+        cron: str = "",
+        zone: str = "",
+        every: Duration = 0,
+        args: Sequence[Any] = (),
+        kwargs: Mapping[str, Any] | None = None,
+        name: str | None = None,
+    ) -> None:
+        """Declares that a task runs by `cron` in `zone` (default: UTC), or `every` so long. Its workers add the schedule.
+
+        `name` is that of the schedule (default: that of the task). A run is skipped while the previous one has not begun.
+        """
+        if not isinstance(task, Task):
+            raise TypeError(f"periodic needs a task, not a {type(task).__name__}; decorate the function with task first")
+        _task_bodies.require_arguments(args, kwargs or {})
+        new = Periodic(name or task.name, task.queue, task.body(*args, **kwargs or {}), cron, zone, every, **task._options)
+        if self._periodic.setdefault(new.name, new).digest != new.digest:
+            raise ValueError(f"there is already a periodic task {new.name!r}; give this one another name")
+
+    def around_process(self, hook: H, /) -> H:
+        """Registers a plain or async function with one `yield`, which surrounds all jobs of each process that runs tasks."""
+        self._hooks.add_around_process(hook)
+        return hook
+
+    def around_job(self, hook: H, /) -> H:
+        """Registers a plain or async function that gets a `RunningJob`. Its `yield` runs the task, and raises what that does."""
+        self._hooks.add_around_job(hook)
+        return hook
 
     def handle(self, item: WorkItem) -> None:
         """Runs the task that the item names, and sets the item's result. This is the handler of `work`."""
@@ -112,12 +172,16 @@ class Tasks:
     def work(self, queues: str | Sequence[str] | None = None, **options: Any) -> None:
         """Runs jobs of `queues` (default: all), and creates those that are missing. The options are those of `Client.work`.
 
-        Several queues are served in turn, unless `fair` is False.
+        Several queues are served in turn, unless `fair` is False. `processes` are forks of this program.
         """
         named = self.queues if queues is None else [queues] if isinstance(queues, str) else list(queues)
+        self._worker().work(named, options)
+
+    def _worker(self) -> TaskWorker:
         if not self._tasks:
             raise ValueError("no task is registered; import the modules that define them")
-        self._cluster.work(named, self.handle, options)
+        defined = [Definition(each.name, each.queue, each.function, each._limits) for each in self._tasks.values()]
+        return TaskWorker(self._cluster, self.handle, self._hooks, defined, list(self._periodic.values()))
 
     def close(self) -> None:
         """Closes the client. That also happens at exit. The next use connects again."""
@@ -128,7 +192,14 @@ class Task(Generic[P, R]):
     """A registered function with the parameters P, whose jobs have the result R. Immutable."""
 
     def __init__(
-        self, tasks: Tasks, function: Callable[..., Any], queue: str, name: str | None, max_deliveries: int | None
+        self,
+        tasks: Tasks,
+        function: Callable[..., Any],
+        queue: str,
+        name: str | None,
+        max_deliveries: int | None,
+        timeout: Duration | None = None,
+        backoff: tuple[Duration, Duration] | None = None,
     ) -> None:
         if not callable(function):
             raise TypeError(f"a task must be a function, not {type(function).__name__}; name a queue with task(queue=...)")
@@ -137,11 +208,10 @@ class Task(Generic[P, R]):
         if not isinstance(queue, str) or not isinstance(name, str | None):
             raise TypeError("the queue and the name of a task must each be a str")
         commands._label(queue)
-        if max_deliveries is not None:
-            commands._within("max_deliveries", max_deliveries, 1, 2**31 - 1)
+        self._limits = Limits.of(max_deliveries, timeout, backoff)
         update_wrapper(self, function, updated=())
         self.function, self.queue, self.name = function, queue, name or _default_name(function)
-        self._tasks, self._max_deliveries, self._signature = tasks, max_deliveries, inspect.signature(function)
+        self._tasks, self._signature = tasks, _task_bodies.signature_of(function)
         self._options: dict[str, Any] = {}
 
     def __repr__(self) -> str:
@@ -209,24 +279,26 @@ class Task(Generic[P, R]):
 
     def _run(self, call: Call, item: WorkItem) -> None:
         call.require_fit(self._signature)
-        most, reason = self._max_deliveries, item.failure.reason if item.failure else ""
-        # Workers of another version may have used up the deliveries without calling the function.
-        if most and item.deliveries > most and not _task_bodies.was_not_understood(self.name, reason):
-            last = f"; the last failed with {reason}" if reason else ""
-            raise PermanentFailureError(f"task {self.name} has used its {most} deliveries{last}")
-        # A task that ends with sys.exit(0) is done too.
-        item.result(_task_bodies.NO_VALUE)
-        try:
+
+        def invoke() -> object:
             value = self.function(*call.args, **call.kwargs)
-            if inspect.iscoroutine(value):
-                value = asyncio.run(value)
-        except (PermanentFailureError, WorkerFaultError, ImportError):
-            raise
-        except Exception as error:
-            if most and item.deliveries >= most and not item._interrupted:
-                raise PermanentFailureError(f"task {self.name} has used its {most} deliveries") from error
-            raise
-        item.result(_task_bodies.encode_result(self.name, value))
+            return _event_loop.run(value) if inspect.iscoroutine(value) else value
+
+        value = self._tasks._hooks.run(call, self._limits, item, invoke)
+        try:
+            item.result(_task_bodies.encode_result(self.name, value))
+        except PermanentFailureError as error:
+            if _task_bodies.is_undone(value) or _keeps_results(item):
+                raise
+            _task_bodies.note_dropped(self.name, error)
+
+
+def _keeps_results(item: WorkItem) -> bool:
+    """The test kit keeps all results. A worker that cannot read its queue's settings does not fail a job that is done."""
+    try:
+        return not item._run.cluster or bool(item._run.cluster._execute(commands.details(item.queue)).settings.keep_done)
+    except FtqError:
+        return False
 
 
 def _default_name(function: Callable[..., Any]) -> str:

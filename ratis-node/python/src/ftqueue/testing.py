@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 from . import _calls
 from ._memory_jobs import EnqueuedJob, MemoryJobs
 from ._results import Added
+from .errors import PermanentFailureError, WorkerFaultError
 from .items import Lease
 from .tasks import Tasks
 from .worker import WorkItem
@@ -40,6 +41,9 @@ def call(handler: Callable[[WorkItem], object], body: bytes | str, **fields: Any
         return asyncio.run(call_async(handler, body, **fields))
     item = _Recorded.of(body, fields)
     if (raised := _calls.call(handler, item)) is not None:
+        excused = item._interrupted or isinstance(raised, (PermanentFailureError, WorkerFaultError, ImportError))
+        if not excused and (used_up := item._run.limits.used_up(item.deliveries)):
+            raise used_up from raised
         raise raised
     return item.pushed
 

@@ -5,14 +5,15 @@ import logging
 import math
 import time
 from collections.abc import Callable, Coroutine
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from typing import Any, Protocol, TypeVar
 
-from . import _tracing, commands
+from . import _deaths, _exits, _task_bodies, _tracing, commands
 from ._engine import Engine, ItemWait, complete
 from ._excuses import Excuses, uncounted_deliveries
-from ._failures import DescribedError, describe, stack_of, with_frames
+from ._failures import DescribedError, describe, retry_delay, stack_of, with_frames
 from ._task_bodies import NO_VALUE
 from ._work_item import WorkItem as WorkItem
 from ._work_options import WorkOptions as WorkOptions
@@ -58,6 +59,9 @@ Ended = Callable[[BaseException | None], None]
 class Handlers(Protocol):
     """Where handlers run. The engine's thread calls these methods, and they do not block."""
 
+    #: Why no handler can ever start, or None.
+    fault: WorkerFaultError | None
+
     def start(self, item: WorkItem, ended: Ended) -> None:
         """Starts the handler for an item, and has `ended` called on the engine's thread."""
 
@@ -87,6 +91,8 @@ class _Held:
     running: bool = True
     overdue: bool = False
     lost: bool = False
+    #: The last deadline that its run has asked for.
+    restarted: float | None = None
 
 
 class Worker:
@@ -114,7 +120,7 @@ class Worker:
         self._faults_in_a_row: set[str] = set()
         self._last_fault = WorkerFaultError()
         self._excuses, self._last_take = Excuses(), 0
-        self._ever_worked = self._told_unkept = self._told_returned = False
+        self._ever_worked = self._told_unkept = self._told_returned = self._told_exit = False
         self._wait = ItemWait(engine, options.queues)
         self._changed = asyncio.Event()
         self._stopped_at = self._grace_ends_at = self._hurried_at = math.inf
@@ -151,6 +157,8 @@ class Worker:
                 checked_at = self._now()
                 self._check_certificate()
             await asyncio.wait([working], timeout=_TICK_SECONDS)
+            if self._handlers.fault and not self._stopped:
+                self._fail(self._handlers.fault)
             now = self._now()
             self._watch(now)
             if now > self._hurried_at + GRACE_SECONDS + 2 or (now > self._stopped_at + GRACE_SECONDS and not self._held):
@@ -210,6 +218,8 @@ class Worker:
             self._blocker, self._blocked_since = blocker, now
         hangs = now - self._blocked_since > self._options.timeout + GRACE_SECONDS
         for held in self._held:
+            if (asked := held.item._run.deadline) and asked != held.restarted and not held.overdue:
+                held.deadline = held.restarted = asked
             if blocker is not None and blocker is not held.item and not held.overdue:
                 held.deadline += elapsed
             if held.running and now > held.deadline:
@@ -221,11 +231,14 @@ class Worker:
         if self._stuck and (self._stopped or not self._left or len(self._stuck) == self._options.parallel):
             self._give_up_stuck_handlers()
 
+    def _timeout(self, held: _Held) -> float:
+        return held.item._run.limits.timeout or self._options.timeout
+
     def _time_out(self, held: _Held, late: float) -> None:
         if not held.overdue:
             held.overdue = True
             log.warning(
-                "the handler of item %s has timed out after %g s, and is interrupted", _name(held.item), self._options.timeout
+                "the handler of item %s has timed out after %g s, and is interrupted", _name(held.item), self._timeout(held)
             )
             self._interrupt(held)
         elif late > (GRACE_SECONDS if self._stopped else _STUCK_SECONDS) and held not in self._stuck:
@@ -354,6 +367,7 @@ class Worker:
     def _begin(self, held: _Held) -> None:
         self._busy += 1
         self._held[held] = None
+        held.item._run.cluster = self._options.cluster
         if self._stopped:
             self._ended(held, _TakenBackError("the worker stops"))
         else:
@@ -370,6 +384,10 @@ class Worker:
             self._told_returned = True
             line = "what the handler returned for item %s is dropped; to keep it, call item.result(value). This is logged once"
             log.warning(line, _name(held.item))
+        if held.item._run.exited and not self._told_exit:
+            self._told_exit = True
+            line = "item %s is done by an exit with code 0, which rolls back any open transaction; %s. This is logged once"
+            log.warning(line, _name(held.item), _exits.REMEDY)
         if raised is not None or held.item._results or held.lost:
             self._spawn(self._settle(held, raised))
         else:
@@ -394,6 +412,7 @@ class Worker:
             for held, kept in zip(done, replies, strict=True):
                 self._excuses.succeeded(held.item, held.take)
                 self._note_result(held.item, kept)
+                held.item._run.settled(True)
                 del self._held[held]
             self._note_change()
 
@@ -402,7 +421,10 @@ class Worker:
             await (self._succeeded(held) if raised is None else self._failed(held, raised))
         except FtqError as error:
             log.warning("item %s may be delivered again, and its results are dropped: %s", _name(held.item), error)
+            if held.overdue and isinstance(error, RejectedError) and error.reason is Reason.LEASE_LOST:
+                await self._report_if_expired(held, raised or DescribedError("its handler returned after the lease had expired"))
         finally:
+            held.item._run.settled(False)
             del self._held[held]
             self._note_change()
 
@@ -432,6 +454,7 @@ class Worker:
                 await self._postpone_or_count(held, error)
         else:
             self._excuses.succeeded(item, held.take)
+            item._run.settled(True)
             self._worked()
 
     async def _acknowledge(self, item: WorkItem, done: Command[Any]) -> None:
@@ -461,10 +484,9 @@ class Worker:
 
     async def _failed(self, held: _Held, raised: BaseException) -> None:
         item, reason = held.item, self._reason(held, raised)
-        if isinstance(raised, PermanentFailureError):
+        if isinstance(raised, PermanentFailureError) or retry_delay(raised) is not None:
             self._worked()
-            log.warning("item %s becomes a dead letter: %s", _name(item), reason)
-            await self._give_back(item, partial(commands.reject, item), with_frames(reason, raised))
+            await self._count(held, raised)
         elif self._stopped and (not held.overdue or isinstance(raised, WorkerFaultError)):
             # It may have failed because of the stop: a signal reached it, or what it uses was closed.
             stored = isinstance(raised, (WorkerFaultError, ImportError)) and not isinstance(raised, _TakenBackError)
@@ -483,7 +505,7 @@ class Worker:
             await self._count(held, raised)
 
     def _reason(self, held: _Held, raised: BaseException) -> str:
-        return (f"timeout after {self._options.timeout:g} s: " if held.overdue else "") + describe(raised)
+        return (f"timeout after {self._timeout(held):g} s: " if held.overdue else "") + describe(raised)
 
     async def _postpone_or_count(self, held: _Held, raised: BaseException, shortest: float = 0) -> None:
         """Gives the item back with a backoff. The worker goes on, since other items may not meet this fault."""
@@ -494,9 +516,34 @@ class Worker:
 
     async def _count(self, held: _Held, raised: BaseException, shortest: float = 0) -> None:
         item, reason = held.item, self._reason(held, raised)
-        log.warning("item %s failed in delivery %d: %s\n%s", _name(item), item.deliveries, reason, stack_of(raised))
-        release = partial(commands.release, item, delay=max(self._options.delay_after(item.deliveries), shortest))
-        await self._give_back(item, release, with_frames(reason, raised))
+        log.warning("item %s failed in delivery %d: %s", _name(item), item.deliveries, f"{reason}\n{stack_of(raised)}".rstrip())
+        settle = partial(commands.reject, item)
+        if not isinstance(raised, PermanentFailureError):
+            if used_up := item._run.limits.used_up(item.deliveries):
+                reason = f"{used_up}; caused by {reason}"
+            else:
+                chosen = retry_delay(raised)
+                delay = self._options.delay_after(item.deliveries, item._run.limits.backoff) if chosen is None else chosen
+                settle = partial(commands.release, item, delay=max(delay, shortest))
+        if await self._give_back(item, settle, with_frames(reason, raised)):
+            await self._report_death(held, raised)
+
+    async def _report_death(self, held: _Held, raised: BaseException) -> None:
+        """Takes the place of a handler meanwhile, so that a slow log slows the worker instead of filling its memory."""
+        item, held.lost = held.item, True
+        line = f"item {_name(item)} is a dead letter after delivery {item.deliveries}: {self._reason(held, raised)}"
+        self._busy += 1
+        try:
+            await _deaths.report(self._options.application.report_death, item, line, raised)
+        finally:
+            self._busy -= 1
+
+    async def _report_if_expired(self, held: _Held, raised: BaseException) -> None:
+        """The cluster makes the dead letter itself if a handler outlasts its timeout and then its last lease."""
+        with suppress(FtqError):
+            stored = await self._engine.execute(commands.status(held.item.queue, held.item.id))
+            if (stored.state, stored.deliveries) == ("dead", held.item.deliveries):
+                await self._report_death(held, raised)
 
     async def _suspect(self, held: _Held, fault: WorkerFaultError) -> bool:
         """Keeps the item while others are tried, since it may be the item that is odd. Returns whether it gets a delay."""
@@ -528,22 +575,25 @@ class Worker:
         release = partial(commands.release, item, delay=delay, uncounted=self._engine.has_records)
         await self._give_back(item, release, with_frames(reason, cause))
 
-    async def _give_back(self, item: Item, build: Callable[..., Command[None]], reason: str) -> None:
-        """Settles the item as asked, or in the nearest way that the cluster accepts."""
+    async def _give_back(self, item: Item, build: Callable[..., Command[None]], reason: str) -> bool:
+        """Settles the item as asked, or in the nearest way that the cluster accepts. Returns whether it is known to be dead."""
         records = self._engine.has_records
         try:
-            await self._insist(build(reason=reason if records else ""))
+            return await self._insist(commands._telling_death(build(reason=reason if records else "")))
         except RejectedError as error:
-            if error.reason not in (Reason.NO_SPACE, Reason.ACCESS_DENIED):
+            if error.reason is Reason.NO_SPACE:
+                return await self._insist(commands._telling_death(build()))
+            if error.reason is not Reason.ACCESS_DENIED:
                 raise
-            if error.reason is Reason.ACCESS_DENIED:
-                log.warning("item %s goes back uncounted: %s", _name(item), error)
-            await self._insist(build() if error.reason is Reason.NO_SPACE else commands.release(item, uncounted=records))
+            log.warning("item %s goes back uncounted: %s", _name(item), error)
+            await self._insist(commands.release(item, uncounted=records))
+            return False
 
 
 def _name(item: Item) -> str:
     """Returns what follows the word 'item' in a log line."""
-    return f"{item.id} of queue {item.queue!r}"
+    task = _task_bodies.task_of(item.body)
+    return f"{item.id} of queue {item.queue!r}" + (f" (task {task[:200]!r})" if task else "")
 
 
 def _is_passing(error: RejectedError) -> bool:

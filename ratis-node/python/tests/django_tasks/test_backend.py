@@ -98,7 +98,7 @@ class BackendTest(WithQueues):
         work("--count", "1")
         result.refresh()
         self.assertEqual((result.status, result.errors[0].exception_class), ("READY", json.JSONDecodeError))
-        self.assertIn("at flaky (", result.errors[0].traceback)
+        self.assertRegex(result.errors[0].traceback, r"(?s)^Traceback.*in flaky\n    json.loads.*JSONDecodeError: Expecting")
         work("--count", "2")
         self.assertEqual((finished(result).return_value, ends), ([3, result.id], ["FAILED", "FAILED", "SUCCESSFUL"]))
         never = flaky.enqueue(0)

@@ -1,6 +1,7 @@
 """FTQueue as a backend of `django.tasks`, for Django 6. This package is also the app that has the worker and the migration."""
 
 from ._backend import Backend
+from ._limits import limits
 from ._push_options import using
 
-__all__ = ["Backend", "using"]
+__all__ = ["Backend", "limits", "using"]

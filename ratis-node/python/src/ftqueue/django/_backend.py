@@ -1,5 +1,6 @@
 """Enqueues Django's tasks, and reads their results."""
 
+import datetime
 import logging
 import uuid
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -16,12 +17,12 @@ from django.tasks.exceptions import TaskResultDoesNotExist
 from django.tasks.signals import task_enqueued
 from django.utils import timezone
 
-from .. import _task_bodies, commands
+from .. import commands
 from .._task_bodies import Call
 from ..client import Client
 from ..errors import PermanentFailureError, Reason, RejectedError
 from ..records import QueuedItem
-from . import _outbox, _registry, _results
+from . import _outbox, _registry, _results, _values
 from ._options import Options
 from ._push_options import push_options
 
@@ -61,12 +62,14 @@ class Backend(BaseTaskBackend):
         outbox, queue = self.settings.outbox, task.queue_name
         id = uuid.uuid4().hex if outbox else _UNCOMMITTED + uuid.uuid4().hex
         result = _results.new_result(task, self.alias, id, Call(task.module_path, args, kwargs))
-        call = Call(task.module_path, result.args, result.kwargs, id if outbox else None)
-        call._replace(args=[None, *args] if task.takes_context else args).require_fit(_registry.signature(task.func))
+        now = datetime.datetime.now(datetime.timezone.utc)
+        more = {"enqueued_at": now.isoformat()} if self.supports_get_result else {}
+        call = Call(task.module_path, result.args, result.kwargs, id if outbox else None, more)
+        _registry.require_fit(task, call)
         run_after = task.run_after
         if run_after and timezone.is_naive(run_after):
             run_after = timezone.make_aware(run_after)
-        body, options = call.encode(), push_options(task, run_after)
+        body, options = _values.for_body(call).encode(), push_options(task, run_after)
         commands.push(queue, body, **options)
 
         def push() -> None:
@@ -76,7 +79,7 @@ class Backend(BaseTaskBackend):
                 _results.update(result, id=self.settings.cluster.push(queue, body, options).ids[0])
 
         def enqueued() -> None:
-            _results.update(result, enqueued_at=timezone.now())
+            _results.update(result, enqueued_at=now)
             task_enqueued.send_robust(type(self), task_result=result)
 
         def push_after_commit() -> None:
@@ -103,7 +106,7 @@ class Backend(BaseTaskBackend):
             raise NotImplementedError("results cannot be read with the option OUTBOX; have the task save its outcome in a model")
         item = self._status(result_id)
         try:
-            call = _task_bodies.decode(item.body)
+            call = _values.call_of(item.body)
         except PermanentFailureError:
             raise TaskResultDoesNotExist(f"item {item.id} is not a task, or too large to be read with its result") from None
         if not _registry.find(call.task):

@@ -1,53 +1,89 @@
 """Runs one job of Django's tasks, and treats database connections as a request does."""
 
-import traceback
+import inspect
+import logging
+import os
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from contextvars import ContextVar
 from dataclasses import replace
-from typing import Any
+from functools import partial
 
-from django.db import close_old_connections, reset_queries
-from django.tasks import TaskContext, TaskResult, TaskResultStatus
-from django.tasks.base import TaskError
+from asgiref.sync import SyncToAsync, async_to_sync
+from django.core.cache import caches
+from django.db import close_old_connections, connections, reset_queries
+from django.tasks import Task, TaskContext, TaskResult, TaskResultStatus
 from django.tasks.signals import task_finished, task_started
 from django.utils import timezone
 from django.utils.json import normalize_json
 
-from .. import _task_bodies
-from .._failures import portable
-from .._task_bodies import UnknownTaskError
+from .. import _deaths, _event_loop, _task_bodies
+from .._hooks import Hooks
+from .._task_bodies import Call, UnknownTaskError
 from .._work_item import WorkItem
 from ..errors import PermanentFailureError, WorkerFaultError
-from . import _registry, _results
+from . import _errors, _registry, _results, _values
 from ._backend import Backend
+from ._limits import limits_of
+
+#: Below `django`, so that a dead job reaches whoever hears of a failed request, such as ADMINS.
+DEATH_LOG = logging.getLogger("django.tasks.ftqueue")
+
+_finishing = ContextVar("ftqueue finishing", default=False)
 
 
 class Handler:
     """The handler of `Client.work` for a backend. `worker` is the name that results show. Thread-safe."""
 
-    def __init__(self, backend: Backend, worker: str) -> None:
-        self._backend, self._worker = backend, worker
+    def __init__(self, backend: Backend, worker: str, hooks: Hooks) -> None:
+        self._backend, self._worker, self._hooks = backend, worker, hooks
+        self._of_thread = threading.local()
+        logging.getLogger("django.tasks").addFilter(_attempt_is_a_warning)
 
     def __call__(self, item: WorkItem) -> None:
-        result = self._result_of(item)
+        call = _values.call_of(item.body)
+        if not (task := _registry.find(call.task)):
+            raise UnknownTaskError(call.task)
+        _registry.require_fit(task, call)
+        with self._as_in_a_request():
+            try:
+                self._run(self._result_of(task, call, item), call, item)
+            except (PermanentFailureError, WorkerFaultError):
+                raise
+            except Exception as error:
+                raise _errors.with_class_path(error) from None
+
+    def report_death(self, item: WorkItem, line: str, raised: BaseException) -> None:
+        """Logs a dead job. Also sends `task_finished` if its last attempt could not: it was killed, or never began."""
+        try:
+            _deaths.log_death(item, line, raised, DEATH_LOG)
+            if not item._run.task_failed:
+                with suppress(PermanentFailureError):  # The body is no call.
+                    call = _values.call_of(item.body)
+                    task = _registry.find(call.task) or _registry.stand_in(call.task, self._backend.alias, str(item.queue))
+                    self._finish(self._result_of(task, call, item), raised)
+        finally:
+            connections.close_all()
+
+    @contextmanager
+    def _as_in_a_request(self) -> Iterator[None]:
+        # As under ASGI, async_to_sync then uses the loop of the process, and sync_to_async comes back to this thread.
+        SyncToAsync.threadlocal.main_event_loop, SyncToAsync.threadlocal.main_event_loop_pid = _event_loop.shared(), os.getpid()
+        # Django keeps caches in the context, so each job would otherwise connect to Redis again.
+        kept = vars(self._of_thread)
+        for alias, cache in kept.items():
+            caches[alias] = cache
         reset_queries()
         close_old_connections()
         try:
-            self._run(result, item)
-        except (PermanentFailureError, WorkerFaultError):
-            raise
-        except Exception as error:
-            # `get_result` needs the class of the exception with its module, and the cluster stores only a text.
-            described = portable(error)
-            if type(error).__module__ != "builtins":
-                described.args = (f"{type(error).__module__}.{described}",)
-            raise described from None
+            yield
         finally:
             close_old_connections()
+            kept.update({alias: caches[alias] for alias in caches if hasattr(caches._connections, alias)})
 
-    def _result_of(self, item: WorkItem) -> TaskResult:
-        call, alias, now = _task_bodies.decode(item.body), self._backend.alias, timezone.now()
-        if not (task := _registry.find(call.task)):
-            raise UnknownTaskError(call.task)
-        call._replace(args=[None, *call.args] if task.takes_context else call.args).require_fit(_registry.signature(task.func))
+    def _result_of(self, task: Task, call: Call, item: WorkItem) -> TaskResult:
+        alias, now = self._backend.alias, timezone.now()
         if (task.backend, task.queue_name) != (alias, item.queue):
             task = replace(task, backend=alias, queue_name=item.queue)
         return _results.new_result(
@@ -56,41 +92,58 @@ class Handler:
             call.id or item.id,
             call,
             status=TaskResultStatus.RUNNING,
-            enqueued_at=item.pushed_at,
-            started_at=now if item.deliveries == 1 else None,
+            enqueued_at=_results.enqueued_at(call) or item.pushed_at,
+            started_at=now,
             last_attempted_at=now,
-            errors=_results.errors_of(item.failure),
+            errors=_errors.of_failure(item.failure),
             worker_ids=_results.worker_ids(item.deliveries, self._worker),
         )
 
-    def _run(self, result: TaskResult, item: WorkItem) -> None:
-        task = result.task
-        # A task that ends with sys.exit(0) is done too.
-        item.result(_task_bodies.NO_VALUE)
+    def _run(self, result: TaskResult, call: Call, item: WorkItem) -> None:
         task_started.send_robust(type(self._backend), task_result=result)
         try:
-            context = [TaskContext(task_result=result)] if task.takes_context else []
-            value = _normalized(task.call(*context, *result.args, **result.kwargs))
-            item.result(_task_bodies.encode_result(task.module_path, value))
+            self._store(self._hooks.run(call, limits_of(result.task), item, partial(_invoke, result)), result, item)
         except BaseException as error:
-            if isinstance(error, SystemExit) and error.code in (0, None):
-                self._finish(result, TaskResultStatus.SUCCESSFUL)
-            else:
-                path = f"{type(error).__module__}.{type(error).__qualname__}"
-                result.errors.append(TaskError(exception_class_path=path, traceback=traceback.format_exc()))
-                self._finish(result, TaskResultStatus.FAILED)
+            item._run.task_failed = True
+            self._finish(result, error)
             raise
-        self._finish(result, TaskResultStatus.SUCCESSFUL, value)
+        self._finish(result, None)
 
-    def _finish(self, result: TaskResult, status: TaskResultStatus, value: object = None) -> None:
+    def _store(self, value: object, result: TaskResult, item: WorkItem) -> None:
+        """A value that Django refuses fails the job only where results can be read, and never repeats the task."""
+        name, kept = result.task.module_path, self._backend.supports_get_result
+        try:
+            value = normalize_json(value)
+        except (TypeError, ValueError, RecursionError) as error:
+            why = PermanentFailureError(f"{type(error).__name__}: {error}; task {name} has run, but its return value is not JSON")
+            if kept or _task_bodies.is_undone(value):
+                raise why from None
+            item.result(_values.dropped(name, why))
+        else:
+            item.result(_values.encode_result(name, value, timezone.now() - result.started_at if kept else None))
+        _results.update(result, _return_value=value)
+
+    def _finish(self, result: TaskResult, error: BaseException | None) -> None:
         """Django logs a receiver that raises. That must not repeat a task that has run."""
-        _results.update(result, status=status, finished_at=timezone.now(), _return_value=value)
+        if error is not None:
+            result.errors.append(_errors.of_exception(error))
+        status = TaskResultStatus.SUCCESSFUL if error is None else TaskResultStatus.FAILED
+        _results.update(result, status=status, finished_at=timezone.now())
+        token = _finishing.set(True)
         task_finished.send_robust(type(self._backend), task_result=result)
+        _finishing.reset(token)
 
 
-def _normalized(value: Any) -> Any:
-    """Returns a value that Django refuses as it is, so that storing it fails with the usual message."""
-    try:
-        return normalize_json(value)
-    except (TypeError, ValueError, RecursionError):
-        return value
+def _invoke(result: TaskResult) -> object:
+    task = result.task
+    args = [TaskContext(task_result=result), *result.args] if task.takes_context else result.args
+    value = (task.acall if inspect.iscoroutinefunction(task.func) else task.call)(*args, **result.kwargs)
+    return async_to_sync(_event_loop.cancellable)(value) if inspect.iscoroutine(value) else value
+
+
+def _attempt_is_a_warning(record: logging.LogRecord) -> bool:
+    """Django logs an error for each `task_finished` that has failed, since its own backends do not retry."""
+    if _finishing.get() and record.levelno == logging.ERROR:
+        record.levelno, record.levelname = logging.WARNING, "WARNING"
+        return logging.getLogger(record.name).isEnabledFor(logging.WARNING)
+    return True

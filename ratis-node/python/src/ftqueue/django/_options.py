@@ -8,7 +8,8 @@ from django.core.exceptions import ImproperlyConfigured
 
 from .._task_queues import TaskQueues
 
-_NAMES = ("CONNECT", "CLIENT", "KEEP_DONE", "OUTBOX", "IMPORTS")
+_NAMES = ("CONNECT", "CLIENT", "KEEP_DONE", "OUTBOX", "IMPORTS", "PERIODIC", "AROUND_PROCESS", "AROUND_JOB")
+_EXAMPLE_PATHS = {"IMPORTS": "shop.jobs", "AROUND_PROCESS": "shop.hooks.lifespan", "AROUND_JOB": "shop.hooks.trace"}
 
 #: Django makes a backend for each thread, greenlet or ASGI request. All those of an alias share these, and so one client.
 _shared: dict[tuple[str, str], "Options"] = {}
@@ -18,16 +19,20 @@ class Options:
     """Checked options. Raises ImproperlyConfigured, without repeating a value that may be secret."""
 
     def __init__(self, alias: str, given: Mapping[str, Any]) -> None:
-        where = f"TASKS[{alias!r}]['OPTIONS']"
+        where = self.where = f"TASKS[{alias!r}]['OPTIONS']"
         if unknown := sorted(given.keys() - _NAMES):
             raise ImproperlyConfigured(f"{where} has the unknown key {unknown[0]!r}; the keys are {', '.join(_NAMES)}")
         #: The alias of the database that has the outbox, or None.
         self.outbox: str | None = "default" if given.get("OUTBOX") is True else given.get("OUTBOX") or None
         if self.outbox and self.outbox not in settings.DATABASES:
             raise ImproperlyConfigured(f"{where}['OUTBOX'] must be True or one of DATABASES: {', '.join(settings.DATABASES)}")
-        self.imports = given.get("IMPORTS", [])
-        if not isinstance(self.imports, (list, tuple)):
-            raise ImproperlyConfigured(f"{where}['IMPORTS'] must be a list of modules, such as ['shop.jobs']")
+        self.paths = {key: given.get(key, []) for key in _EXAMPLE_PATHS}
+        for key, paths in self.paths.items():
+            if not isinstance(paths, (list, tuple)) or not all(isinstance(each, str) for each in paths):
+                raise ImproperlyConfigured(f"{where}[{key!r}] must be a list of dotted paths, such as [{_EXAMPLE_PATHS[key]!r}]")
+        self.imports, self.periodic = self.paths["IMPORTS"], given.get("PERIODIC", {})
+        if not isinstance(self.periodic, Mapping):
+            raise ImproperlyConfigured(f"{where}['PERIODIC'] must be a dict, with the names of the schedules as its keys")
         self.keeps_done = bool(given.get("KEEP_DONE"))
         try:
             self.cluster = TaskQueues({"addresses": given.get("CONNECT"), **given.get("CLIENT", {})}, given.get("KEEP_DONE"))

@@ -1,6 +1,5 @@
 """The tasks that this process has defined. Django keeps no such list, and a name from a queue must never cause an import."""
 
-import inspect
 import sys
 from collections.abc import Iterable
 from functools import cache
@@ -9,10 +8,17 @@ from importlib import import_module
 from django.tasks import Task
 from django.utils.module_loading import autodiscover_modules
 
+from .._task_bodies import Call, UnknownTaskError, signature_of
+
 _tasks: dict[str, Task] = {}
 _queues: dict[tuple[str, str], None] = {}
 
-signature = cache(inspect.signature)
+_signature = cache(signature_of)
+
+
+class _StandIn(Task):
+    def __post_init__(self) -> None:
+        """It is neither checked nor registered."""
 
 
 def add(task: Task) -> None:
@@ -37,6 +43,26 @@ def find(path: str) -> Task | None:
     module, _, name = path.rpartition(".")
     found = getattr(sys.modules.get(module), "__dict__", {}).get(name)
     return found if isinstance(found, Task) else None
+
+
+def stand_in(path: str, backend: str, queue: str) -> Task:
+    """Returns a task that has only the name of an unknown one, for the receivers of a signal."""
+
+    def function(*args: object, **kwargs: object) -> None:
+        raise UnknownTaskError(path)
+
+    function.__module__, _, function.__name__ = ascii(path[:200])[1:-1].rpartition(".")
+    function.__qualname__ = function.__name__
+    return _StandIn(func=function, backend=backend, queue_name=queue, priority=0, run_after=None)
+
+
+def require_fit(task: Task, call: Call) -> None:
+    """Raises TypeError unless the function of the task accepts the arguments."""
+    call._replace(args=[None, *call.args] if task.takes_context else call.args).require_fit(_signature(task.func))
+
+
+def tasks() -> list[Task]:
+    return list(_tasks.values())
 
 
 def queues(backend: str) -> list[str]:

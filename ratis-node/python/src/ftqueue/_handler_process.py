@@ -1,0 +1,117 @@
+"""The program of a handler process: it starts up, and then answers each item of its worker."""
+
+import inspect
+import os
+import socket
+import sys
+import threading
+from collections.abc import Callable, Sequence
+from contextlib import ExitStack, suppress
+
+from . import _deaths
+from ._calls import call
+from ._failures import DescribedError, describe, portable
+from ._handlers import stop_signals
+from ._pipes import EXIT, REPORTED, Answer, BlockingPipe, Report, Started
+from ._results import Results
+from ._run import CANCELLABLE
+from ._work_item import WorkItem
+from ._work_options import WorkOptions
+from .errors import WorkerFaultError
+from .items import Lease
+
+
+def flush_output() -> None:
+    for stream in (sys.stdout, sys.stderr):
+        with suppress(AttributeError, OSError, ValueError):
+            stream.flush()
+
+
+def _flush_reports() -> None:
+    """Sentry sends from a thread, and the next job may kill this process. That wait is bounded by Sentry's own timeout."""
+    flush_output()
+    if sentry := sys.modules.get("sentry_sdk"):
+        with suppress(Exception):
+            sentry.flush()
+
+
+def _initialize(initializer: Callable[[], object]) -> None:
+    try:
+        returned = initializer()
+    except BaseException as error:
+        raise WorkerFaultError(f"the initializer raised {describe(error)}") from None
+    if inspect.iscoroutine(returned):
+        returned.close()
+        raise WorkerFaultError("the initializer returned a coroutine; it must be a plain function")
+
+
+class HandlerProcess:
+    """SIGTERM and Ctrl-C leave it alone, since the worker decides when it ends. `pipes` are file descriptors."""
+
+    def __init__(self, options: WorkOptions, pipes: Sequence[int]) -> None:
+        self._options = options
+        self._worker, self._cancellations = (BlockingPipe(socket.socket(fileno=each)) for each in pipes)
+        self._canceller: threading.Thread | None = None
+        self._item: WorkItem | None = None
+        self._unsettled: dict[Lease, WorkItem] = {}
+        # A fork that returns from the handler must not answer too.
+        os.register_at_fork(after_in_child=self._worker.socket.close)
+
+    def serve(self) -> None:
+        """Returns when the worker says so, or is gone."""
+        with stop_signals(lambda: None), self._worker.socket, self._cancellations.socket:
+            with ExitStack() as hooks, suppress(EOFError, ConnectionError):
+                self._worker.send(Started(self._start(hooks)))
+                for message in iter(self._worker.receive, EXIT):
+                    if isinstance(message, WorkItem):
+                        self._worker.send(self._handle(message))
+                    elif isinstance(message, Report):
+                        self._report(self._unsettled[message.lease], message.line)
+                    else:
+                        self._unsettled.pop(message.lease)._run.settled(message.acknowledged)
+            _flush_reports()
+
+    def _start(self, hooks: ExitStack) -> str:
+        try:
+            if self._options.initializer:
+                _initialize(self._options.initializer)
+            hooks.enter_context(self._options.application.around_process())
+        except WorkerFaultError as fault:
+            return str(fault)
+        finally:
+            flush_output()
+        return ""
+
+    def _handle(self, item: WorkItem) -> Answer:
+        self._item, run = item, item._run
+        results = item._results = Results()
+        run.tell, run.cluster = self._tell, self._options.cluster
+        raised = call(self._options.handler, item)
+        self._item = run.tell = None
+        flush_output()
+        # A fork lacks the threads of the program's log. A fault of the worker is settled only after other jobs have run.
+        reports = bool(run.failure and self._options.application.launch) and not isinstance(raised, WorkerFaultError | None)
+        if waits := reports or bool(run.on_settled):
+            self._unsettled[item.lease] = item
+        failure, steps = (None, list(results)) if raised is None else (portable(raised), [])
+        return Answer(failure, steps, results.value, results.returned_text, run.exited, run.task_failed, waits, reports)
+
+    def _report(self, item: WorkItem, line: str) -> None:
+        _deaths.report_here(self._options.application.report_death, item, line, DescribedError(line))
+        _flush_reports()
+        self._worker.send(REPORTED)
+
+    def _tell(self, message: object) -> None:
+        if message == CANCELLABLE and not self._canceller:
+            self._canceller = threading.Thread(target=self._cancel_jobs, name="ftqueue-cancel", daemon=True)
+            self._canceller.start()
+        self._worker.send(message)
+
+    def _cancel_jobs(self) -> None:
+        with suppress(EOFError, OSError):
+            for lease in iter(self._cancellations.receive, None):
+                # A cancellation can cross the answer.
+                if (item := self._item) and item.lease == lease:
+                    item._interrupted = True
+                    if cancel := item._run.cancel:
+                        cancel()

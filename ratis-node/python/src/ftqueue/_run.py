@@ -1,0 +1,117 @@
+"""What a handler and its worker tell each other about one run of a job, apart from its results."""
+
+import logging
+import time
+from collections.abc import Awaitable, Callable
+from concurrent.futures import Future
+from contextvars import Context
+from typing import Any, NamedTuple, Protocol, TypeVar
+
+from . import commands
+from .commands import Command, Duration
+from .errors import PermanentFailureError
+
+T = TypeVar("T")
+
+#: Tells the worker that the job of a handler process is a coroutine, so that it need not be killed.
+CANCELLABLE = "cancellable"
+
+log = logging.getLogger("ftqueue")
+
+
+def timeout_seconds(timeout: Duration) -> float:
+    """Raises TypeError or ValueError for a wrong timeout."""
+    return commands._within("timeout in milliseconds", commands._millis("timeout", timeout), 1, 2**40) / 1000
+
+
+def backoff_seconds(backoff: tuple[Duration, Duration]) -> tuple[float, float]:
+    """Raises TypeError or ValueError for a wrong backoff."""
+    form = "backoff is the first and the longest delay, such as (1, 600)"
+    try:
+        first, longest = backoff
+    except (TypeError, ValueError) as error:
+        raise type(error)(form) from None
+    delays = commands._millis("backoff", first) / 1000, commands._millis("backoff", longest) / 1000
+    if delays[0] > delays[1]:
+        raise ValueError(form)
+    return delays
+
+
+class Limits(NamedTuple):
+    """The options of one task, in seconds. None leaves one to the queue or the worker."""
+
+    max_deliveries: int | None = None
+    timeout: float | None = None
+    backoff: tuple[float, float] | None = None
+
+    @staticmethod
+    def of(max_deliveries: int | None, timeout: Duration | None, backoff: tuple[Duration, Duration] | None) -> "Limits":
+        """Raises TypeError or ValueError for a wrong option."""
+        return Limits(
+            None if max_deliveries is None else commands._within("max_deliveries", max_deliveries, 1, 2**31 - 1),
+            None if timeout is None else timeout_seconds(timeout),
+            None if backoff is None else backoff_seconds(backoff),
+        )
+
+    def used_up(self, deliveries: int) -> PermanentFailureError | None:
+        """Returns why a job that has failed in so many deliveries is dead; None if it gets another."""
+        if self.max_deliveries and deliveries >= self.max_deliveries:
+            return PermanentFailureError(f"the task has used its {self.max_deliveries} deliveries")
+        return None
+
+
+class Cluster(Protocol):
+    """A blocking `Client`."""
+
+    def submit(self, command: Command[T]) -> Future[T]: ...
+
+    def _execute(self, command: Command[T]) -> T: ...
+
+
+class Run:
+    """A handler process and its worker each have one for a job. On threads and tasks, both share it."""
+
+    limits = Limits()
+    #: The cluster of the worker; None in a test. A handler process connects at its first use.
+    cluster: Cluster | None = None
+    #: When the run times out, by `time.monotonic`, if its timeout has restarted since the take.
+    deadline: float | None = None
+    #: What a task has raised, and its context variables at that moment. An error tracker reads both.
+    failure: tuple[BaseException, Context] | None = None
+    #: The handler has ended with `sys.exit(0)`.
+    exited = False
+    #: The framework of the task has been told of its failure.
+    task_failed = False
+    #: Cancels the coroutine that the handler waits for. Any thread may call it.
+    cancel: Callable[[], object] | None = None
+    #: In a handler process: sends a message to the worker.
+    tell: Callable[[object], None] | None = None
+    #: In the worker: has the process that holds `failure` log this line. The answer says whether it did.
+    report: Callable[[str], Awaitable[bool]] | None = None
+
+    def __init__(self) -> None:
+        #: Each is told whether the job was acknowledged, in the process that added it. They must not block.
+        self.on_settled: list[Callable[[bool], object]] = []
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return Run, ()
+
+    def limit(self, limits: Limits) -> None:
+        """Applies the options of the job's task. Its timeout begins now."""
+        self.limits = limits
+        if limits.timeout:
+            self.restart_timeout(limits.timeout)
+        if self.tell and any(limits):
+            self.tell(limits)
+
+    def restart_timeout(self, seconds: float) -> None:
+        self.deadline = time.monotonic() + seconds
+
+    def settled(self, acknowledged: bool) -> None:
+        """Calls and forgets `on_settled`."""
+        self.failure = self.report = None
+        while self.on_settled:
+            try:
+                self.on_settled.pop(0)(acknowledged)
+            except Exception:
+                log.exception("a callback raised after the settlement of an item")
