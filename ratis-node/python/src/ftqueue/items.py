@@ -94,3 +94,12 @@ class Item:
     def text(self) -> str:
         """The body, decoded as UTF-8."""
         return self.body.decode()
+
+    @property
+    def idempotency_key(self) -> str:
+        """Identifies the job to other systems. It never changes, and unlike `id` it differs between clusters."""
+        return _idempotency_key(self.id, self.pushed_at)
+
+
+def _idempotency_key(item_id: str, pushed_at: datetime | None) -> str:
+    return f"{item_id}@{round(pushed_at.timestamp() * 1000) if pushed_at else 0}"

@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Literal
 
-from .items import Failure
+from .items import Failure, _idempotency_key
 
 ItemState = Literal["ready", "leased", "delayed", "dead", "done"]
 BatchState = Literal["open", "closed", "blocked", "finished"]
@@ -134,6 +134,11 @@ class QueuedItem:
     def text(self) -> str:
         """The body, decoded as UTF-8."""
         return self.body.decode()
+
+    @property
+    def idempotency_key(self) -> str:
+        """The same as in each delivery of this item."""
+        return _idempotency_key(self.id, self.pushed_at)
 
 
 @dataclass(frozen=True, kw_only=True)
