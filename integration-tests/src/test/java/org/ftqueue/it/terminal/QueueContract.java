@@ -108,7 +108,7 @@ final class QueueContract {
                                 "queue status",
                                 "34 {id:34}-0",
                                 "[0-9]+-0\tleased\t-\n",
-                                "id state result doneAt batch item queue deliveries holder.worker failure.reason")
+                                "id idempotencyKey state result doneAt batch item queue deliveries holder.worker failure.reason")
                         .after(
                                 "queue create 34",
                                 "queue push 34 one",

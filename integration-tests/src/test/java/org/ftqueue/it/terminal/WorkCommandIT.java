@@ -119,7 +119,8 @@ class WorkCommandIT {
         assertThat(dead.failure().orElseThrow().worker().orElseThrow().worker()).isEqualTo("mailer");
 
         ftq.done("queue", "move", "tasks.dead", "tasks");
-        assertThat(work("", "echo $FTQ_ITEM").out()).isEqualTo(dead.id() + "\n");
+        assertThat(work("", "echo $FTQ_ITEM $FTQ_IDEMPOTENCY_KEY").out())
+                .isEqualTo(dead.id() + " " + dead.idempotencyKey() + "\n");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.ftqueue.api;
 
+import java.time.Instant;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -40,6 +42,11 @@ public record ItemId(int queueId, long number, int era) implements Comparable<It
     /** Returns the id of the item that was pushed so many places later to the same queue; earlier if negative. */
     public ItemId plus(long places) {
         return places == 0 ? this : new ItemId(queueId, number + places, era);
+    }
+
+    /** Returns the {@link QueuedItem#idempotencyKey} of the item with this id and this time of its first push. */
+    public String idempotencyKey(Optional<Instant> pushedAt) {
+        return this + "@" + pushedAt.map(Instant::toEpochMilli).orElse(0L);
     }
 
     @Override

@@ -75,6 +75,14 @@ public record QueuedItem(
     }
 
     /**
+     * Returns a text of at most 52 ASCII characters that identifies the job to other systems. It never changes, and unlike {@link #id} it
+     * differs between clusters.
+     */
+    public String idempotencyKey() {
+        return id.idempotencyKey(pushedAt);
+    }
+
+    /**
      * The receiver of one delivery.
      *
      * @param identity the name in its certificate or access key; empty while access control is off

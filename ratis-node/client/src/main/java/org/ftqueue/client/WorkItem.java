@@ -53,11 +53,16 @@ public final class WorkItem {
     }
 
     /**
-     * Returns the id, which is the same in each delivery: a handler that stores it with its effects can be idempotent. Below level 3 a
-     * move or a dead-lettering changes it.
+     * Returns the id, which is the same in each delivery. Below level 3 a move or a dead-lettering changes it. A new cluster gives the
+     * same ids again, so recognise a repeated job by its {@link #idempotencyKey}.
      */
     public ItemId id() {
         return record.map(QueuedItem::id).orElseGet(() -> new ItemId(lease().queueId(), lease().item(), 0));
+    }
+
+    /** Returns the {@link QueuedItem#idempotencyKey}. Below level 3 it is no better than the {@link #id}. */
+    public String idempotencyKey() {
+        return id().idempotencyKey(record.flatMap(QueuedItem::pushedAt));
     }
 
     /** Returns the queue that it came from, by label. Below level 3 that is by id, unless the worker has one queue and knows its label. */

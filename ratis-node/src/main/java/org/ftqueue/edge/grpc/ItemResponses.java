@@ -102,6 +102,7 @@ final class ItemResponses {
     static QueuedItem item(org.ftqueue.api.QueuedItem item) {
         QueuedItem.Builder shown = QueuedItem.newBuilder()
                 .setId(item.id().toString())
+                .setIdempotencyKey(item.idempotencyKey())
                 .setQueue(item.queue().toString())
                 .setStateValue(item.state().code())
                 .setDeliveries(item.deliveries())

@@ -66,14 +66,15 @@ class ItemCallsTest {
         assertThat(answer("PushItems" + JOBS + "items: 'mail' attributes { key: 'to' value: 'ann' }"))
                 .isEqualTo("ids: '1-1'");
         assertThat(answer("TakeItems queues { id: 1 } worker: 'w1'"))
-                .isEqualTo("items { lease: '1-1-1' item { id: '1-1' queue: 'jobs' state: LEASED deliveries: 1"
-                        + " holder { worker: 'w1' } attributes { key: 'to' value: 'ann' } length: 4 item: 'mail' } }");
+                .isEqualTo(
+                        "items { lease: '1-1-1' item { id: '1-1' queue: 'jobs' state: LEASED deliveries: 1"
+                                + " holder { worker: 'w1' } attributes { key: 'to' value: 'ann' } length: 4 item: 'mail' idempotency_key: '1-1@0' } }");
         assertThat(answer("GiveBack lease: '1-1-1' how: REJECT reason: 'no address'"))
                 .isEqualTo("given_back { dead_letters: 'jobs.dead' }");
         assertThat(answer("ListItems" + JOBS + "state: DEAD match: 'address' body_bytes: 2"))
                 .startsWith("items { id: '1-1' queue: 'jobs.dead' state: DEAD")
                 .contains("failure { reason: 'no address' worker { worker: 'w1' } queue: 'jobs' deliveries: 1 }")
-                .endsWith("length: 4 item: 'ma' }");
+                .endsWith("length: 4 item: 'ma' idempotency_key: '1-1@0' }");
         assertThat(answer("RetryItems" + JOBS + "ids: '1-1'")).isEqualTo("states: DEAD");
         assertThat(answer("ListItems" + JOBS + "id: '1-1'")).contains("state: READY", "item: 'mail'");
     }
@@ -238,7 +239,7 @@ class ItemCallsTest {
         answer("PushItems" + JOBS + "items: 'a' items: 'b' group: 'ann'");
 
         assertThat(answer("TakeItems queues { id: 1 } count: 9"))
-                .endsWith("item: 'a' group: 'ann' } }")
+                .endsWith("item: 'a' group: 'ann' idempotency_key: '1-1@0' } }")
                 .doesNotContain("item: 'b'");
         assertThat(answer("TakeItems queues { id: 1 }"))
                 .startsWith("QUEUE_EMPTY")

@@ -18,7 +18,8 @@ public final class ItemColumns {
         return upToFailure(format)
                 .column(Column.onlyData("batch"), QueuedItem::batch)
                 .column(Column.onlyData("doneAt"), QueuedItem::doneAt)
-                .column(Column.onlyData("result"), QueuedItem::result);
+                .column(Column.onlyData("result"), QueuedItem::result)
+                .column(Column.onlyJson("idempotencyKey"), QueuedItem::idempotencyKey);
     }
 
     private static Table<QueuedItem> upToFailure(Format format) {

@@ -105,7 +105,8 @@ final class QueueTake extends ShellCommand implements DashedWords {
                 grouped ? Column.notPlain("group") : Column.onlyData("group"),
                 records.stream().anyMatch(each -> each.item().batch().isPresent())
                         ? Column.notPlain("batch")
-                        : Column.onlyData("batch"));
+                        : Column.onlyData("batch"),
+                Column.onlyJson("idempotencyKey"));
         return operations.print(done, Result.rows("items", columns, rows, done.position(), done.requestId()));
     }
 
@@ -118,7 +119,8 @@ final class QueueTake extends ShellCommand implements DashedWords {
                 item.id(),
                 ItemColumns.attributes(item.attributes()),
                 item.group(),
-                item.batch());
+                item.batch(),
+                item.idempotencyKey());
     }
 
     private static List<Cell> row(LeasedItem item) {
@@ -128,6 +130,7 @@ final class QueueTake extends ShellCommand implements DashedWords {
                 item.item(),
                 Cell.ABSENT,
                 ItemColumns.attributes(Attributes.NONE),
+                Cell.ABSENT,
                 Cell.ABSENT,
                 Cell.ABSENT);
     }

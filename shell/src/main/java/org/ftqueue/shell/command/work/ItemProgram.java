@@ -88,7 +88,13 @@ record ItemProgram(
             throw new WorkerFaultException(UNREAD).intermittent();
         }
         Map<String, String> variables = ItemVariables.of(
-                item.id(), item.deliveries(), labels.of(item), item.group(), item.batch(), item.attributes());
+                item.id(),
+                item.idempotencyKey(),
+                item.deliveries(),
+                labels.of(item),
+                item.group(),
+                item.batch(),
+                item.attributes());
         ProgramRun run = program.start(item.bytes(), variables);
         report.started(item);
         return run;

@@ -32,6 +32,7 @@ final class ItemVariables {
      */
     static Map<String, String> of(
             ItemId id,
+            String idempotencyKey,
             int deliveries,
             Optional<Label> queue,
             Optional<Label> group,
@@ -39,6 +40,7 @@ final class ItemVariables {
             Map<String, String> attributes) {
         Map<String, String> variables = new TreeMap<>();
         variables.put("FTQ_ITEM", id.toString());
+        variables.put("FTQ_IDEMPOTENCY_KEY", idempotencyKey);
         variables.put("FTQ_DELIVERY", Integer.toString(deliveries));
         queue.ifPresent(label -> variables.put(QUEUE, withoutNul(label.toString())));
         group.ifPresent(name -> variables.put(GROUP, withoutNul(name.toString())));

@@ -48,6 +48,7 @@ import picocli.CommandLine.Spec;
             "Ctrl-C lets running programs finish; a second one or --grace ends them, and their items go back.",
             "What a program leaves running when it ends is ended, too. A program gets FTQ_ITEM (the item's id),",
             "FTQ_DELIVERY, FTQ_QUEUE, FTQ_GROUP and FTQ_BATCH if it has them, and FTQ_ATTR_NAME per attribute.",
+            "FTQ_IDEMPOTENCY_KEY recognises a job that runs again; ids repeat in a new cluster.",
             "FTQ_DELIVERY counts from 1 and, unlike 'ftq queue take', leaves out uncounted deliveries.",
             "",
             "Exit code 1 if items failed until --count or --until-empty ended it, 5 if it may not take items,",

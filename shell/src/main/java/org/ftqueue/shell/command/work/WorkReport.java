@@ -272,7 +272,8 @@ final class WorkReport implements WorkListener, AutoCloseable {
                 Field.onlyData("id", item.id()),
                 Field.onlyData("queue", labels.of(item)),
                 Field.onlyData("counted", end.counted()),
-                Field.onlyData("deadLetters", end.deadLetters()));
+                Field.onlyData("deadLetters", end.deadLetters()),
+                Field.onlyJson("idempotencyKey", item.idempotencyKey()));
         say(out, titled ? () -> output.printNext(row) : () -> output.print(row));
         titled = true;
     }

@@ -14,6 +14,7 @@ class ItemVariablesTest {
     private static Map<String, String> of(Map<String, String> attributes) {
         return ItemVariables.of(
                 new ItemId(3, 7, 0),
+                "3-7@5",
                 2,
                 Optional.of(Label.of("a\0b")),
                 Optional.of(Label.of("$g\0")),
@@ -27,6 +28,8 @@ class ItemVariablesTest {
                 .isEqualTo(Map.of(
                         "FTQ_ITEM",
                         "3-7",
+                        "FTQ_IDEMPOTENCY_KEY",
+                        "3-7@5",
                         "FTQ_DELIVERY",
                         "2",
                         "FTQ_GROUP",
@@ -44,8 +47,14 @@ class ItemVariablesTest {
     @Test
     void anItemWithoutAGroupInheritsNone() {
         assertThat(ItemVariables.of(
-                        new ItemId(3, 7, 0), 1, Optional.empty(), Optional.empty(), Optional.empty(), Map.of()))
-                .containsOnlyKeys("FTQ_ITEM", "FTQ_DELIVERY");
+                        new ItemId(3, 7, 0),
+                        "3-7@5",
+                        1,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Map.of()))
+                .containsOnlyKeys("FTQ_ITEM", "FTQ_IDEMPOTENCY_KEY", "FTQ_DELIVERY");
         assertThat(ItemVariables.isOfAnItem("FTQ_GROUP")).isTrue();
         assertThat(ItemVariables.isOfAnItem("FTQ_BATCH")).isTrue();
     }
