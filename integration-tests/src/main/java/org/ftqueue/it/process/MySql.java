@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import javax.sql.DataSource;
 import org.mariadb.jdbc.MariaDbDataSource;
 
@@ -20,20 +22,35 @@ public final class MySql implements DatabaseServer {
 
     private final Path directory = Files.createTempDirectory("ftq-mysql");
     private final int port = FreePorts.take(1).remove();
+    private List<String> options;
     private Process server;
 
-    /** Returns when the server accepts connections. */
-    public MySql() throws IOException {
+    /** Returns when the server accepts connections. The options are those of its command line. */
+    public MySql(String... options) throws IOException {
+        this.options = List.of(options);
         server = start();
+    }
+
+    /** As {@link #killAndRestart}, with other options. */
+    public void restartWith(String... changed) throws IOException {
+        options = List.of(changed);
+        killAndRestart();
+    }
+
+    public int port() {
+        return port;
+    }
+
+    public Path socket() {
+        return directory.resolve("socket");
     }
 
     private Process start() throws IOException {
         Path log = directory.resolve("log");
-        Process started = new ProcessBuilder(
-                        SCRIPT.toString(),
-                        directory.toString(),
-                        String.valueOf(port),
-                        System.getProperty("ftq.mysqld", ""))
+        List<String> command = new ArrayList<>(List.of(
+                SCRIPT.toString(), directory.toString(), String.valueOf(port), System.getProperty("ftq.mysqld", "")));
+        command.addAll(options);
+        Process started = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,6 +50,61 @@ public final class Postgres implements DatabaseServer {
                 "--no-sync");
     }
 
+    /** Starts a standby, and returns when each commit of this server waits for it. After a promotion it needs no standby itself. */
+    public Postgres newSynchronousStandby() throws IOException, SQLException {
+        Postgres standby = newStandby();
+        configure("synchronous_standby_names = '*'");
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> number("SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'sync'") == 1);
+        return standby;
+    }
+
+    /** Adds lines to {@code postgresql.conf}, which the server reads soon after. */
+    public void configure(String... lines) throws IOException, SQLException {
+        Files.write(directory.resolve("data/postgresql.conf"), List.of(lines), StandardOpenOption.APPEND);
+        number("SELECT pg_reload_conf()::int");
+    }
+
+    /** Cancels the commits that now wait for a standby, and returns their number. Their clients get success and a warning. */
+    public long cancelWaitsForStandby() throws SQLException {
+        return number("SELECT count(pg_cancel_backend(pid)) FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
+    }
+
+    /** Makes this standby a primary, and returns when it accepts writes. */
+    public void promote() throws SQLException {
+        if (number("SELECT pg_promote(true, 120)::int") != 1) {
+            throw new SQLException("the standby was not promoted; see " + directory.resolve("log"));
+        }
+    }
+
+    /** Ends the server at once, as a crash does, and keeps its files. */
+    public void stop() {
+        if (server.isAlive()) {
+            signal("-QUIT");
+        }
+        server.onExit().join();
+    }
+
+    /** Stops the server if it runs, and returns when it accepts connections again. */
+    public void restart() throws IOException {
+        stop();
+        server = start();
+    }
+
+    public int port() {
+        return port;
+    }
+
+    /** Returns the directory of the server's Unix socket, which the server's user can read. */
+    public Path directory() {
+        return directory;
+    }
+
+    /** Returns a JDBC URL that leads to whichever of the two servers is the primary. */
+    public String urlWith(Postgres standby) {
+        return url().replace("/postgres?", ",127.0.0.1:" + standby.port + "/postgres?") + "&targetServerType=primary";
+    }
+
     private static Path programs() throws IOException {
         try (Stream<Path> versions = Files.isDirectory(VERSIONS) ? Files.list(VERSIONS) : Stream.empty()) {
             return versions.map(version -> version.resolve("bin"))
@@ -60,11 +116,16 @@ public final class Postgres implements DatabaseServer {
     }
 
     /** The server refuses to run as root. It ends with the thread that started it, also if this JVM is killed. */
-    private String[] command(String program, String... arguments) {
+    static List<String> launcher() {
         List<String> command = new ArrayList<>(List.of("setpriv", "--pdeathsig=QUIT"));
         if (ROOT) {
             command.addAll(List.of("--reuid=postgres", "--regid=postgres", "--clear-groups"));
         }
+        return command;
+    }
+
+    private String[] command(String program, String... arguments) {
+        List<String> command = launcher();
         command.addAll(List.of(
                 programs.resolve(program).toString(),
                 "-D",
@@ -76,7 +137,7 @@ public final class Postgres implements DatabaseServer {
     private Process start() throws IOException {
         Path log = directory.resolve("log");
         Process started = new ProcessBuilder(
-                        command("postgres", "-h", "127.0.0.1", "-p", String.valueOf(port), "-k", ""))
+                        command("postgres", "-h", "127.0.0.1", "-p", String.valueOf(port), "-k", directory.toString()))
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
@@ -126,10 +187,7 @@ public final class Postgres implements DatabaseServer {
 
     @Override
     public void close() {
-        if (server.isAlive()) {
-            signal("-QUIT");
-        }
-        server.onExit().join();
+        stop();
         FileTree.delete(directory);
     }
 }
