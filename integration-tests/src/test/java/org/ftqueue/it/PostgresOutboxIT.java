@@ -16,6 +16,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.ftqueue.api.Label;
+import org.ftqueue.it.process.PgBouncer;
 import org.ftqueue.it.process.Postgres;
 import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.OutboxRelay;
@@ -190,6 +191,24 @@ class PostgresOutboxIT extends ServerOutboxCases {
             flush.get();
             assertThat(ftq.texts("jobs")).containsExactly("a");
             execute(strict, "DO $$ BEGIN ASSERT current_setting('transaction_isolation') = 'serializable'; END $$");
+        }
+    }
+
+    @Test
+    void aRelayWorksBehindPgBouncerWithAPoolOfDefaultSettings() throws Exception {
+        try (InMemoryFtq ftq = new InMemoryFtq();
+                PgBouncer pooler = new PgBouncer(postgres);
+                HikariDataSource own = new HikariDataSource()) {
+            own.setJdbcUrl(pooler.url());
+            own.setMaximumPoolSize(1);
+            ftq.create("jobs");
+            OutboxRelay relay = new OutboxRelay(own, ftq.client());
+            // The driver names a statement from its fifth use on.
+            for (int row = 0; row < 20; row++) {
+                execute(pool, "INSERT INTO ftq_outbox (queue, body) VALUES ('jobs', '" + row + "')");
+                relay.flush();
+            }
+            assertThat(ftq.texts("jobs")).hasSize(20).doesNotHaveDuplicates();
         }
     }
 

@@ -146,10 +146,12 @@ final class OutboxTable {
                 + dialect().onPrimary();
         Statements.Reader<Identity> reader = row -> new Identity(Label.of(row.getString(1)), row.getBoolean(2));
         List<Identity> found = statements.query(sql, reader);
-        if (!found.equals(durableIdentity) && dialect() == Dialect.MYSQL) {
+        if (!found.equals(durableIdentity)) {
             found = statements.queryDurable(sql, reader);
             durableIdentity = found;
-            warnOfLostCommits();
+            if (dialect() == Dialect.MYSQL) {
+                warnOfLostCommits();
+            }
         }
         return found;
     }
@@ -330,22 +332,18 @@ final class OutboxTable {
         if (keys.isEmpty()) {
             return;
         }
+        // On MySQL a scan, which the optimizer prefers for most of a table, would wait for each open transaction.
+        String sql = dialect() == Dialect.MYSQL
+                ? "DELETE o FROM ftq_outbox o FORCE INDEX (PRIMARY) WHERE " + among(keys)
+                : "DELETE FROM ftq_outbox WHERE id = ANY (?) AND token = ANY (?) AND "
+                        + dialect().durably();
         Long[] ids = keys.stream().map(RowKey::id).toArray(Long[]::new);
         Long[] tokens = keys.stream().map(RowKey::token).toArray(Long[]::new);
-        if (dialect() != Dialect.MYSQL) {
-            statements.update(
-                    "DELETE FROM ftq_outbox WHERE id = ANY (?) AND token = ANY (?) AND "
-                            + dialect().durably(),
-                    ids,
-                    tokens);
-            return;
-        }
-        // A scan, which the optimizer prefers for most of a table, would wait for every row of an open transaction.
-        String sql = "DELETE o FROM ftq_outbox o FORCE INDEX (PRIMARY) WHERE " + among(keys);
+        Object[] parameters = dialect() == Dialect.MYSQL ? new Object[0] : new Object[] {ids, tokens};
         if (keys.equals(durablyDeleted)) {
-            statements.update(sql);
+            statements.update(sql, parameters);
         } else {
-            statements.updateDurably(sql);
+            statements.updateDurably(sql, parameters);
             durablyDeleted = keys;
         }
     }

@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
+import java.sql.SQLTransientException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,13 @@ final class Statements {
 
     /** The states of PostgreSQL, of MySQL, and of H2 with and without other tables. */
     private static final Set<String> NO_SUCH_TABLE = Set.of("42P01", "42S02", "42S04");
+
+    /** Tells one run of a PostgreSQL server from any other. */
+    private static final String SERVER = "CAST(EXTRACT(EPOCH FROM pg_postmaster_start_time()) AS TEXT)";
+
+    /** A further statement for the same transaction. It returns {@link #SERVER} if commits wait for a standby, and else no row. */
+    private static final String WATCH_STANDBY = ";/*NO LOAD BALANCE*/SELECT " + SERVER + ", " + PgJdbc.SHOW_WARNINGS
+            + " WHERE current_setting('synchronous_standby_names') <> ''";
 
     private final DataSource database;
     private volatile @Nullable Dialect dialect;
@@ -60,12 +68,16 @@ final class Statements {
         connected(connection -> run(connection, timeoutSeconds, sql, row -> true));
     }
 
-    /** As {@link #update}. When it returns, a crash cannot undo the commits of others that left the statement nothing to do. */
+    /**
+     * As {@link #update}. When it returns, neither a crash nor the promotion of a synchronous standby can undo its commit, or the commits
+     * of others that left it nothing to do.
+     */
     void updateDurably(String sql, Object... parameters) throws SQLException {
         connected(connection -> {
+            Answer<Boolean> answer = run(connection, TIMEOUT_SECONDS, watched(sql), row -> true, parameters);
             // A commit that changes a row flushes all earlier ones.
-            if (run(connection, TIMEOUT_SECONDS, sql, row -> true, parameters).changed() == 0) {
-                flushLog(connection);
+            if (answer.changed() == 0) {
+                flushLog(connection, answer);
             }
             return true;
         });
@@ -76,29 +88,49 @@ final class Statements {
                 .rows();
     }
 
-    /** As {@link #query}. When it returns, a crash cannot undo the commits of these rows. */
+    /** As {@link #query}. When it returns, the commits of these rows are as durable as that of {@link #updateDurably}. */
     <T> List<T> queryDurable(String sql, Reader<T> reader, Object... parameters) throws SQLException {
         return connected(connection -> {
-            List<T> rows =
-                    run(connection, TIMEOUT_SECONDS, sql, reader, parameters).rows();
-            if (!rows.isEmpty()) {
-                flushLog(connection);
+            Answer<T> answer = run(connection, TIMEOUT_SECONDS, watched(sql), reader, parameters);
+            if (!answer.rows().isEmpty()) {
+                flushLog(connection, answer);
             }
-            return rows;
+            return answer.rows();
         });
     }
 
+    private String watched(String sql) throws SQLException {
+        return dialect() == Dialect.POSTGRESQL ? sql + WATCH_STANDBY : sql;
+    }
+
     /**
-     * InnoDB shows a commit to others before its redo log is on disk. A later commit flushes the log up to itself. It uses the same
-     * connection, so no restart of the server lies between the two.
+     * Makes the commits that a statement has seen durable, by a later commit on the same server. InnoDB shows a commit before its redo log
+     * is on disk. PostgreSQL shows one that its standby lacks, after a cancelled wait or a restart.
      */
-    private void flushLog(Connection connection) throws SQLException {
+    private void flushLog(Connection connection, Answer<?> seen) throws SQLException {
         if (dialect() == Dialect.MYSQL) {
             run(connection, TIMEOUT_SECONDS, "UPDATE ftq_outbox_identity SET flushes = flushes + 1", row -> true);
+        } else if (seen.replicatedServer() != null) {
+            // A connection to a pooler outlasts a failover.
+            String sql = "UPDATE ftq_outbox_identity SET place = place WHERE " + SERVER + " = ? AND "
+                    + dialect().durably();
+            if (run(connection, TIMEOUT_SECONDS, watched(sql), row -> true, seen.replicatedServer())
+                            .changed()
+                    == 0) {
+                throw new SQLTransientException(
+                        "the database's server has changed, or ftq_outbox_identity was emptied");
+            }
         }
     }
 
-    private record Answer<T>(List<T> rows, int changed) {}
+    /**
+     * The results of a statement.
+     *
+     * @param changed the number of rows; -1 for a query
+     * @param replicatedServer the result of {@link #WATCH_STANDBY}; null without it
+     */
+    private record Answer<T>(
+            List<T> rows, int changed, @Nullable String replicatedServer) {}
 
     private <T> Answer<T> run(
             Connection connection, int timeoutSeconds, String sql, Reader<T> reader, Object... parameters)
@@ -118,21 +150,33 @@ final class Statements {
                     statement.setObject(i + 1, parameters[i]);
                 }
             }
-            List<T> found = new ArrayList<>();
-            boolean hasRows = statement.execute();
+            boolean hasRows = dialect() == Dialect.POSTGRESQL ? executeOnPostgres(statement) : statement.execute();
             int changed = statement.getUpdateCount();
-            if (hasRows || statement.getMoreResults()) {
-                try (ResultSet rows = statement.getResultSet()) {
-                    while (rows.next()) {
-                        found.add(reader.read(rows));
-                    }
-                }
-            }
-            return new Answer<>(found, changed);
+            List<T> found = hasRows ? rows(statement, reader) : List.of();
+            List<String> server = statement.getMoreResults() ? rows(statement, row -> row.getString(1)) : List.of();
+            return new Answer<>(found, changed, server.isEmpty() ? null : server.get(0));
         } catch (SQLException e) {
             forgetIsolation(connection, e);
             throw e;
         }
+    }
+
+    /** Skips the result of the SET that {@link Dialect#ofRelay} has added, and returns whether the next has rows. */
+    private static boolean executeOnPostgres(PreparedStatement statement) throws SQLException {
+        PgJdbc.withoutServerName(statement);
+        statement.execute();
+        PgJdbc.requireReplicated(statement.getWarnings());
+        return statement.getMoreResults();
+    }
+
+    private static <T> List<T> rows(Statement statement, Reader<T> reader) throws SQLException {
+        List<T> found = new ArrayList<>();
+        try (ResultSet rows = statement.getResultSet()) {
+            while (rows.next()) {
+                found.add(reader.read(rows));
+            }
+        }
+        return found;
     }
 
     /** A statement that fails before its transaction begins would leave the level to the pool's next user. */

@@ -1,0 +1,77 @@
+package org.ftqueue.outbox;
+
+import java.lang.reflect.Method;
+import java.sql.SQLException;
+import java.sql.SQLTransientException;
+import java.sql.SQLWarning;
+import java.sql.Statement;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Uses features of PostgreSQL's driver that JDBC lacks. The driver is the application's, so this takes reflection. Thread-safe. */
+final class PgJdbc {
+    /** An expression after which this transaction's warnings reach the client, whatever the session has set. */
+    static final String SHOW_WARNINGS = "set_config('client_min_messages', 'warning', true)";
+
+    private static final String COMPLETION_UNKNOWN = "40003";
+
+    /** The driver's method, as the loader of a statement's class sees it. */
+    private static final ClassValue<Optional<Method>> SET_PREPARE_THRESHOLD = new ClassValue<>() {
+        @Override
+        protected Optional<Method> computeValue(Class<?> statement) {
+            try {
+                return Optional.of(Class.forName("org.postgresql.PGStatement", false, statement.getClassLoader())
+                        .getMethod("setPrepareThreshold", int.class));
+            } catch (ReflectiveOperationException anotherDriver) {
+                return Optional.empty();
+            }
+        }
+    };
+
+    private PgJdbc() {}
+
+    /**
+     * Keeps the driver from preparing this statement under a name. Behind PgBouncer the next transaction runs in another session, where
+     * that name is unknown or means another statement. Does nothing with other drivers.
+     */
+    static void withoutServerName(Statement statement) throws SQLException {
+        Method method = SET_PREPARE_THRESHOLD
+                .get(statement.unwrap(Statement.class).getClass())
+                .orElse(null);
+        if (method != null && statement.isWrapperFor(method.getDeclaringClass())) {
+            try {
+                method.invoke(statement.unwrap(method.getDeclaringClass()), 0);
+            } catch (ReflectiveOperationException e) {
+                throw new SQLException("the driver refuses prepareThreshold=0", e);
+            }
+        }
+    }
+
+    /**
+     * Throws if a commit's wait for the synchronous standby was cancelled. PostgreSQL reports that as success with a warning.
+     *
+     * @param warnings of the statement or connection that has committed; null for none
+     */
+    static void requireReplicated(@Nullable SQLWarning warnings) throws SQLException {
+        for (SQLWarning warning = warnings; warning != null; warning = warning.getNextWarning()) {
+            if (isOfCancelledWait(warning)) {
+                throw new SQLTransientException(
+                        "the synchronous standby has not confirmed a commit; check pg_stat_replication on the primary",
+                        COMPLETION_UNKNOWN,
+                        warning);
+            }
+        }
+    }
+
+    /** The warning has no SQLSTATE of its own, and its text is translated. It names the server's function, though. */
+    private static boolean isOfCancelledWait(SQLWarning warning) {
+        try {
+            Object fields =
+                    warning.getClass().getMethod("getServerErrorMessage").invoke(warning);
+            return "SyncRepWaitForLSN"
+                    .equals(fields.getClass().getMethod("getRoutine").invoke(fields));
+        } catch (ReflectiveOperationException anotherDriver) {
+            return String.valueOf(warning.getMessage()).contains("wait for synchronous replication");
+        }
+    }
+}
