@@ -31,7 +31,7 @@ final class CreateTablesCommand extends ShellCommand {
     @Override
     protected ExitCode run(Invocation shell) throws IOException {
         DatabaseUrl url = options.url(shell.environment().variables());
-        try (Database database = new Database(url, shell.environment().home())) {
+        try (Database database = Database.of(url, shell)) {
             Outbox.createTables(database);
             Outbox.addReadableColumns(database);
         } catch (SQLException e) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.net.SocketException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.DirectoryStream;
@@ -16,12 +17,16 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.render.ErrorLines;
 import org.jspecify.annotations.Nullable;
 
 /** Connections to one database, with a driver from {@code lib/jdbc}. It keeps one for each thread that needs one. Thread-safe. */
@@ -31,6 +36,7 @@ final class Database implements DataSource, AutoCloseable {
 
     private final DatabaseUrl url;
     private final Driver driver;
+    private final DriverSettings settings;
     private final Queue<Kept> idle = new ConcurrentLinkedQueue<>();
     private volatile boolean closed;
 
@@ -40,10 +46,35 @@ final class Database implements DataSource, AutoCloseable {
      * Loads the driver, and does not connect yet.
      *
      * @param home of the distribution; if it is empty, the driver is on the class path
+     * @throws Failure if a key of the URL cannot be obeyed
      */
     Database(DatabaseUrl url, Optional<Path> home) throws IOException {
         this.url = url;
         this.driver = driver(url.isPostgres() ? "org.postgresql.Driver" : "org.mariadb.jdbc.Driver", home);
+        this.settings = new DriverSettings(url, keysOf(driver, url));
+        url.socket().ifPresent(UnixSockets::leadTo);
+    }
+
+    /** As the constructor, and prints a warning for each unknown key of the URL. */
+    static Database of(DatabaseUrl url, Invocation shell) throws IOException {
+        Database database = new Database(url, shell.environment().home());
+        ErrorLines errors = new ErrorLines(shell.environment().err());
+        database.settings().warnings().forEach(warning -> errors.remark("warning: " + warning));
+        return database;
+    }
+
+    DriverSettings settings() {
+        return settings;
+    }
+
+    private static List<String> keysOf(Driver driver, DatabaseUrl url) {
+        try {
+            return Stream.of(driver.getPropertyInfo(url.jdbc(), new Properties()))
+                    .map(property -> property.name)
+                    .toList();
+        } catch (SQLException e) {
+            throw Failure.usage("the driver does not accept " + url + ": " + RelayLog.line(e.getMessage()));
+        }
     }
 
     private static Driver driver(String name, Optional<Path> home) throws IOException {
@@ -86,7 +117,25 @@ final class Database implements DataSource, AutoCloseable {
     }
 
     private Connection connect() throws SQLException {
-        Connection connection = driver.connect(url.jdbc(), url.properties());
+        try {
+            return connect(settings.properties());
+        } catch (SQLException e) {
+            if (String.valueOf(e.getMessage()).contains("ssl not enabled in the server")) {
+                return connect(settings.withoutTls().orElseThrow(() -> e));
+            }
+            Throwable cause = e;
+            while (cause.getCause() != null) {
+                cause = cause.getCause();
+            }
+            // The drivers' own words for this name a host and a port.
+            throw url.socket().isPresent() && cause instanceof SocketException
+                    ? new SQLException(cause.getMessage(), e.getSQLState(), e)
+                    : e;
+        }
+    }
+
+    private Connection connect(Properties properties) throws SQLException {
+        Connection connection = driver.connect(url.jdbc(), properties);
         if (connection == null) {
             throw new SQLException("the driver does not accept this URL");
         }

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.ftqueue.shell.environment.Failure;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,19 @@ final class DatabaseOptions {
     private static final String URL = "FTQ_DATABASE_URL";
     private static final String PASSWORD = "FTQ_DATABASE_PASSWORD";
     private static final int MAX_FILE_BYTES = 16 << 10;
+
+    /** Keys that libpq also reads from the environment, after {@code PG}. */
+    private static final List<String> LIBPQ_SECURITY = List.of(
+            "SSLMODE",
+            "SSLROOTCERT",
+            "SSLCERT",
+            "SSLKEY",
+            "SSLCRL",
+            "SSLCRLDIR",
+            "SSLMINPROTOCOLVERSION",
+            "CHANNELBINDING",
+            "REQUIREAUTH",
+            "GSSENCMODE");
 
     @Option(
             names = "--database",
@@ -33,9 +47,13 @@ final class DatabaseOptions {
 
     /** Throws a {@link Failure} that does not quote the URL. */
     DatabaseUrl url(Map<String, String> variables) throws IOException {
-        DatabaseUrl given = given(variables);
-        String password = variables.getOrDefault(PASSWORD, "");
-        return password.isEmpty() ? given : given.withDefaultPassword(password);
+        DatabaseUrl given = given(variables).withDefault("password", PASSWORD, variables);
+        if (given.isPostgres() && given.socket().isEmpty()) {
+            for (String key : LIBPQ_SECURITY) {
+                given = given.withDefault(key, "PG" + key, variables);
+            }
+        }
+        return given;
     }
 
     private DatabaseUrl given(Map<String, String> variables) throws IOException {
@@ -43,7 +61,7 @@ final class DatabaseOptions {
             throw Failure.usage("--database and --database-file exclude each other; give one");
         }
         if (url != null) {
-            DatabaseUrl parsed = parse(url, "--database");
+            DatabaseUrl parsed = parse(url, "--database", variables);
             if (parsed.hasPassword()) {
                 throw Failure.usage(
                         "--database has a password, which the process list shows to every user; put the URL into " + URL
@@ -58,27 +76,21 @@ final class DatabaseOptions {
                 if (bytes.length > MAX_FILE_BYTES) {
                     throw Failure.configuration(file + " is too long for a URL; it must have only that line");
                 }
-                return parse(new String(bytes, StandardCharsets.UTF_8), file.toString());
+                return parse(new String(bytes, StandardCharsets.UTF_8), file.toString(), variables);
             }
         }
         String variable = variables.getOrDefault(URL, "");
         if (variable.isEmpty()) {
             throw Failure.usage("no database is named; set " + URL + ", or give --database or --database-file");
         }
-        return parse(variable, URL);
+        return parse(variable, URL, variables);
     }
 
-    private static DatabaseUrl parse(String text, String source) {
-        DatabaseUrl parsed = DatabaseUrl.parse(text.replace("\uFEFF", "").strip())
+    private static DatabaseUrl parse(String text, String source, Map<String, String> variables) {
+        return DatabaseUrl.parse(text.replace("\uFEFF", "").strip(), variables)
                 .orElseThrow(
                         () -> Failure.usage(
                                 source + " has no valid database URL; write USER:PASSWORD@HOST:PORT/NAME after"
                                         + " postgresql://, mysql:// or mariadb://, and percent-encode % / ? # & and spaces in a password"));
-        if (!parsed.acceptsPrimary()) {
-            throw Failure.usage(
-                    source + " has a target_session_attrs that does not choose the primary, which the outbox needs;"
-                            + " write read-write, or leave it out");
-        }
-        return parsed;
     }
 }

@@ -2,113 +2,182 @@ package org.ftqueue.shell.command.outbox;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.ftqueue.shell.command.outbox.UrlKeys.UrlKey;
 
 /**
- * A database's URL, taken apart. Drivers quote their URL in errors, so they get user, password and parameters only as properties.
+ * A database's URL, taken apart. Drivers quote their URL in errors, so they get user, password and other keys only as properties.
  *
- * @param address hosts, ports and the database's name
+ * @param scheme {@code postgresql}, {@code mysql} or {@code mariadb}
+ * @param hosts with their ports, separated by commas; or the absolute path of a Unix socket
+ * @param name of the database, percent-encoded; on PostgreSQL it is empty for that of the user
+ * @param keys user, password and the keys of the query, except those that are part of the address
  */
-record DatabaseUrl(String scheme, String address, Map<String, String> parameters) {
-    private static final String HOST = "(?:[\\w.-]+|\\[[\\p{XDigit}:.]+])(?::\\d{1,5})?";
+record DatabaseUrl(String scheme, String hosts, String name, List<UrlKey> keys) {
+    private static final int MOST_HOSTS = 16;
+    private static final Pattern HOST =
+            Pattern.compile("(?<host>[\\w.-]*|\\[[\\p{XDigit}:.]+]|/\\P{Cntrl}*?)(?::(?<port>\\d{0,5}))?");
+    private static final String NAME = "[^\\s/?#@;:&=]*";
 
     /** Strict, so that a password with a stray character fails to match, and is not taken for a part that gets printed. */
-    private static final Pattern URL = Pattern.compile("(?:jdbc:)?(?<scheme>postgres(?:ql)?|mysql|mariadb)://"
-            + "(?:(?<user>[^\\s/?#:]*)(?::(?<password>[^\\s/?#]*))?@)?"
-            + "(?<address>" + HOST + "(?:," + HOST + "){0,15}/[^\\s/?#@;:&=]+)"
-            + "(?:\\?(?<query>[^\\s#]*))?");
+    private static final Pattern URL = Pattern.compile("(?i)(?:jdbc:)?"
+            + "(?:(?<postgres>postgres(?:ql)?|postgis|pgsql|psql|timescale(?:gis)?)"
+            + "|mysql(?:2|gis|-connector)?|trilogy|(?<mariadb>mariadb))(?:\\+\\w+)?://"
+            + "(?:(?<user>[^\\s/?#:]*)(?::(?<password>[^\\p{Cntrl}/?#]*))?@)?"
+            + "(?<hosts>[^\\s/?#@]*)(?:/(?<name>" + NAME + "))?(?:\\?(?<query>[^\\s#]*))?");
 
-    private static final Pattern PARAMETER = Pattern.compile("[A-Za-z][\\w.-]*=[^@]*|(?:user|\\w*[pP]assword)=.*");
-
-    /** The parameter with which libpq chooses among hosts. pgJDBC would ignore it. */
-    private static final String SESSION_ATTRIBUTES = "target_session_attrs";
+    private static final Pattern KEY = Pattern.compile("[A-Za-z][\\w.\\[\\]-]{0,99}=[^@]*|(?:user|\\w*[pP]assword)=.*");
 
     DatabaseUrl {
-        parameters = Map.copyOf(parameters);
+        keys = List.copyOf(keys);
     }
 
-    /** Reads the form of libpq and of most frameworks, also after {@code jdbc:}. Returns nothing if the text is malformed. */
-    static Optional<DatabaseUrl> parse(String text) {
+    /**
+     * Reads the forms of libpq, Django, SQLAlchemy, Rails, Prisma and JDBC. Returns nothing if the text is malformed.
+     *
+     * @param variables the environment, whose PGHOST and PGPORT complete a PostgreSQL URL without a host
+     */
+    static Optional<DatabaseUrl> parse(String text, Map<String, String> variables) {
         Matcher url = URL.matcher(text);
-        if (!url.matches()) {
-            return Optional.empty();
-        }
-        Map<String, String> parameters = new HashMap<>();
-        Optional.ofNullable(url.group("user")).ifPresent(user -> parameters.put("user", user));
-        Optional.ofNullable(url.group("password")).ifPresent(password -> parameters.put("password", password));
-        String query = url.group("query");
-        for (String parameter : query == null || query.isEmpty() ? new String[0] : query.split("&", -1)) {
-            if (!PARAMETER.matcher(parameter).matches()) {
-                return Optional.empty();
-            }
-            int equals = parameter.indexOf('=');
-            parameters.put(parameter.substring(0, equals), parameter.substring(equals + 1));
-        }
         try {
-            parameters.replaceAll(
-                    (name, value) -> URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8));
-        } catch (IllegalArgumentException quotesTheText) {
+            return url.matches() ? Optional.of(of(url, variables)) : Optional.empty();
+        } catch (IllegalArgumentException mayQuoteTheText) {
             return Optional.empty();
         }
-        parameters.values().removeIf(String::isEmpty);
-        String scheme = url.group("scheme");
-        return Optional.of(
-                new DatabaseUrl(scheme.equals("postgres") ? "postgresql" : scheme, url.group("address"), parameters));
+    }
+
+    private static DatabaseUrl of(Matcher url, Map<String, String> variables) {
+        boolean postgres = url.group("postgres") != null;
+        UrlKeys keys = new UrlKeys(keys(url));
+        String name = keys.takeValue("dbname", "database").orElse(part(url, "name"));
+        require(name.matches(NAME) && (postgres || !decode(name).isEmpty()));
+
+        List<String> named = keys.take("host", "socket", "unixsocket", "localsocket").stream()
+                .map(UrlKey::value)
+                .toList();
+        String hosts = named.isEmpty() ? decode(part(url, "hosts")) : String.join(",", named);
+        String ports = keys.takeValue("port")
+                .orElse(named.isEmpty() ? "" : part(url, "hosts").replaceFirst(".*?(?::(\\d+))?$", "$1"));
+        if (postgres && hosts.isEmpty()) {
+            hosts = variables.getOrDefault("PGHOST", "");
+            ports = ports.isEmpty() ? variables.getOrDefault("PGPORT", "") : ports;
+        }
+        String scheme = postgres ? "postgresql" : url.group("mariadb") != null ? "mariadb" : "mysql";
+        return new DatabaseUrl(scheme, addresses(postgres, hosts, ports), name, keys.left());
+    }
+
+    private static List<UrlKey> keys(Matcher url) {
+        List<UrlKey> keys = new ArrayList<>();
+        keys.add(new UrlKey("user", decode(part(url, "user"))));
+        keys.add(new UrlKey("password", decode(part(url, "password"))));
+        boolean afterPassword = false;
+        String[] pairs = part(url, "query").split("&", -1);
+        for (int i = 0; i < pairs.length; i++) {
+            if (!pairs[i].isEmpty()) {
+                require(KEY.matcher(pairs[i]).matches());
+                String[] pair = pairs[i].split("=", 2);
+                // SQLAlchemy writes a space as a plus sign.
+                String value = decode(pair[0].equals("options") ? pair[1].replace('+', ' ') : pair[1]);
+                // After a password with an unencoded '&', this name is a part of the password.
+                UrlKey key = afterPassword
+                        ? new UrlKey(pair[0], value, "key number " + (i + 1))
+                        : new UrlKey(pair[0], value);
+                afterPassword |= key.isPassword();
+                keys.add(key);
+            }
+        }
+        // To pgJDBC an empty ssl is a demand.
+        keys.removeIf(key -> key.value().isEmpty() && !key.name().equals("ssl"));
+        return keys;
+    }
+
+    /** Gives each host its port, from a list with one port for all or one for each. */
+    private static String addresses(boolean postgres, String hostList, String portList) {
+        String[] hosts = hostList.split(",", -1);
+        String[] ports = portList.split(",", -1);
+        require(hosts.length <= MOST_HOSTS && (ports.length == 1 || ports.length == hosts.length));
+        List<String> addresses = new ArrayList<>();
+        for (int i = 0; i < hosts.length; i++) {
+            Matcher address = HOST.matcher(hosts[i]);
+            require(address.matches());
+            String host = address.group("host");
+            String port = ports[i % ports.length].isEmpty() ? part(address, "port") : ports[i % ports.length];
+            require(port.matches("\\d{0,5}"));
+            if (host.startsWith("/") || (postgres && host.isEmpty())) {
+                require(hosts.length == 1);
+                return postgres ? postgresSocket(host, port) : host;
+            }
+            addresses.add((host.isEmpty() ? "localhost" : host) + (port.isEmpty() ? "" : ":" + port));
+        }
+        return String.join(",", addresses);
+    }
+
+    /** Linux distributions build libpq with the first of the default directories, and others with the second. */
+    private static String postgresSocket(String directory, String port) {
+        if (directory.contains("/.s.PGSQL.")) {
+            return directory;
+        }
+        Path packaged = Path.of("/var/run/postgresql");
+        Path usual = Files.isDirectory(packaged) ? packaged : Path.of("/tmp");
+        return (directory.isEmpty() ? usual : Path.of(directory))
+                .resolve(".s.PGSQL." + (port.isEmpty() ? "5432" : port))
+                .toString();
+    }
+
+    private static String part(Matcher match, String group) {
+        return Objects.requireNonNullElse(match.group(group), "");
+    }
+
+    private static String decode(String text) {
+        return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+    }
+
+    private static void require(boolean wellFormed) {
+        if (!wellFormed) {
+            throw new IllegalArgumentException();
+        }
     }
 
     boolean isPostgres() {
         return scheme.equals("postgresql");
     }
 
-    /** Returns whether libpq's parameter, if there is one, is satisfied by the primary. */
-    boolean acceptsPrimary() {
-        return Set.of("any", "primary", "read-write").contains(parameters.getOrDefault(SESSION_ATTRIBUTES, "any"));
+    Optional<Path> socket() {
+        return hosts.startsWith("/") ? Optional.of(Path.of(hosts)) : Optional.empty();
     }
 
     /** Also counts the password of a key store. */
     boolean hasPassword() {
-        return parameters.keySet().stream()
-                .anyMatch(name -> name.toLowerCase(Locale.ROOT).contains("password"));
+        return keys.stream().anyMatch(UrlKey::isPassword);
     }
 
-    DatabaseUrl withDefaultPassword(String password) {
-        Map<String, String> more = new HashMap<>(parameters);
-        more.putIfAbsent("password", password);
-        return new DatabaseUrl(scheme, address, more);
+    /** Adds a key with the value of an environment variable, unless that is empty or the URL has the key. */
+    DatabaseUrl withDefault(String key, String variable, Map<String, String> variables) {
+        String value = variables.getOrDefault(variable, "");
+        List<UrlKey> more = new ArrayList<>(keys);
+        if (!value.isEmpty() && !new UrlKeys(keys).has(key.toLowerCase(Locale.ROOT))) {
+            more.add(new UrlKey(key, value, variable));
+        }
+        return new DatabaseUrl(scheme, hosts, name, more);
     }
 
     String jdbc() {
-        return (isPostgres() ? "jdbc:postgresql://" : "jdbc:mariadb://") + address;
+        return (isPostgres() ? "jdbc:postgresql://" : "jdbc:mariadb://") + (socket().isPresent() ? "localhost" : hosts)
+                + "/" + (isPostgres() ? name : decode(name).replace("?", "%3F"));
     }
 
-    /** Returns the parameters, and defaults under which neither a connection attempt nor a statement hangs. */
-    Properties properties() {
-        Properties properties = new Properties();
-        properties.putAll(
-                isPostgres()
-                        ? Map.of("connectTimeout", "10", "socketTimeout", "45", "ApplicationName", "ftq outbox")
-                        : Map.of("connectTimeout", "10000", "socketTimeout", "45000", "allowLocalInfile", "false"));
-        if (isPostgres()
-                && (address.contains(",")
-                        || !parameters.getOrDefault(SESSION_ATTRIBUTES, "any").equals("any"))) {
-            // Otherwise the driver takes the first host that answers, also if that is a standby.
-            properties.put("targetServerType", "primary");
-        }
-        properties.putAll(parameters);
-        properties.remove(SESSION_ATTRIBUTES);
-        return properties;
-    }
-
-    /** Has no user, password or parameter. */
+    /** Has no user, password or other key. */
     @Override
     public String toString() {
-        return scheme + "://" + address;
+        return scheme + "://" + (socket().isPresent() ? "/" + name + "?socket=" + hosts : hosts + "/" + name);
     }
 }

@@ -70,7 +70,7 @@ final class RelayCommand extends ShellCommand {
         }
         try (Clients clients = new Clients();
                 RelayLog log = new RelayLog(shell.environment().err());
-                Database database = new Database(url, shell.environment().home())) {
+                Database database = Database.of(url, shell)) {
             FtqClient client =
                     clients.client(shell.raftCluster("'outbox relay'").nodes(), shell.deadline());
             clients.usesSession(client);
