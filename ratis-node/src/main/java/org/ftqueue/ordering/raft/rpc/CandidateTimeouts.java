@@ -1,6 +1,7 @@
 package org.ftqueue.ordering.raft.rpc;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.DivisionProperties;
 import org.apache.ratis.server.RaftServer;
@@ -33,6 +34,10 @@ public final class CandidateTimeouts implements DivisionProperties {
             synchronized (division) {
                 field.set(division, new CandidateTimeouts(division, pace));
             }
+            // Ratis ignores that field during the first elections after a start, so these are declared over.
+            Method endFirstElection = division.getClass().getDeclaredMethod("setFirstElection", Object.class);
+            endFirstElection.setAccessible(true);
+            endFirstElection.invoke(division, "timeouts that follow the disk");
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("Ratis did not take the timeouts for elections", e);
         }
