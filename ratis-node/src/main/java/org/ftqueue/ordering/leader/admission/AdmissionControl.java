@@ -47,7 +47,7 @@ public final class AdmissionControl implements EntryAdmission.Source {
         this.refusals = new Refusals(state, clock);
         this.log = new LogAdmission(state, refusals, new AtomicLong());
         this.reserves = new ReserveAdmission(state, refusals, new LeaseWindows(clock));
-        this.sessions = new SessionAdmission(self, state);
+        this.sessions = new SessionAdmission(self, state, new AnswerShortage(clock));
     }
 
     /** Returns the length of all admitted commands that add to the state. Any thread. */

@@ -18,9 +18,11 @@ import org.ftqueue.wire.SessionCodec;
 import org.ftqueue.wire.demand.Demand;
 
 /** Limits sessions and their remembered answers. Their owner is an identity, and no queue. */
-record SessionAdmission(NodeId self, StateMemory state) {
+record SessionAdmission(NodeId self, StateMemory state, AnswerShortage shortage) {
     private static final String ACKNOWLEDGE =
             "acknowledge all earlier answers of the session, and send this request again";
+
+    private static final EntryAdmission.Refuse TOO_MANY_ANSWERS = Refusals.busy("sessions hold too many answers");
 
     static final Decision ACKNOWLEDGE_FIRST = new EntryAdmission.Refuse(
             Outcome.rejected(Reason.BUSY, "the sessions of this identity hold too many answers; " + ACKNOWLEDGE));
@@ -52,7 +54,10 @@ record SessionAdmission(NodeId self, StateMemory state) {
     /** Decides whether the heap has space to remember the answer of a command. */
     Decision answer(Pressure pressure, Envelope command, Demand demand, List<Claim> claims) {
         HeapBudget heap = pressure.heap();
-        if (pressure.usage().heldBytes() < heap.secondLimitBytes() || command.kind() != Envelope.Kind.COMMAND) {
+        if (pressure.usage().heldBytes() < heap.secondLimitBytes()) {
+            shortage.end();
+            return new Admit(command);
+        } else if (command.kind() != Envelope.Kind.COMMAND) {
             return new Admit(command);
         }
         Reserve ofHeap = pressure.reserves().get(pressure.reserves().size() - 1);
@@ -73,10 +78,12 @@ record SessionAdmission(NodeId self, StateMemory state) {
     private Decision largeAnswer(Pressure pressure, Envelope command) {
         long acknowledged = state.acknowledgedBytes(command);
         if (pressure.usage().sessionBytes() - acknowledged < pressure.heap().part(Threshold.ITEM_ANSWERS)) {
+            shortage.end();
             return new Admit(command);
         } else if (acknowledged > 0) {
-            Outcome busy = Refusals.busy("sessions hold too many answers").outcome();
-            return new EntryAdmission.Instead(SessionCodec.acknowledgementOf(command), busy);
+            return new EntryAdmission.Instead(SessionCodec.acknowledgementOf(command), TOO_MANY_ANSWERS.outcome());
+        } else if (!shortage.lastsAfterRefusal()) {
+            return TOO_MANY_ANSWERS;
         }
         String remedy = pressure.usage().sessionsEvictable()
                 ? "'ftq session list' shows them"
