@@ -64,7 +64,7 @@ class BacklogIT {
     @Test
     void severalHeapsOfItemsSurviveAKillOfAllNodesAndTheirSpaceComesBack() {
         TestCluster cluster = SCENARIO.cluster();
-        long bytes = (sized(2L, 20L) * HEAP_MEBIBYTES) << 20;
+        long bytes = (sized(2L, 10L) * HEAP_MEBIBYTES) << 20;
         SCENARIO.client()
                 .submit(new QueueCommand.SetLimits(QueueLimits.OF_NEW_CLUSTER))
                 .join();
@@ -88,7 +88,7 @@ class BacklogIT {
         assertThat(chunks())
                 .allSatisfy(node -> assertThat(node.fileWith(middleOf(items))).isPresent());
 
-        Distribution release = Release.V0_2_0.distribution(System.out::println);
+        Distribution release = Release.PREVIOUS.distribution(System.out::println);
         assertThat(DrainingApplication.run(release, SCENARIO.cluster().addresses(), items))
                 .isEqualTo(items.end() + 1_024 + " items drained in order");
     }

@@ -137,7 +137,7 @@ class FullFollowerIT {
     @Test
     @Tag("full")
     void theLeaderMayBeOfTheLastRelease() {
-        start(Release.V0_2_0.distribution(System.out::println), SPEC);
+        start(Release.PREVIOUS.distribution(System.out::println), SPEC);
         NodeId full = cluster.followers().get(0);
         cluster.terminate(full);
         cluster.install(full, Distribution.ofSystemProperty());

@@ -74,6 +74,7 @@ class MembersIT {
     }
 
     @Test
+    @Tag("full")
     void aNodeThatLostItsDiskIsReplaced() throws Exception {
         TestCluster cluster = SCENARIO.cluster();
         Load load = SCENARIO.load();

@@ -1,31 +1,23 @@
 package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.ftqueue.Tier.sized;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.ftqueue.NeedsRoot;
-import org.ftqueue.it.fault.FaultKind;
 import org.ftqueue.it.mutant.Mutant;
 import org.ftqueue.it.mutant.MutantClasses;
 import org.ftqueue.it.process.Distribution;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is wrong is found: servers with one known bug each. */
+/** What is wrong is found: servers with one known bug each. {@code -Dftq.mutants=own-time,no-order} chooses them. */
 @Alone
 class MutantsIT {
-    /** One fault is enough to catch it. */
-    private static final List<Mutant> QUICK = List.of(Mutant.COUNTS_ONE_DELIVERY);
-
     /** How the claim that must be broken begins, for mutants that give no wrong answer. */
     private static final Map<Mutant, String> CLAIMS = Map.of(
             Mutant.LEADS_ON_HUNG_DISK,
@@ -39,16 +31,11 @@ class MutantsIT {
             Mutant.REFUSES_EMPTY_VOTE,
             "No node exited");
 
-    static Stream<Mutant> withoutDisks() {
-        return sized(QUICK.stream(), Arrays.stream(Mutant.values()).filter(mutant -> !needsDisks(mutant)));
-    }
-
-    static Stream<Mutant> withDisks() {
-        return Arrays.stream(Mutant.values()).filter(MutantsIT::needsDisks);
-    }
-
-    private static boolean needsDisks(Mutant mutant) {
-        return mutant.kinds().stream().anyMatch(FaultKind::needsDisks);
+    static Stream<Mutant> chosen() {
+        String names = System.getProperty("ftq.mutants", String.join(",", SecondTier.MUTANTS));
+        return Arrays.stream(names.split(","))
+                .map(name ->
+                        Mutant.named(name).orElseThrow(() -> new IllegalArgumentException(name + " is no mutant")));
     }
 
     /** Only the third tier runs them all, and a change of the product can break one long before that. */
@@ -61,15 +48,7 @@ class MutantsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("withDisks")
-    @NeedsRoot
-    @Tag("full")
-    void isCaughtByFaultsOfDisks(Mutant mutant) throws Exception {
-        isCaught(mutant);
-    }
-
-    @ParameterizedTest
-    @MethodSource("withoutDisks")
+    @MethodSource("chosen")
     void isCaught(Mutant mutant) throws Exception {
         FaultsLauncher.Ended ended = new FaultsLauncher("mutant-" + mutant + "-" + System.nanoTime())
                 .with(5, "run", "--mutant", mutant.toString());

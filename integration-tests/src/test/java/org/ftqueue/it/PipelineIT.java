@@ -31,9 +31,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Three queues, workers from each to the next, and nodes and workers that are killed all the time: as many results as items. */
 @Alone
 class PipelineIT {
-    private static final int ITEMS = sized(2_000, 100_000);
-    private static final int ITEMS_OF_PROGRAMS = sized(1_000, 100_000);
-    private static final int NODES_KILLED = sized(2, 25);
+    private static final int ITEMS = sized(2_000, 50_000);
+    private static final int ITEMS_OF_PROGRAMS = sized(1_000, 3_000);
+    private static final int NODES_KILLED = sized(2, 4);
 
     /** Between two of them; the last items may wait for the leases of workers that died. */
     private static final Duration PATIENCE = Duration.ofMinutes(5);

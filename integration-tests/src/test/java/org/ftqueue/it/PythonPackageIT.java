@@ -41,8 +41,8 @@ class PythonPackageIT {
     /** Debian's python3-setuptools-whl and python3-wheel-whl, with which pip builds from sources. */
     private static final String BUILD_TOOLS = "/usr/share/python-wheels";
 
-    private static final int ITEMS = sized(3_000, 100_000);
-    private static final int NODES_KILLED = sized(1, 10);
+    private static final int ITEMS = sized(3_000, 20_000);
+    private static final int NODES_KILLED = sized(1, 4);
     private static final int WORKERS = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 

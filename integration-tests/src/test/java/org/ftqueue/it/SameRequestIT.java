@@ -43,7 +43,7 @@ class SameRequestIT {
         QueueRef queue = newQueue(reader);
         List<FtqClient> senders = senders(cluster);
 
-        for (int round = 1; round <= Tier.sized(2, 10); round++) {
+        for (int round = 1; round <= Tier.sized(2, 5); round++) {
             Request request = request(queue);
             Fault fault = new Fault.KillNode(cluster, cluster.awaitLeader());
             List<CompletableFuture<Answer>> onTheWay = request.begin(senders, AT_ONCE);

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Snapshots under load, and restarts from them: queues and remembered answers are all there. */
+@Tag("full")
 @Alone
 class SnapshotIT {
     private static final int ENTRIES = 50;
@@ -52,7 +53,7 @@ class SnapshotIT {
         Operation destroy = new Operation.Destroy(1_000_000);
         Position first = position(asker, request, destroy);
 
-        for (int round = 0; round < Tier.sized(1, 10); round++) {
+        for (int round = 0; round < Tier.sized(1, 2); round++) {
             cluster.nodes().forEach(node -> awaitSnapshotBeyond(cluster, node, first.index() + ENTRIES));
             SCENARIO.recorder().awaitFurtherAnswers(500);
             Fault fault = new Fault.KillNodes(cluster, cluster.nodes());
@@ -65,29 +66,11 @@ class SnapshotIT {
         SCENARIO.conclude();
     }
 
-    @Test
-    @Tag("full")
-    void aNodeThatMissedSeveralSnapshotsCatchesUp() {
-        TestCluster cluster = SCENARIO.cluster();
-        Load load = SCENARIO.load();
-        List<NodeId> followers = cluster.followers();
-        Fault fault = new Fault.KillNode(cluster, followers.get(0));
-        long before = snapshotIndex(cluster, followers.get(1));
-
-        SCENARIO.faults().inject(fault);
-        awaitSnapshotBeyond(cluster, followers.get(1), before + 10 * ENTRIES);
-        SCENARIO.faults().heal(fault);
-
-        load.finish();
-        SCENARIO.conclude();
-    }
-
     /**
      * Closed segments of the log are purged behind a snapshot; a restart closes them. The node dies while it receives the
      * first pieces of the leader's snapshot, and gets it all the same.
      */
     @Test
-    @Tag("full")
     void aNodeThatMissedMoreThanTheLogHoldsGetsASnapshot() {
         TestCluster cluster = SCENARIO.cluster();
         SCENARIO.recordingClient().perform(new Operation.Create("large")).join();

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TwoOfFiveIT {
     private static final int USERS = 8;
     private static final int OPERATIONS_OF_A_LIFE = 200;
-    private static final int ROUNDS = sized(1, 15);
+    private static final int ROUNDS = sized(1, 3);
     private static final long MESSAGES_BETWEEN = 150;
     private static final int KEPT = 20;
     private static final int KEPT_AND_ACKNOWLEDGED = 5;

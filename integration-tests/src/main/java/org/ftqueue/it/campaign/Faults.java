@@ -49,6 +49,12 @@ public final class Faults {
     private Faults() {}
 
     public static void main(String... arguments) {
+        CommandLine commands = commands();
+        System.exit(arguments.length == 0 ? usage(commands) : commands.execute(arguments));
+    }
+
+    /** Returns a new parser of the command line. */
+    public static CommandLine commands() {
         CommandLine commands = new CommandLine(new Faults());
         commands.registerConverter(FaultChoice.class, converter(FaultChoice::parse));
         commands.registerConverter(Victim.class, converter(Victim::parse));
@@ -58,7 +64,7 @@ public final class Faults {
             line.getErr().println("faults: " + (wrong ? e.getMessage() : e));
             return wrong ? WRONG : UNDECIDED;
         });
-        System.exit(arguments.length == 0 ? usage(commands) : commands.execute(arguments));
+        return commands;
     }
 
     /** Makes picocli print the message of the parser, without the name of its exception. */

@@ -20,19 +20,23 @@ class TiersTest {
     private static final Path REPOSITORY = Path.of("..");
     private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
 
-    /** {@code ImageBuildTest}, {@code BacklogIT}, {@code TwoClustersIT} and {@code RollingUpgradeIT} cover their features in the other tiers. */
-    private static final List<String> THIRD_TIER = List.of(
-            "/ImageIT.java",
-            "/LargestItemsIT.java",
-            "/SmallContainerIT.java",
-            "/TwoClustersThroughGrpcIT.java",
-            "/FullDiskUpgradeIT.java");
+    /** The classes that only the third tier runs, each with a class that covers its feature in the other tiers. */
+    private static final Map<String, String> THIRD_TIER = Map.of(
+            "/ChatKillsIT.java", "/TwoOfFiveIT.java",
+            "/FullDiskUpgradeIT.java", "/RollingUpgradeIT.java",
+            "/ImageIT.java", "/ImageBuildTest.java",
+            "/LargestItemsIT.java", "/BacklogIT.java",
+            "/SmallContainerIT.java", "/LargeItemConsumersTest.java",
+            "/SnapshotIT.java", "/BacklogIT.java",
+            "/TwoClustersThroughGrpcIT.java", "/TwoClustersIT.java");
 
     @Test
     void everyTestClassBelongsToATier() throws IOException {
         Map<String, String> sources = testSources();
 
         assertThat(sources).hasSizeGreaterThan(100);
+        assertThat(THIRD_TIER.values())
+                .allMatch(cover -> sources.keySet().stream().anyMatch(file -> file.endsWith(cover)));
         sources.forEach(
                 (file, source) -> assertThat(problems(file, source)).as(file).isEmpty());
     }
@@ -72,7 +76,7 @@ class TiersTest {
         if (has(source, "^ *@Disabled")) {
             problems.add("it is disabled; fix it or delete it");
         }
-        if (has(source, "^@Tag\\(\"full\"") && THIRD_TIER.stream().noneMatch(file::endsWith)) {
+        if (has(source, "^@Tag\\(\"full\"") && THIRD_TIER.keySet().stream().noneMatch(file::endsWith)) {
             problems.add("only single methods may be left to -Pfull; give the class small counts with Tier.sized");
         }
         if (has(source, "^ *@Tag\\((?!\"full\")")) {
@@ -93,8 +97,8 @@ class TiersTest {
         return Pattern.compile(regex, Pattern.MULTILINE).matcher(source).find();
     }
 
-    /** Returns the text of each test source but this one, by its path in the repository. */
-    private static Map<String, String> testSources() throws IOException {
+    /** Returns the text of each test source but the two that quote sources, by its path in the repository. */
+    static Map<String, String> testSources() throws IOException {
         Map<String, String> sources = new TreeMap<>();
         List<String> modules = MODULE.matcher(Files.readString(REPOSITORY.resolve("pom.xml")))
                 .results()
@@ -103,7 +107,7 @@ class TiersTest {
         for (String module : modules) {
             try (Stream<Path> tree = Files.walk(REPOSITORY.resolve(module).resolve("src/test/java"))) {
                 for (Path file : tree.filter(Files::isRegularFile).toList()) {
-                    if (!file.endsWith("TiersTest.java")) {
+                    if (!file.endsWith("TiersTest.java") && !file.endsWith("SlicesTest.java")) {
                         sources.put(REPOSITORY.relativize(file).toString(), Files.readString(file));
                     }
                 }
