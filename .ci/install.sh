@@ -4,6 +4,7 @@ PATH=$PATH:/usr/sbin:/sbin
 
 # The options of Maven that tell the tests where these are.
 installed=(-Dftq.python=/usr/bin/python3 -Dftq.celery="$tools/celery/bin/celery" -Dftq.django="$tools/django/bin/python")
+installed+=(-Dftq.fastapi="$tools/fastapi/bin/python" -Dftq.python.newest="$tools/newest-python/bin/python")
 
 # Installs Debian's packages for the first two tiers, and the packages $@.
 packages() {
@@ -57,7 +58,15 @@ current-django() {
     psycopg==3.3.3 mysqlclient==2.2.4
 }
 
+# For tasks beside other libraries, and for Django on a Python that evaluates annotations lazily.
+task-libraries() {
+  python-environment "$tools/fastapi" python=3.13 fastapi-core==0.136.3 uvicorn==0.54.0 httpx==0.28.1 sentry-sdk==2.55.0 \
+    sqlalchemy==2.1.4 greenlet==3.5.5 asyncpg==0.31.0 aiosqlite==0.22.1 pymysql==1.2.0 psycopg2==2.9.9 psycopg==3.2.3 django==6.0.3
+  python-environment "$tools/newest-python" python=3.14 django==6.0.3
+}
+
 python-environments() {
   current-celery
   current-django
+  task-libraries
 }
