@@ -52,7 +52,7 @@ def encode_result(task: str, value: object, took: timedelta | None) -> bytes:
     try:
         result = _task_bodies.encode_result(task, {_EXACT: _exact(value)} if ambiguous or _task_bodies.not_json(value) else value)
     except PermanentFailureError as error:
-        return dropped(task, error)
+        result = dropped(task, error)
     millis = b"" if took is None else f"{max(took // timedelta(milliseconds=1), 0):b}".encode().translate(_AS_BLANKS)
     return result + millis if len(result + millis) <= commands._MAX_RESULT_BYTES else result
 

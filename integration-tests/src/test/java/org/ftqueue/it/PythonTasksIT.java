@@ -1,0 +1,60 @@
+package org.ftqueue.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.ftqueue.it.process.Postgres;
+import org.ftqueue.it.process.Python;
+import org.ftqueue.it.process.SharedCluster;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code ratis-node/python/tests/applications}. Each test names the system property that has its interpreter. */
+class PythonTasksIT {
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    private ShellSession shell;
+
+    @BeforeEach
+    void takeTheCluster() {
+        SharedCluster.destroyQueues();
+        shell = new ShellSession(directory, SharedCluster.take().addresses());
+        shell.set("PYTHONPATH", Python.project().resolve("src") + ":" + Python.project());
+        // Dozens of workers start, and the source tree gets no bytecode.
+        shell.set("PYTHONPYCACHEPREFIX", directory.resolve("bytecode").toString());
+    }
+
+    @AfterEach
+    void endPrograms() {
+        shell.close();
+    }
+
+    @Test
+    void theWorkerHasHooksLimitsAndPeriodicTasks() throws Exception {
+        assertPasses("ftq.python", "test_worker");
+        assertPasses("ftq.python", "test_periodic");
+    }
+
+    @Test
+    void eachJobOfAFastApiSiteMakesOneRequestAndRowAndEachDeadJobOneEvent() throws Exception {
+        try (Postgres postgres = new Postgres()) {
+            shell.set("POSTGRES_URL", postgres.url());
+            assertPasses("ftq.fastapi", "test_libraries");
+        }
+    }
+
+    @Test
+    void theBackendKeepsDjangosContractOnTheNewestPython() throws Exception {
+        assertPasses("ftq.python.newest", "test_django");
+    }
+
+    private void assertPasses(String interpreter, String module) throws Exception {
+        assertThat(shell.run(System.getProperty(interpreter, "python3") + " -m unittest tests.applications." + module))
+                .endsWith("\nOK\n")
+                .doesNotContain("Ran 0 tests");
+    }
+}

@@ -1,0 +1,13 @@
+"""A site on SQLite in the current directory. The variable OPTIONS adds to those of its backend."""
+
+import json
+import os
+
+OPTIONS = {"KEEP_DONE": 600, **json.loads(os.environ.get("OPTIONS", "{}"))}
+TASKS = {"default": {"BACKEND": "ftqueue.django.Backend", "QUEUES": [], "OPTIONS": OPTIONS}}
+DATABASES = {"default": {"ENGINE": "django.db.backends.sqlite3", "NAME": "database"}}
+INSTALLED_APPS = ["ftqueue.django", "tests.applications.django_shop"]
+ADMINS = ["admin@example.org"]
+EMAIL_BACKEND = "django.core.mail.backends.console.EmailBackend"
+TIME_ZONE = "Europe/Berlin"
+SECRET_KEY = "test"

@@ -1,0 +1,109 @@
+"""The Django backend keeps the contract of Django's own, on Python 3.14."""
+
+import json
+import math
+import os
+import re
+from datetime import timedelta
+from importlib import import_module
+
+import django
+
+from ftqueue import ResultNotKeptError, Tasks
+from tests.applications.project import WithProject
+
+SHOP = "tests.applications.django_shop.tasks"
+os.environ["DJANGO_SETTINGS_MODULE"] = "tests.applications.django_shop.settings"
+django.setup()
+shop = import_module(SHOP)
+
+
+class DjangoTest(WithProject):
+    def setUp(self):
+        super().setUp()
+        self.command, self.results = f"-m django ftqueue_worker --queue {self.queue}", []
+
+    def enqueue(self, task, *args):
+        self.results.append(task.using(queue_name=self.queue).enqueue(*args))
+        return self.results[-1]
+
+    def work(self, flags="--until-empty", code=0, **options):
+        self.variables["OPTIONS"] = json.dumps(options)
+        log = super().work(flags, code)
+        for result in self.results:
+            result.refresh()
+        return log
+
+    def test_values_and_times_are_those_of_the_immediate_backend(self):
+        values = [
+            {7: 2, "7": {None: [1.5, {True: math.inf}]}},
+            math.nan,
+            {"ftqueue.exact": 1},
+            {"float": "x", 1: 1},
+            "a \t",
+            None,
+        ]
+        echoes, decorated = [self.enqueue(shop.echo, each) for each in values], self.enqueue(shop.decorated, 7)
+        large, refused = self.enqueue(shop.echo, "a", 70_000), self.enqueue(shop.not_json)
+        enqueued = [each.enqueued_at for each in self.results]
+        self.work()
+        self.assertEqual((repr([each.return_value for each in echoes]), decorated.return_value), (repr(values), ["acme", 7]))
+        self.assertEqual((large.status, refused.status, refused.errors[0].exception_class), ("SUCCESSFUL", "FAILED", TypeError))
+        self.assertRaisesRegex(ResultNotKeptError, "at most 65536 bytes", lambda: large.return_value)
+        self.assertEqual([each.enqueued_at for each in self.results], enqueued)
+        for each in self.results:
+            self.assertTrue(each.enqueued_at <= each.started_at == each.last_attempted_at <= each.finished_at)
+        self.assertGreaterEqual(echoes[0].finished_at - echoes[0].started_at, timedelta(milliseconds=19))
+        # As version 0.5.0 reads it.
+        self.assertEqual(json.loads(self.status(decorated.id).result), ["acme", 7])
+
+    def test_a_job_and_a_result_of_0_5_0_are_read(self):
+        self.client.configure(self.queue, keep_done=600)
+        id = self.push(f"{SHOP}.echo", {"a": 1})
+        self.client.ack(self.client.take(self.queue)[0], result='{"a": 1}')
+        read = shop.echo.get_result(id)
+        self.assertEqual((read.return_value, read.enqueued_at, read.started_at), ({"a": 1}, self.status(id).pushed_at, None))
+
+    def test_tasks_without_django_also_leave_annotations_and_decorators_alone(self):
+        for each in (shop.echo, shop.decorated):
+            self.assertEqual(json.loads(Tasks().task(each.func).body(7))["args"], [7])
+
+    def test_a_result_that_nobody_keeps_fails_no_job(self):
+        self.push(f"{SHOP}.not_json")
+        self.push(f"{SHOP}.echo", "a", 70_000)
+        self.work(KEEP_DONE=None)
+        self.assertEqual(self.client.details(self.queue).outcomes.acknowledged, 2)
+
+    def test_jobs_share_the_loop_and_the_caches_but_no_context(self):
+        for mode in self.in_modes("", "--processes 1"):
+            for task in (shop.async_surroundings, shop.surroundings) * 2:
+                self.enqueue(task)
+            log = self.work(f"--count 4 {mode}", AROUND_PROCESS=[f"{SHOP}.lifespan"], AROUND_JOB=[f"{SHOP}.in_transaction"])
+            expected = [["Europe/Berlin", True, True, True, number] for number in (1, 2, 3, 4)]
+            self.assertEqual(([each.return_value for each in self.results], log.count("the process ends")), (expected, 1))
+
+    def test_each_dead_job_makes_one_mail_and_one_error(self):
+        for mode in self.in_modes("", "--processes 1"):
+            self.client.configure(self.queue, max_deliveries=4)
+            tasks = [shop.missing, shop.hangs, shop.exits, *[shop.crashes] * bool(mode)]
+            missing, hangs, exits, *_ = map(self.enqueue, tasks)
+            ids = [each.id for each in self.results] + [self.push("newer.unknown")]
+            log = self.work(f"--count {len(tasks) + 2 + 4} {mode}")
+            self.assertCountEqual(re.findall(r"Subject:\s+\[Django] ERROR: \S+ (\S+)", log), ids, log)
+            self.assertCountEqual(re.findall(r" ERROR django.tasks.ftqueue: item (\S+)", log), ids)
+            signalled = [*(each.name for each in tasks), "missing", "missing", "unknown"]
+            self.assertCountEqual(re.findall(r"finished (\w+) FAILED", log), signalled)
+            self.assertEqual(
+                [each.errors[0].exception_class for each in (missing, hangs)], [shop.Order.DoesNotExist, TimeoutError]
+            )
+            self.assertIn("has rolled back a database transaction", exits.errors[0].traceback)
+
+    def test_periodic_tasks_are_declared_in_the_settings(self):
+        self.addCleanup(self.client.remove_schedule, self.queue)
+        entry = {"task": f"{SHOP}.echo", "cron": "0 3 1 1 *", "args": [7]}
+        self.work("--queue default --until-empty", PERIODIC={self.queue: entry})
+        (added,) = [each for each in self.schedules("default") if each.name == self.queue]
+        self.assertEqual((added.cron, added.zone, json.loads(added.item)["args"]), ("0 3 1 1 *", "Europe/Berlin", [7]))
+        for wrong, error in (({"args": []}, "do not fit"), ({"schedule": 1}, "'schedule' is unknown"), ({"cron": "x"}, "five")):
+            log = self.work("--queue default", code=1, PERIODIC={"report": entry | wrong})
+            self.assertRegex(log, f"^CommandError: .*'report'.*{error}.*\n$")
