@@ -104,6 +104,10 @@ class DjangoTest(WithProject):
         self.work("--queue default --until-empty", PERIODIC={self.queue: entry})
         (added,) = [each for each in self.schedules("default") if each.name == self.queue]
         self.assertEqual((added.cron, added.zone, json.loads(added.item)["args"]), ("0 3 1 1 *", "Europe/Berlin", [7]))
-        for wrong, error in (({"args": []}, "do not fit"), ({"schedule": 1}, "'schedule' is unknown"), ({"cron": "x"}, "five")):
+        for wrong, error in (
+            ({"args": []}, "do not fit"),
+            ({"schedule": 1}, "'schedule' is unknown"),
+            ({"cron": "x"}, "not a cron"),
+        ):
             log = self.work("--queue default", code=1, PERIODIC={"report": entry | wrong})
             self.assertRegex(log, f"^CommandError: .*'report'.*{error}.*\n$")

@@ -13,7 +13,7 @@ from importlib import import_module
 import httpx
 import psycopg2
 
-from tests import LIMIT
+from tests import LIMIT, REPOSITORY
 from tests.applications.project import WithProject
 
 JOBS = 500
@@ -26,6 +26,9 @@ class Receiver(BaseHTTPRequestHandler):
 
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))
+        if self.path == "/report":
+            self.wfile.write(b"HTTP/1.1 429 Too Many Requests\r\nContent-Length: 0\r\n\r\n")
+            return
         if self.path == "/receipts":
             self.server.receipts.append(int(body))
         else:
@@ -53,6 +56,14 @@ class FastApiTest(WithProject):
 
     def test_in_processes(self):
         self.run_the_shop("--processes 2", crashes=1)
+
+    def test_the_async_example_of_the_manual(self):
+        page = (REPOSITORY / "ratis-node/docs/clients/tasks.md").read_text(encoding="utf-8")
+        example = page.split("```py\n")[4].partition("```")[0].replace("localhost:8000", self.variables["RECEIVER"])
+        example = example.replace('cron="0 9 * * MON-FRI", zone="Europe/Berlin"', "every=1")
+        self.write("shop.py", example.replace("tasks.task(", f"tasks.task(queue={self.queue!r}, "))
+        self.command = WithProject.command
+        self.assertRegex(self.work("--count 1"), "'shop.notify'.* RetryLaterError: retry after 60 s")
 
     def place_orders(self):
         with socket.create_server(("127.0.0.1", 0)) as listener, ThreadPoolExecutor(8) as browsers:

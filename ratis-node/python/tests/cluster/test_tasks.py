@@ -99,7 +99,7 @@ class TasksTest(WithNodes):
 
     def test_the_example_of_the_manual_runs_on_threads_and_in_processes(self):
         page = (REPOSITORY / "ratis-node/docs/clients/tasks.md").read_text(encoding="utf-8").replace('"mail"', f'"{self.label}"')
-        module, producer, test = re.findall(r"(?s)```py\n(.*?)```", page)
+        module, producer, test, _ = re.findall(r"(?s)```py\n(.*?)```", page)
         command = re.search(r"(?m)^python (-m ftqueue work .*)$", page)[1]
         with tempfile.TemporaryDirectory() as directory:
             Path(directory, "shop.py").write_text(module)

@@ -1,7 +1,11 @@
 """A site on SQLite in the current directory. The variable OPTIONS adds to those of its backend."""
 
 import json
+import logging
 import os
+
+# The package `tests` has silenced it.
+logging.getLogger("ftqueue").handlers.clear()
 
 OPTIONS = {"KEEP_DONE": 600, **json.loads(os.environ.get("OPTIONS", "{}"))}
 TASKS = {"default": {"BACKEND": "ftqueue.django.Backend", "QUEUES": [], "OPTIONS": OPTIONS}}
