@@ -166,10 +166,11 @@ class NoSilentFailureTest extends WorkerFixture {
 
     @Test
     void aListenerDoesNotHideTheFailuresThatItIgnores() {
+        allowDeliveries(2);
         push("a");
         new WorkLoop(
                         new Requests(client.dispatcher()),
-                        JOBS.withCount(1),
+                        JOBS.withCount(2),
                         item -> {
                             throw new IllegalStateException();
                         },
@@ -178,8 +179,21 @@ class NoSilentFailureTest extends WorkerFixture {
                         Runnable::run,
                         Randomness.seeded(1))
                 .start();
-        cluster.pass(SECOND);
+        cluster.pass(SECOND / 2);
         assertLogged("failed");
+        cluster.pass(MINUTE);
+        assertThat(log.lines)
+                .filteredOn(line -> line.contains("dead letter in 'jobs.dead'"))
+                .hasSize(1);
+    }
+
+    @Test
+    void aHandlerThatOutlastsItsLastLeaseEndsAsDead() {
+        allowDeliveries(1);
+        push("a");
+        work(JOBS.withLimit(Duration.ofSeconds(1)).withParallel(2), 50 * SECOND, this::note);
+        cluster.pass(2 * MINUTE);
+        assertThat(heard).containsOnlyOnce("dead a in jobs.dead").doesNotContain("lost a");
     }
 
     @Test

@@ -5,15 +5,20 @@ import static org.ftqueue.client.Answers.isRefused;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Extend;
 import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueCommand.GiveBack.How;
+import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.EventThread;
+import org.ftqueue.wire.queue.JobOps;
 
 /** An item from when a worker got it until it is known what became of it. Confined to the client's thread. */
 final class HeldItem {
@@ -271,9 +276,9 @@ final class HeldItem {
         timer.cancel();
         loop.requests()
                 .giveBack(back)
-                .thenAccept(returned -> tell(listener -> returned.how()
+                .thenAccept(returned -> returned.how()
                         .ifPresentOrElse(
-                                how -> {
+                                how -> tell(listener -> {
                                     switch (how) {
                                         case RELEASE -> listener.failed(item, why, returned.delay());
                                         case UNCOUNTED -> listener.returned(item, why, returned.delay());
@@ -282,8 +287,8 @@ final class HeldItem {
                                     if (returned.refused()) {
                                         listener.unsettled(item);
                                     }
-                                },
-                                () -> listener.lost(item))))
+                                }),
+                                () -> tooLate(why)))
                 .exceptionally(loop::broken);
     }
 
@@ -307,7 +312,7 @@ final class HeldItem {
             return;
         }
         switch (refusal.reason()) {
-            case LEASE_LOST -> tell(listener -> listener.lost(item));
+            case LEASE_LOST -> tooLate(new TimeoutException("its handler returned after the lease had expired"));
             case LIMIT_EXCEEDED -> {
                 if (OversizedResults.neverFit(acknowledgement, refusal)) {
                     postponeOrCount(why, oversizedDelay());
@@ -361,6 +366,32 @@ final class HeldItem {
 
     private void acknowledgeAgain(QueueCommand acknowledgement) {
         loop.requests().send(acknowledgement).thenAccept(outcome -> acknowledged(acknowledgement, outcome));
+    }
+
+    /** The cluster makes the dead letter itself if a handler outlasts its timeout and then its last lease. */
+    private void tooLate(Throwable why) {
+        if (!overdue) {
+            tell(listener -> listener.lost(item));
+            return;
+        }
+        loop.client()
+                .read(new QueueCommand.Query.Status(item.queue(), item.id()))
+                .thenApply(answer -> deadLettersOfThisDelivery(answer.outcome()))
+                .thenAcceptAsync(
+                        queue -> tell(
+                                queue.isPresent()
+                                        ? listener -> listener.dead(item, why, queue)
+                                        : listener -> listener.lost(item)),
+                        thread)
+                .exceptionally(loop::broken);
+    }
+
+    private Optional<Label> deadLettersOfThisDelivery(Outcome status) {
+        return status instanceof Outcome.Applied applied
+                ? Optional.of(JobOps.STATUS.decodeReply(applied.reply()))
+                        .filter(stored -> stored.state() == ItemState.DEAD && stored.deliveries() == item.deliveries())
+                        .map(QueuedItem::queue)
+                : Optional.empty();
     }
 
     private void tell(Consumer<WorkListener> end) {

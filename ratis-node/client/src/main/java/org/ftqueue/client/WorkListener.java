@@ -36,11 +36,12 @@ public interface WorkListener {
 
     /**
      * The item failed for the last time, or was rejected, and is now a dead letter. A cluster below level 3 does not say so of a last
-     * delivery, which then ends with {@link #failed}. By default this calls {@link #failed}.
+     * delivery, which then ends with {@link #failed}. By default this logs an error, and calls {@link #failed}.
      *
      * @param deadLetters the queue in which it is now; empty below level 3
      */
     default void dead(WorkItem item, Throwable why, Optional<Label> deadLetters) {
+        new LoggedWork().dead(item, why, deadLetters);
         failed(item, why, Duration.ZERO);
     }
 
