@@ -90,6 +90,7 @@ final class OutputContract {
     static final Map<String, String> ELSEWHERE = Map.ofEntries(
             Map.entry("demo", "ReadmeIT"),
             Map.entry("work", "WorkCommandIT"),
+            Map.entry("queue export", "JobFilesIT"),
             Map.entry("bench wire", "ExitCodeIT"),
             Map.entry("chat open", "ChatIT"),
             Map.entry("chat logout", "ChatIT"),

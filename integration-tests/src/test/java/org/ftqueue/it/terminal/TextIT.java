@@ -72,9 +72,9 @@ class TextIT {
         Ended refused = ftq.run("queue", "push", "jobs", "--file", file.toString());
         assertThat(refused.code()).isEqualTo(7);
         assertThat(refused.err())
-                .isEqualTo(
-                        "ftq: " + file + ", line 2: is not UTF-8 text; save it as UTF-8, or take its bytes as they are"
-                                + " with --raw; nothing was pushed\n");
+                .isEqualTo("ftq: " + file
+                        + ", line 2: is not UTF-8 text; save it as UTF-8, push it as one item with --whole, or take its lines as they are"
+                        + " with --raw; nothing was pushed\n");
         assertThat(popped()).isEmpty();
 
         Ended bytes = DESK.ftq()

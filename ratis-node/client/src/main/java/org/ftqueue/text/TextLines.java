@@ -5,6 +5,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -31,7 +32,7 @@ public final class TextLines implements AutoCloseable {
     public enum End {
         /**
          * A line feed, perhaps with a carriage return before it. Any other carriage return is a character of its line,
-         * and refused if the whole text has no line feed.
+         * unless no line feed comes within the longest line of the start: then lines end as with {@link #ANY}.
          */
         LINE_FEED,
         /** Either of them, or both. */
@@ -44,7 +45,7 @@ public final class TextLines implements AutoCloseable {
     }
 
     private final String source;
-    private final End lineEnd;
+    private End lineEnd;
     private final int longest;
     private final byte[] block = new byte[BLOCK];
     private final CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
@@ -55,6 +56,9 @@ public final class TextLines implements AutoCloseable {
     private long line;
     private boolean afterReturn;
     private boolean isLast;
+
+    /** The last line was too long, and its end has not been read yet. */
+    private boolean isCut;
 
     /**
      * @param source  as messages name it: a file, {@code standard input}
@@ -99,7 +103,15 @@ public final class TextLines implements AutoCloseable {
         if (encoding.isEmpty()) {
             begin();
         }
+        while (isCut) {
+            readLine();
+        }
         byte[] next = readLine();
+        if (next != null && line == 0 && lineEnd == End.LINE_FEED && (isLast || isCut) && hasReturn(next)) {
+            lineEnd = End.ANY;
+            unread(next);
+            next = readLine();
+        }
         if (next == null) {
             return null;
         }
@@ -112,9 +124,6 @@ public final class TextLines implements AutoCloseable {
         byte[] text = from == 0 && to == next.length ? next : Arrays.copyOfRange(next, from, to);
         if (text.length <= longest) {
             check(text);
-            if (lineEnd == End.LINE_FEED && line == 1 && isLast) {
-                refuseOtherLines(text);
-            }
         }
         return text;
     }
@@ -177,6 +186,7 @@ public final class TextLines implements AutoCloseable {
 
     /** Bytes up to what ends the line; null at the end of the text. */
     private byte[] readLine() throws IOException {
+        isCut = false;
         ByteArrayOutputStream begun = null;
         while (true) {
             if (at == end && !fill()) {
@@ -191,15 +201,16 @@ public final class TextLines implements AutoCloseable {
                 }
             }
             int from = at;
-            while (at < end && !endsLine(block[at])) {
-                at++;
-            }
             // One byte more than allowed is enough to be refused; a mark and a carriage return are not counted.
             int room = longest + 1 + MARK.length + 1 - (begun == null ? 0 : begun.size());
-            int to = Math.min(at, from + Math.max(0, room));
-            if (at < end) {
-                afterReturn = block[at] == '\r';
+            while (at < end && at - from <= room && !endsLine(block[at])) {
                 at++;
+            }
+            int to = Math.min(at, from + room);
+            if (at < end || to < at) {
+                isCut = to < at;
+                afterReturn = !isCut && block[at] == '\r';
+                at = isCut ? to : at + 1;
                 if (begun == null) {
                     return Arrays.copyOfRange(block, from, to);
                 }
@@ -243,13 +254,23 @@ public final class TextLines implements AutoCloseable {
         }
     }
 
-    private void refuseOtherLines(byte[] text) throws TextException {
+    private static boolean hasReturn(byte[] text) {
         for (byte next : text) {
             if (next == '\r') {
-                throw new TextException(
-                        source, line, "ends with a carriage return alone; save it with line feeds, as on Linux");
+                return true;
             }
         }
+        return false;
+    }
+
+    /** Puts the bytes that were read last before the rest of the input. */
+    private void unread(byte[] bytes) throws IOException {
+        byte[] again = Arrays.copyOf(bytes, bytes.length + end - at);
+        System.arraycopy(block, at, again, bytes.length, end - at);
+        PushbackInputStream rest = new PushbackInputStream(in, again.length);
+        rest.unread(again);
+        in = rest;
+        at = end;
     }
 
     private TextException refused(String why) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ftqueue.Tier;
 import org.ftqueue.text.TextLines.End;
@@ -78,12 +79,22 @@ class TextLinesTest {
     }
 
     @Test
-    void aTextWithoutAnyLineFeedHasNoLinesOfCarriageReturns() {
+    void inATextWithoutAnyLineFeedCarriageReturnsEndTheLines() throws IOException {
         for (String saved : List.of("1\r2\r", MARK + "1\r2")) {
-            assertThatThrownBy(() -> lines(saved.getBytes(UTF_8), End.LINE_FEED))
-                    .hasMessage("notes.txt, line 1: ends with a carriage return alone; save it with line feeds, as on"
-                            + " Linux");
+            assertThat(lines(saved.getBytes(UTF_8), End.LINE_FEED)).containsExactly("1", "2");
         }
+        List<String> many =
+                IntStream.range(0, 300_000).mapToObj(Integer::toString).toList();
+        assertThat(lines(String.join("\r", many).getBytes(UTF_8), End.LINE_FEED))
+                .isEqualTo(many);
+    }
+
+    @Test
+    void aLineThatIsTooLongIsRefusedBeforeItsEndIsRead() {
+        ByteArrayInputStream in = new ByteArrayInputStream("x".repeat(1_000_000).getBytes(UTF_8));
+        assertThatThrownBy(new TextLines("notes.txt", in, End.LINE_FEED, 100)::next)
+                .hasMessageContaining("longer than 100");
+        assertThat(in.available()).isGreaterThan(900_000);
     }
 
     @Test

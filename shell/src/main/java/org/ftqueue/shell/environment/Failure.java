@@ -51,6 +51,26 @@ public final class Failure extends RuntimeException {
         return new Failure(code, getMessage(), request, Optional.of(where), getCause());
     }
 
+    /** Returns the same with a line on how far the command came. For a failure without a {@link #request}. */
+    public Failure at(String line) {
+        return at(new Step(line, List.of()));
+    }
+
+    /** Returns the same without the advice to ask for its request again. */
+    public Failure withoutRequest() {
+        return new Failure(code, getMessage(), Optional.empty(), step, getCause());
+    }
+
+    /** Returns whether it is a plain refusal or outage: no interruption, and no request in doubt. */
+    public boolean isDefinite() {
+        return request.isEmpty() && code != ExitCode.INTERRUPTED && code != ExitCode.UNKNOWN;
+    }
+
+    /** Returns the failure for a signal or Ctrl-C while no request is in flight. */
+    public static Failure interrupted() {
+        return new Failure(ExitCode.INTERRUPTED, "interrupted");
+    }
+
     /** Something on the command line is wrong. */
     public static Failure usage(String message) {
         return new Failure(ExitCode.USAGE, message);

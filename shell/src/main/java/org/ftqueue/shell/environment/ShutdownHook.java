@@ -5,6 +5,19 @@ public final class ShutdownHook {
 
     private ShutdownHook() {}
 
+    /**
+     * Registers a hook.
+     *
+     * @throws Failure if the process is ending, so that no further work begins
+     */
+    public static void add(Thread hook) {
+        try {
+            Runtime.getRuntime().addShutdownHook(hook);
+        } catch (IllegalStateException shuttingDown) {
+            throw Failure.interrupted();
+        }
+    }
+
     /** Nothing happens if the process is ending: the hook runs already, or is about to. */
     public static void remove(Thread hook) {
         try {

@@ -103,6 +103,12 @@ public final class Nearest {
         return question(nearest(word.split("=", 2)[0], names));
     }
 
+    /** Returns a question that names the other words which are spelled most alike; empty if none is near. */
+    public static Optional<String> among(String word, Collection<String> candidates) {
+        return question(nearest(
+                word, candidates.stream().filter(other -> !other.equals(word)).toList()));
+    }
+
     private static Optional<String> question(List<String> meant) {
         List<String> quoted =
                 meant.stream().limit(MOST).map(word -> "'" + word + "'").toList();

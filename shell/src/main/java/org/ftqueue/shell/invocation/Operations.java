@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Outcome.Applied;
@@ -33,18 +34,27 @@ import org.ftqueue.shell.render.Result;
 public final class Operations {
     private static final Duration TIME_TO_TELL = Duration.ofSeconds(1);
 
+    /** How long an interrupted {@link PartialWork} waits for its request in flight, so that its position is exact. */
+    private static final Duration LAST_ANSWER = Duration.ofSeconds(2);
+
     private static final long MEANWHILE_MILLIS = 500;
 
     private final Invocation shell;
     private final FtqClient client;
     private final NeededLevel neededLevel;
     private final Thread onInterrupt = new Thread(this::endBecauseOfInterrupt, "interrupted");
+    private final boolean inPartialWork;
     private volatile boolean interrupted;
     private volatile Done unprinted;
     private boolean staleTold;
     private boolean tookItems;
 
     public Operations(Invocation shell) {
+        this(shell, false);
+    }
+
+    Operations(Invocation shell, boolean inPartialWork) {
+        this.inPartialWork = inPartialWork;
         this.shell = shell;
         this.client = shell.client();
         this.neededLevel = new NeededLevel(query -> await(client.read(query)));
@@ -82,7 +92,7 @@ public final class Operations {
                 || command instanceof QueueCommand.TakeItems;
         Optional<RequestId> asked = shell.options().requestId();
         if (asked.isPresent()) {
-            return neededLevel.of(command, () -> askAgain(client.ask(asked.get(), command)));
+            return neededLevel.of(command, () -> askAgain(() -> client.ask(asked.get(), command)));
         }
         return changeAnew(command);
     }
@@ -112,13 +122,13 @@ public final class Operations {
     public Done change(AccessCommand command) {
         Optional<RequestId> asked = shell.options().requestId();
         if (asked.isPresent()) {
-            return askAgain(client.ask(asked.get(), command));
+            return askAgain(() -> client.ask(asked.get(), command));
         }
         shell.clients().usesSession(client);
-        return awaitChange(client.submit(command));
+        return awaitChange(() -> client.submit(command));
     }
 
-    private Done askAgain(CompletableFuture<Answer> asked) {
+    private Done askAgain(Supplier<CompletableFuture<Answer>> asked) {
         try {
             return awaitChange(asked);
         } catch (Failure failure) {
@@ -131,7 +141,7 @@ public final class Operations {
     /** A new numbered request. */
     public Done changeAnew(QueueCommand command) {
         shell.clients().usesSession(client);
-        return neededLevel.of(command, () -> awaitChange(client.submit(command)));
+        return neededLevel.of(command, () -> awaitChange(() -> client.submit(command)));
     }
 
     /** A pop or take that waits until the deadline for an item. */
@@ -139,12 +149,11 @@ public final class Operations {
         tookItems = true;
         shell.clients().usesSession(client);
         if (command instanceof QueueCommand.TakeItems takeItems) {
-            return awaitChange(client.takeWaiting(takeItems, wait));
+            return awaitChange(() -> client.takeWaiting(takeItems, wait));
         }
-        return awaitChange(
-                command instanceof QueueCommand.Take take
-                        ? client.takeWaiting(take, wait)
-                        : client.popWaiting((QueueCommand.Pop) command, wait));
+        return awaitChange(() -> command instanceof QueueCommand.Take take
+                ? client.takeWaiting(take, wait)
+                : client.popWaiting((QueueCommand.Pop) command, wait));
     }
 
     /**
@@ -249,10 +258,14 @@ public final class Operations {
     }
 
     /** Ctrl-C before the answer is written must not leave the person without it and without the id to ask with. */
-    private Done awaitChange(CompletableFuture<Answer> future) {
+    private Done awaitChange(Supplier<CompletableFuture<Answer>> send) {
+        if (inPartialWork) {
+            return awaitStep(send);
+        }
         unprinted = null;
         ShutdownHook.remove(onInterrupt);
-        Runtime.getRuntime().addShutdownHook(onInterrupt);
+        ShutdownHook.add(onInterrupt);
+        CompletableFuture<Answer> future = send.get();
         try {
             unprinted = done(future.get());
             return unprinted;
@@ -265,6 +278,27 @@ public final class Operations {
         } finally {
             if (unprinted == null) {
                 ShutdownHook.remove(onInterrupt);
+            }
+        }
+    }
+
+    /** An answer that arrives soon after an interrupt still counts. The interrupt then stops the next request. */
+    private Done awaitStep(Supplier<CompletableFuture<Answer>> send) {
+        if (Thread.interrupted()) {
+            throw Failure.interrupted();
+        }
+        CompletableFuture<Answer> future = send.get();
+        try {
+            return done(future.get());
+        } catch (ExecutionException e) {
+            throw Failures.of(e);
+        } catch (InterruptedException stopped) {
+            try {
+                Answer last = future.get(LAST_ANSWER.toMillis(), TimeUnit.MILLISECONDS);
+                Thread.currentThread().interrupt();
+                return done(last);
+            } catch (InterruptedException | ExecutionException | TimeoutException unanswered) {
+                throw endOfCancelled(future);
             }
         }
     }

@@ -3,6 +3,7 @@ package org.ftqueue.shell.command.backup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.RejectedException;
@@ -15,8 +16,10 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Progress;
+import org.ftqueue.shell.render.Result;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -40,9 +43,26 @@ final class BackupCreate extends ShellCommand {
     private boolean force;
 
     @Override
-    protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
+    protected ExitCode run(Invocation shell) {
         shell.raftCluster("'backup create'");
         requireWritable();
+        AtomicBoolean complete = new AtomicBoolean();
+        return shell.print(new PartialWork(shell)
+                .run(
+                        failure -> failure.isDefinite()
+                                ? failure
+                                : failure.at(
+                                        complete.get()
+                                                ? "the backup is complete"
+                                                : "the backup was not completed; run the command again"),
+                        () -> {
+                            Result written = create(shell);
+                            complete.set(true);
+                            return written;
+                        }));
+    }
+
+    private Result create(Invocation shell) throws IOException, InterruptedException {
         // Whatever was answered before this read stands before it in the log.
         long index = new Operations(shell)
                 .readNow(new Query.Limits())
@@ -57,7 +77,7 @@ final class BackupCreate extends ShellCommand {
             try (StateSource state = StateSource.open(node, index, shell.deadline())) {
                 try {
                     BackupHeader header = write(state, shell);
-                    return shell.print(BackupTable.of(file, header, state.node().id()));
+                    return BackupTable.of(file, header, state.node().id());
                 } catch (RejectedException e) {
                     unreadable = e;
                 }

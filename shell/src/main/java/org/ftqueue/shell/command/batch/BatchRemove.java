@@ -57,12 +57,8 @@ final class BatchRemove extends ShellCommand {
         if (shell.options().requestId().isPresent()) {
             throw Failure.usage("--then sends one request for each batch; run it again without --request-id");
         }
-        Operations operations = new Operations(shell);
         shell.confirm("remove all batches of the queue '" + queue + "', with their follow-ups");
-        long removed = operations.readWaiting(client -> {
-            shell.clients().usesSession(client);
-            return new BulkRemoval(client, queue).start();
-        });
+        long removed = new BulkRemoval(shell, queue).run();
         return shell.print(Result.one(Field.everywhere("removed", removed)));
     }
 

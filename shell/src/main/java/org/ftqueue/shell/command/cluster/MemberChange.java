@@ -14,6 +14,7 @@ import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.PartialWork;
 
 /** One change of the members of a cluster, from what they are now to when the new ones are in force. */
 public final class MemberChange {
@@ -75,7 +76,23 @@ public final class MemberChange {
     }
 
     /** Returns when the one has gone and the other votes. */
-    public Membership carryOut(Optional<Member> leaving, Optional<Member> joining, boolean force)
+    public Membership carryOut(Optional<Member> leaving, Optional<Member> joining, boolean force) {
+        return new PartialWork(shell)
+                .run(failure -> position(failure, leaving, joining), () -> change(leaving, joining, force));
+    }
+
+    /** The leader goes on with a step that it has begun, so only the cluster knows the position. */
+    private static Failure position(Failure failure, Optional<Member> leaving, Optional<Member> joining) {
+        if (failure.code() != ExitCode.INTERRUPTED
+                && (failure.isDefinite() || leaving.isEmpty() || joining.isEmpty())) {
+            return failure;
+        }
+        return failure.at(
+                "the change may still go on; if 'ftq cluster members' does not show it complete, run the command again"
+                        + leaving.map(old -> " for " + old.id()).orElse(""));
+    }
+
+    private Membership change(Optional<Member> leaving, Optional<Member> joining, boolean force)
             throws InterruptedException {
         ClusterAdmin admin = new ClusterAdmin(cluster.nodes(), joining.isPresent() ? LONGEST : shell.deadline());
         try (CatchingUp watched = CatchingUp.watch(joining, shell)) {

@@ -167,11 +167,9 @@ abstract class ItemBatches implements AutoCloseable {
                 if (next < 0) {
                     return null;
                 }
-                while (next >= 0 && next != '\n') {
-                    // One byte more than allowed is enough to be refused.
-                    if (line.size() <= Item.MAX_BYTES) {
-                        line.write(next);
-                    }
+                // One byte more than allowed is enough to be refused.
+                while (next >= 0 && next != '\n' && line.size() <= Item.MAX_BYTES) {
+                    line.write(next);
                     next = in.read();
                 }
                 return line.toByteArray();

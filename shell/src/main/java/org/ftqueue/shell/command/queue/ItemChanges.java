@@ -14,6 +14,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
@@ -40,29 +41,34 @@ final class ItemChanges {
             throw Failure.usage("which item? 'ftq queue " + name + " LABEL ID…'; 'ftq queue items' prints ids");
         }
         this.arguments = arguments;
-        this.operations = new Operations(shell);
+        PartialWork work = new PartialWork(shell);
+        this.operations = work.operations();
         this.mostIds = IdSteps.mostIds(command, shell, operations);
-        Operations.Done done = step(name, ids, command);
-        while (states.size() < ids.size()) {
-            done = step(name, ids.subList(states.size(), ids.size()), command);
-        }
-        this.last = done;
+        this.last = work.run(failure -> position(failure, name, ids.subList(states.size(), ids.size())), () -> {
+            Operations.Done done = step(ids, command);
+            while (states.size() < ids.size()) {
+                done = step(ids.subList(states.size(), ids.size()), command);
+            }
+            return done;
+        });
     }
 
-    private Operations.Done step(String name, List<ItemId> left, Function<List<ItemId>, QueueCommand> command) {
-        List<ItemId> ids = left.subList(0, Math.min(left.size(), mostIds));
-        Operations.Done done;
-        try {
-            done = states.isEmpty() ? operations.change(command.apply(ids)) : operations.changeAnew(command.apply(ids));
-        } catch (Failure failure) {
-            throw states.isEmpty()
-                    ? failure
-                    : failure.at(new Failure.Step(
-                            "the first " + states.size() + " ids are done; the error concerns those from " + ids.get(0)
-                                    + " on",
-                            Stream.concat(Stream.of("queue", name), arguments.words(left).stream())
-                                    .toList()));
+    private Failure position(Failure failure, String name, List<ItemId> left) {
+        if (states.isEmpty()) {
+            return failure;
         }
+        return left.isEmpty()
+                ? failure.at("all ids are done")
+                : failure.at(new Failure.Step(
+                        "the first " + states.size() + " ids are done; continue with those from " + left.get(0) + " on",
+                        Stream.concat(Stream.of("queue", name), arguments.words(left).stream())
+                                .toList()));
+    }
+
+    private Operations.Done step(List<ItemId> left, Function<List<ItemId>, QueueCommand> command) {
+        List<ItemId> ids = left.subList(0, Math.min(left.size(), mostIds));
+        Operations.Done done =
+                states.isEmpty() ? operations.change(command.apply(ids)) : operations.changeAnew(command.apply(ids));
         List<Optional<ItemState>> before =
                 QueueOps.DELETE.decodeReply(done.applied().reply());
         for (int i = 0; i < ids.size(); i++) {

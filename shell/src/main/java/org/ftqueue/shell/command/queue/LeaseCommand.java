@@ -13,6 +13,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Field;
 import picocli.CommandLine.Option;
@@ -61,40 +62,46 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
         List<QueueCommand.Settlement> settlements = words.subList(labels, words.size()).stream()
                 .map(word -> Invocation.checked(() -> settlement(lease(word))))
                 .toList();
-        Operations operations = new Operations(shell);
+        PartialWork work = new PartialWork(shell);
+        Operations operations = work.operations();
         checkQueue(settlements, operations);
         List<String> lost = new ArrayList<>();
-        Failure why = null;
-        Operations.Done done = null;
+        List<Failure> refusals = new ArrayList<>();
+        List<Operations.Done> done = new ArrayList<>();
         GivenBackItems givenBack = new GivenBackItems(shell, operations);
         KeptResults results = new KeptResults(shell.output(), operations);
-        for (int i = 0; i < settlements.size(); i++) {
-            try {
-                QueueCommand.Settlement settlement = settlements.get(i);
-                Optional<QueueCommand.GiveBack> giveBack = giveBack(settlement.lease());
-                if (giveBack.isPresent()) {
-                    done = givenBack.send(giveBack.get(), i == 0);
-                } else if (settlement instanceof QueueCommand.AcknowledgeWith ack) {
-                    done = results.send(ack, i == 0);
-                } else {
-                    done = i == 0 ? operations.change(settlement) : operations.changeAnew(settlement);
+        work.run(failure -> interrupted(failure, done.size() + lost.size(), lost), () -> {
+            for (int i = 0; i < settlements.size(); i++) {
+                try {
+                    QueueCommand.Settlement settlement = settlements.get(i);
+                    Optional<QueueCommand.GiveBack> giveBack = giveBack(settlement.lease());
+                    if (giveBack.isPresent()) {
+                        done.add(givenBack.send(giveBack.get(), i == 0));
+                    } else if (settlement instanceof QueueCommand.AcknowledgeWith ack) {
+                        done.add(results.send(ack, i == 0));
+                    } else {
+                        done.add(i == 0 ? operations.change(settlement) : operations.changeAnew(settlement));
+                    }
+                } catch (Failure failure) {
+                    if (!failure.isRejected(Reason.LEASE_LOST)) {
+                        throw failure;
+                    }
+                    lost.add(settlements.get(i).lease().toString());
+                    refusals.add(failure);
                 }
-            } catch (Failure failure) {
-                if (!failure.isRejected(Reason.LEASE_LOST)) {
-                    throw i == 0 ? failure : interrupted(failure, i, lost);
-                }
-                lost.add(settlements.get(i).lease().toString());
-                why = failure;
             }
-        }
-        if (why != null) {
+            return done;
+        });
+        if (!refusals.isEmpty()) {
+            Failure why = refusals.get(refusals.size() - 1);
             throw settlements.size() == 1
                     ? why
                     : why.because("of " + settlements.size() + " leases, these were no longer valid: "
                             + String.join(", ", lost) + " (" + Reason.LEASE_LOST + ")");
         }
         return operations.print(
-                done, results.withCount(givenBack.withItems(Field.notPlain("settled", settlements.size()))));
+                done.get(done.size() - 1),
+                results.withCount(givenBack.withItems(Field.notPlain("settled", settlements.size()))));
     }
 
     private static Lease lease(String word) {
@@ -131,6 +138,9 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
      * @param lost   those of them that were over
      */
     private Failure interrupted(Failure failure, int before, List<String> lost) {
+        if (before == 0) {
+            return failure;
+        }
         int at = (id == null ? 1 : 0) + before;
         List<String> again = new ArrayList<>(List.of("queue", name));
         again.addAll(optionWords());
@@ -142,8 +152,7 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
         again.addAll(words.subList(at, words.size()));
         String line = "the " + before + " before were settled"
                 + (lost.isEmpty() ? "" : ", except for those that were no longer valid: " + String.join(", ", lost))
-                + "; the error concerns lease "
-                + words.get(at);
+                + (at < words.size() ? "; continue with the leases from " + words.get(at) + " on" : "");
         return failure.at(new Failure.Step(line, again));
     }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.PartialWork;
 
 /**
  * How far a push of several steps has come. Each step is a request of its own, so after a failure neither the whole command
@@ -21,6 +22,7 @@ final class PushSteps {
     private int items;
     private long linesBefore;
     private long lines;
+    private boolean inFlight;
     private List<String> options = List.of();
 
     /**
@@ -46,10 +48,16 @@ final class PushSteps {
 
     /** A step with so many items begins. It ends with this line of the file, or with this item of the command line. */
     void next(int count, long lastLine) {
+        inFlight = true;
         before += items;
         items = count;
         linesBefore += lines;
         lines = lastLine - first() + 1;
+    }
+
+    /** The step that began last is stored. */
+    void stored() {
+        inFlight = false;
     }
 
     /** The first line after the last step. */
@@ -62,13 +70,19 @@ final class PushSteps {
         return before + items;
     }
 
-    /** The last step failed. */
+    /** Adds the position to a failure in the last step, or after it. */
     Failure interrupted(Failure failure) {
+        if (!inFlight) {
+            return items() == 0
+                    ? failure.because(failure.getMessage() + "; nothing was pushed")
+                    : failure.at(PartialWork.counted(items(), "item") + " pushed before; continue with "
+                            + (file == null ? "those after them" : "--from-line " + nextLine()));
+        }
         boolean unknown = failure.request().isPresent();
         if (before == 0 && !(unknown && isStream())) {
             return failure;
         }
-        String line = (before == 0 ? "" : before + (before == 1 ? " item was" : " items were") + " pushed before; ")
+        String line = (before == 0 ? "" : PartialWork.counted(before, "item") + " pushed before; ")
                 + "the error concerns " + span();
         if (file != null && !unknown) {
             line += "; continue with --from-line " + first();

@@ -7,6 +7,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.shell.command.queue.load.QueueImport;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.CommandGroup;
@@ -46,6 +47,8 @@ import picocli.CommandLine.Parameters;
     QueueSkipLost.class,
     QueueForgetKey.class,
     QueueMove.class,
+    QueueExport.class,
+    QueueImport.class,
     QueueCommands.Top.class,
     QueueCommands.Size.class,
     QueueCommands.Purge.class,

@@ -1,5 +1,6 @@
 package org.ftqueue.shell.command.queue;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,14 +11,17 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.Replies;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.Nearest;
 import org.ftqueue.shell.invocation.Operations;
 
-/** A queue has a label and an id, and where both are numbers people take one for the other. */
+/** Says which queue may have been meant: one with a similar label, or one whose label was taken for its id. */
 public final class QueueHint {
     private static final Pattern BY_ID = Pattern.compile("no queue with id (-?[0-9]+)");
     private static final Pattern BY_LABEL = Pattern.compile("no queue with label '([0-9]{1,9})'");
 
     private static final Pattern BY_ITEM = Pattern.compile("no queue with label '([0-9]+-[0-9]+(\\.[0-9a-f]+)?)'");
+
+    private static final Pattern BY_ANY_LABEL = Pattern.compile("no queue with label '(.+)'");
 
     private QueueHint() {}
 
@@ -55,6 +59,18 @@ public final class QueueHint {
                     .map(queue -> "the queue with the id " + id + " has the label '" + queue.label() + "'")
                     .findFirst();
         }
-        return Optional.empty();
+        Matcher byAnyLabel = BY_ANY_LABEL.matcher(message);
+        return byAnyLabel.find() ? Nearest.among(byAnyLabel.group(1), labels(operations)) : Optional.empty();
+    }
+
+    /** Only the first page, so that a mistake stays cheap on a cluster with many queues. */
+    private static List<String> labels(Operations operations) {
+        return Replies.page(operations
+                        .glance(new Query.ListQueues("*", 0, Query.MAX_PAGE))
+                        .applied())
+                .queues()
+                .stream()
+                .map(queue -> queue.label().toString())
+                .toList();
     }
 }

@@ -20,6 +20,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
@@ -107,7 +108,7 @@ final class QueueItems extends ShellCommand implements DashedWords {
         } else if (shell.output().forPeople()) {
             tabulate(filter, new Operations(shell), shell.output());
         } else {
-            stream(filter, new Operations(shell), shell.output());
+            stream(filter, new PartialWork(shell), shell.output());
         }
         return ExitCode.APPLIED;
     }
@@ -141,7 +142,8 @@ final class QueueItems extends ShellCommand implements DashedWords {
         }
     }
 
-    private void stream(ItemFilter filter, Operations operations, Output output) {
+    private void stream(ItemFilter filter, PartialWork work, Output output) {
+        Operations operations = work.operations();
         ItemListing listing =
                 new ItemListing(operations::readNow, count == null ? Long.MAX_VALUE : count, Item.MAX_BYTES);
         RowPages rows = new RowPages(output);
@@ -149,7 +151,10 @@ final class QueueItems extends ShellCommand implements DashedWords {
         if (state == ListedState.DONE && output.format() == Format.PLAIN) {
             columns.column(Column.everywhere("result"), QueuedItem::result);
         }
-        list(listing, filter, operations, output, items -> rows.print(columns.of("items", items)));
+        new PrintedPages(work)
+                .print(
+                        pages -> list(listing, filter, operations, output, pages),
+                        items -> rows.print(columns.of("items", items)));
         rows.end(last(columns, listing));
     }
 

@@ -39,16 +39,16 @@ final class QueueList extends ShellCommand {
             Column.everywhere("id"),
             Column.everywhere("label"),
             Column.everywhere("size").titled("ready"),
-            Column.notPlain("bytes"),
+            Column.notPlain("bytes").rank(1),
             Column.onlyData("pushed"),
             Column.onlyData("popped"));
 
     private static final List<Column> DETAILS = joined(
             List.of(
-                    Column.notPlain("leased"),
-                    Column.notPlain("delayed"),
+                    Column.notPlain("leased").rank(1),
+                    Column.notPlain("delayed").rank(1),
                     Column.notPlain("dead"),
-                    Column.notPlain("oldestReadyMillis").titled("oldest")),
+                    Column.notPlain("oldestReadyMillis").titled("oldest").rank(1)),
             TrafficColumns.COLUMNS);
 
     @Parameters(

@@ -1,5 +1,6 @@
 package org.ftqueue.shell.command.queue;
 
+import java.util.List;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
@@ -8,6 +9,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Field;
 import picocli.CommandLine.Command;
@@ -40,33 +42,62 @@ final class QueueMove extends ShellCommand implements DashedWords {
         if (count != null && count < 1) {
             throw Failure.usage("--count is " + count + "; at least 1 item can be moved");
         }
-        Operations operations = new Operations(shell);
-        // Asked again, it is one step of an earlier command.
-        boolean once = shell.options().requestId().isPresent();
-        long left = count != null
-                ? count
-                : once
-                        ? QueueCommand.MAX_BATCH
-                        : operations
-                                .readNow(new QueueCommand.Query.Size(QueueRef.of(from)))
-                                .number();
-        long moved = 0;
-        Operations.Done step;
-        do {
-            step = step((int) Math.max(1, Math.min(left, QueueCommand.MAX_BATCH)), moved, operations);
-            moved += step.number();
-            left -= step.number();
-        } while (left > 0 && step.number() > 0 && !once);
-        return operations.print(step, Field.everywhere("moved", moved));
+        PartialWork work = new PartialWork(shell);
+        Operations operations = work.operations();
+        Moves moves = new Moves();
+        Operations.Done last = work.run(
+                moves::position,
+                () -> moves.send(operations, shell.options().requestId().isPresent()));
+        return operations.print(last, Field.everywhere("moved", moves.moved));
     }
 
-    private Operations.Done step(int items, long moved, Operations operations) {
-        try {
-            return operations.change(new QueueCommand.Move(QueueRef.of(from), QueueRef.of(to), items));
-        } catch (Failure failure) {
-            throw moved == 0
-                    ? failure
-                    : failure.because(failure.getMessage() + "; " + moved + " items had been moved before");
+    /** The requests of one run of the command. */
+    private final class Moves {
+        private long moved;
+        private long left;
+
+        /** Sends them, and returns the last. With {@code once}, it asks for one step of an earlier command. */
+        Operations.Done send(Operations operations, boolean once) {
+            left = count != null
+                    ? count
+                    : once
+                            ? QueueCommand.MAX_BATCH
+                            : operations
+                                    .readNow(new QueueCommand.Query.Size(QueueRef.of(from)))
+                                    .number();
+            Operations.Done step;
+            do {
+                step = operations.change(new QueueCommand.Move(QueueRef.of(from), QueueRef.of(to), stepItems()));
+                moved += step.number();
+                left -= step.number();
+            } while (left > 0 && step.number() > 0 && !once);
+            return step;
+        }
+
+        private int stepItems() {
+            return (int) Math.max(1, Math.min(left, QueueCommand.MAX_BATCH));
+        }
+
+        Failure position(Failure failure) {
+            if (moved == 0 && failure.isDefinite()) {
+                return failure;
+            }
+            String rest = count == null
+                    ? "run the command again for the rest"
+                    : left == 0
+                            ? "nothing is left to do"
+                            : "continue with --count " + left
+                                    + (failure.request().isPresent() ? ", less what the last request has moved" : "");
+            return failure.at(new Failure.Step(
+                    PartialWork.counted(moved, "item") + " moved before; " + rest,
+                    List.of(
+                            "queue",
+                            "move",
+                            "--count",
+                            Integer.toString(stepItems()),
+                            "--",
+                            from.toString(),
+                            to.toString())));
         }
     }
 }

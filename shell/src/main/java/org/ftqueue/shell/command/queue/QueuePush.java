@@ -9,6 +9,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
@@ -19,6 +21,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
@@ -30,6 +33,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @Command(
         name = "push",
@@ -41,6 +45,7 @@ import picocli.CommandLine.Parameters;
             "With --file, each line is an item. A byte-order mark and trailing carriage returns are removed, and",
             "UTF-16 is converted to UTF-8. Binary input is rejected; --raw pushes the bytes between line feeds",
             "unchanged. An empty line is pushed too, with a warning.",
+            "For CSV, or a group or due time for each item, see 'ftq queue import'.",
             "--unique takes one item. A duplicate exits with code 0, and 'ids' has the id of the waiting item."
         },
         footer = {
@@ -51,6 +56,7 @@ import picocli.CommandLine.Parameters;
             "  ftq queue push jobs --file items.txt      one item per line",
             "  seq 1000 | ftq queue push jobs --file -",
             "  ftq queue push jobs --file records.bin --raw",
+            "  ftq queue push jobs --file photo.jpg --whole      the file is one item",
             "  ftq queue push jobs later --delay 10m",
             "  ftq queue push events opened paid --group account-7      one at a time, in order",
             "  ftq queue push jobs report --at 2027-01-04T09:00+01:00 --attr tenant=acme --ttl 1h",
@@ -70,7 +76,6 @@ final class QueuePush extends ShellCommand implements DashedWords {
     private Integer id;
 
     private static final Path STANDARD_INPUT = Path.of("-");
-    private static final String NOTHING_PUSHED = "; nothing was pushed";
 
     @Option(
             names = "--file",
@@ -80,6 +85,9 @@ final class QueuePush extends ShellCommand implements DashedWords {
 
     @Option(names = "--raw", description = "With --file: treat items as raw bytes, separated by line feeds.")
     private boolean raw;
+
+    @Option(names = "--whole", description = "With --file: push the whole file as one item, byte for byte.")
+    private boolean whole;
 
     @Option(names = "--skip-empty", description = "With --file: skip lines that are empty or have only white space.")
     private boolean skipEmpty;
@@ -93,6 +101,9 @@ final class QueuePush extends ShellCommand implements DashedWords {
 
     @Option(names = "--to-line", paramLabel = "N", description = "Stop after this line of the file.")
     private Long toLine;
+
+    @Spec
+    private CommandSpec spec;
 
     private final RowOptions given = new RowOptions(PushTable.rows());
 
@@ -120,8 +131,27 @@ final class QueuePush extends ShellCommand implements DashedWords {
         if (skipEmpty && file == null) {
             throw Failure.usage("--skip-empty goes with --file; items on the command line are what was typed");
         }
-        try (ItemBatches batches = file == null ? ItemBatches.of(itemBytes(items)) : open(shell)) {
-            return push(queue, batches, shell);
+        if (whole && (file == null || skipEmpty || fromLine != 1 || toLine != null)) {
+            throw Failure.usage("--whole goes with --file, and with no option about lines");
+        }
+        if (items.equals(List.of("-"))
+                && !spec.root().commandLine().getParseResult().originalArgs().contains("--")) {
+            shell.output()
+                    .remark(
+                            "ftq: the item is the text '-'; to read standard input, write --file -; to push '-' without this warning, put -- before it");
+        }
+        return push(queue, whole ? List.of(wholeFile(shell)) : itemBytes(items), shell);
+    }
+
+    private byte[] wholeFile(Invocation shell) throws IOException {
+        Failure.refuseDirectory(file);
+        try (InputStream in = file.equals(STANDARD_INPUT) ? shell.dataInput() : Files.newInputStream(file)) {
+            byte[] body = in.readNBytes(Item.MAX_BYTES + 1);
+            if (body.length > Item.MAX_BYTES) {
+                throw Failure.usage(source() + " is longer than " + Item.MAX_BYTES
+                        + " bytes, the most that an item may have; nothing was pushed");
+            }
+            return body;
         }
     }
 
@@ -141,9 +171,46 @@ final class QueuePush extends ShellCommand implements DashedWords {
         return given.pushOptions();
     }
 
-    private ExitCode push(QueueRef queue, ItemBatches batches, Invocation shell) throws IOException {
+    /** @param items empty if they are the lines of the file */
+    private ExitCode push(QueueRef queue, List<byte[]> items, Invocation shell) throws IOException {
         PushOptions options = options();
-        Operations operations = new Operations(shell);
+        List<String> typed = new ArrayList<>(given.words());
+        if (skipEmpty) {
+            typed.add("--skip-empty");
+        }
+        PushSteps steps = new PushSteps(id, words, items.isEmpty() ? file.toString() : null, raw, fromLine, toLine)
+                .withOptions(typed);
+        try (ItemBatches batches = items.isEmpty() ? open(shell, steps) : ItemBatches.of(items)) {
+            PartialWork work = items.size() == 1 ? null : new PartialWork(shell);
+            Operations operations = work == null ? new Operations(shell) : work.operations();
+            limit(batches, queue, options, operations, shell);
+            SuspectLines suspects = new SuspectLines(source());
+            if (items.isEmpty() && !raw) {
+                batches.observe(suspects::examine);
+            }
+            PushRequests requests =
+                    new PushRequests(shell, operations, options.unique().isPresent());
+            Function<List<byte[]>, Operations.Done> send = batch -> {
+                steps.next(batch.size(), batches.lastLine());
+                Operations.Done stored = requests.send(new QueueCommand.Push(queue, batch, options));
+                steps.stored();
+                suspects.warn(warning -> shell.output().remark("ftq: " + warning));
+                return stored;
+            };
+            Operations.Done done = work == null
+                    ? send.apply(next(batches))
+                    : work.run(
+                            steps::interrupted, () -> sendAll(() -> work.blocking(() -> next(batches)), options, send));
+            if (done != null) {
+                print(operations, done, steps, requests);
+                remarkOn(options, requests, shell);
+            }
+        }
+        return ExitCode.APPLIED;
+    }
+
+    private void limit(
+            ItemBatches batches, QueueRef queue, PushOptions options, Operations operations, Invocation shell) {
         // Each item stores the attributes, so they count for each.
         int attributeBytes = options.attributes().storedBytes();
         if (shell.cluster().isGroup()) {
@@ -156,51 +223,37 @@ final class QueuePush extends ShellCommand implements DashedWords {
         if (options.key().isPresent() || options.unique().isPresent()) {
             batches.holdBack();
         }
-        SuspectLines suspects = new SuspectLines(source());
-        if (file != null && !raw) {
-            batches.observe(suspects::examine);
-        }
-        List<String> typed = new ArrayList<>(given.words());
         if (skipEmpty) {
             batches.skipEmpty();
-            typed.add("--skip-empty");
         }
-        PushSteps steps = new PushSteps(id, words, file == null ? null : file.toString(), raw, fromLine, toLine)
-                .withOptions(typed);
-        PushRequests requests =
-                new PushRequests(shell, operations, options.unique().isPresent());
+    }
+
+    /** Returns the last answer; null if there are no items. */
+    private static Operations.Done sendAll(
+            Supplier<List<byte[]>> batches, PushOptions options, Function<List<byte[]>, Operations.Done> send) {
+        List<byte[]> batch = batches.get();
+        if (options.unique().isPresent() && (batch.size() > 1 || !batches.get().isEmpty())) {
+            throw Failure.usage("--unique takes one item, and these are several; push each with its own key");
+        }
+        if (options.key().isPresent() && !batches.get().isEmpty()) {
+            throw Failure.usage(
+                    "--key needs all items to fit in one request, and these are too many; the --key of 'ftq queue import' covers a file of any size");
+        }
         Operations.Done done = null;
-        List<byte[]> batch = next(batches, steps);
-        if (options.unique().isPresent()
-                && (batch.size() > 1 || !next(batches, steps).isEmpty())) {
-            throw Failure.usage(
-                    "--unique takes one item, and these are several; push each with its own key" + NOTHING_PUSHED);
+        for (; !batch.isEmpty(); batch = batches.get()) {
+            done = send.apply(batch);
         }
-        if (options.key().isPresent() && !next(batches, steps).isEmpty()) {
-            throw Failure.usage(
-                    "--key needs all items to fit in one request, and these are too many; nothing was pushed");
+        return done;
+    }
+
+    private static void remarkOn(PushOptions options, PushRequests requests, Invocation shell) {
+        if (requests.ready() == QueueCommand.STORED_BEFORE) {
+            shell.output().remark(whyNotPushed(options, requests.briefIds()));
+        } else if (options.dueAt()
+                .filter(Instant.now().minusSeconds(60)::isAfter)
+                .isPresent()) {
+            shell.output().remark("the time of --at has passed, so the items are ready now");
         }
-        for (; !batch.isEmpty(); batch = next(batches, steps)) {
-            var push = new QueueCommand.Push(queue, batch, options);
-            steps.next(batch.size(), batches.lastLine());
-            try {
-                done = requests.send(push);
-            } catch (Failure failure) {
-                throw steps.interrupted(failure);
-            }
-            suspects.warn(warning -> shell.output().remark("ftq: " + warning));
-        }
-        if (done != null) {
-            print(operations, done, steps, requests);
-            if (requests.ready() == QueueCommand.STORED_BEFORE) {
-                shell.output().remark(whyNotPushed(options, requests.briefIds()));
-            } else if (options.dueAt()
-                    .filter(Instant.now().minusSeconds(60)::isAfter)
-                    .isPresent()) {
-                shell.output().remark("the time of --at has passed, so the items are ready now");
-            }
-        }
-        return ExitCode.APPLIED;
     }
 
     /** @param waiting the id of the item that has the unique key, if the cluster answered one */
@@ -228,34 +281,23 @@ final class QueuePush extends ShellCommand implements DashedWords {
         }
     }
 
-    private static List<byte[]> next(ItemBatches batches, PushSteps steps) throws IOException {
-        return next(
-                batches,
-                steps.items() == 0
-                        ? NOTHING_PUSHED
-                        : "; the " + steps.items() + " items before were pushed, so continue with --from-line "
-                                + steps.nextLine());
-    }
-
-    /** @param before what a failure of this batch says of the items before it */
-    private static List<byte[]> next(ItemBatches batches, String before) throws IOException {
+    private static List<byte[]> next(ItemBatches batches) throws IOException {
         try {
             return batches.next();
         } catch (TextException e) {
-            throw Failure.configuration(e.getMessage() + ", or take its bytes as they are with --raw" + before);
-        } catch (Failure tooLong) {
-            throw new Failure(tooLong.code(), tooLong.getMessage() + before);
+            throw Failure.configuration(
+                    e.getMessage() + ", push it as one item with --whole, or take its lines as they are with --raw");
         }
     }
 
-    private ItemBatches open(Invocation shell) throws IOException {
+    private ItemBatches open(Invocation shell, PushSteps steps) throws IOException {
         if (fromLine < 1) {
             throw Failure.usage("lines are counted from 1, so --from-line " + fromLine + " is not valid");
         }
         if (toLine != null && toLine < fromLine) {
             throw Failure.usage("--to-line " + toLine + " is before the first line to push, " + fromLine);
         }
-        ItemBatches batches = file.equals(STANDARD_INPUT) ? items(source(), shell.dataInput()) : ofFile(file);
+        ItemBatches batches = file.equals(STANDARD_INPUT) ? items(source(), shell.dataInput()) : ofFile(file, steps);
         batches.skip(fromLine - 1);
         if (toLine != null) {
             batches.end(toLine - fromLine + 1);
@@ -271,13 +313,15 @@ final class QueuePush extends ShellCommand implements DashedWords {
     }
 
     /** Looked through before anything is pushed: half of a file would be in the way when the whole is pushed. */
-    private ItemBatches ofFile(Path path) throws IOException {
+    private ItemBatches ofFile(Path path, PushSteps steps) throws IOException {
         Failure.refuseDirectory(path);
         if (Files.isRegularFile(path)) {
             try (ItemBatches all = items(path.toString(), Files.newInputStream(path))) {
-                while (!next(all, NOTHING_PUSHED).isEmpty()) {
+                while (!next(all).isEmpty()) {
                     // can be pushed
                 }
+            } catch (Failure failure) {
+                throw steps.interrupted(failure);
             }
         }
         return items(path.toString(), Files.newInputStream(path));

@@ -18,6 +18,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
@@ -90,8 +91,9 @@ final class QueueRetry extends ShellCommand implements DashedWords {
             throw Failure.usage("--all takes many requests, so --request-id does not apply; run it again without");
         }
         ItemFilter filter = Invocation.checked(() -> ItemFilter.ALL.matching(match));
-        Retries retries = new Retries(queue, shell);
-        try {
+        PartialWork work = new PartialWork(shell);
+        Retries retries = new Retries(queue, shell, work.operations());
+        work.run(failure -> PartialWork.repeatable(failure, retries.count, "item", "retried"), () -> {
             retries.ofListed(filter.in(ItemState.DEAD), item -> true);
             if (retries.isDeadLetterQueue()) {
                 retries.ofListed(
@@ -100,17 +102,8 @@ final class QueueRetry extends ShellCommand implements DashedWords {
                                 .map(failure -> !failure.queue().equals(item.queue()))
                                 .orElse(true));
             }
-        } catch (Failure failure) {
-            if (retries.count == 0 && failure.request().isEmpty()) {
-                throw failure;
-            }
-            throw new Failure(
-                    failure.code(),
-                    failure.getMessage() + "; " + retries.count
-                            + " were retried before; run the command again for the rest",
-                    Optional.empty(),
-                    failure);
-        }
+            return retries.count;
+        });
         return retries.print(shell);
     }
 
@@ -124,9 +117,9 @@ final class QueueRetry extends ShellCommand implements DashedWords {
         private long count;
         private long withoutOrigin;
 
-        Retries(QueueRef queue, Invocation shell) {
+        Retries(QueueRef queue, Invocation shell, Operations operations) {
             this.queue = queue;
-            this.operations = new Operations(shell);
+            this.operations = operations;
             this.mostIds = IdSteps.mostIds(ids -> new QueueCommand.RetryItems(queue, ids), shell, operations);
             this.listing = new ItemListing(operations::readNow, Long.MAX_VALUE, 0);
         }

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueDetails;
@@ -108,10 +107,9 @@ final class QueueSet extends ShellCommand implements DashedWords {
         QueueCommand command = setsSettings
                 ? changes
                 : setsOptions ? new QueueCommand.SetOptions(queue, options) : visibility.commandFor(label);
-        Supplier<Operations.Done> change = () -> operations.change(command);
         var done = (setsSettings || setsOptions) && !visibility.equals(before)
-                ? visibility.setBefore(change, label, operations)
-                : change.get();
+                ? visibility.setBefore(command, label, shell)
+                : operations.change(command);
         List<Field> fields = new ArrayList<>(List.of(
                 Field.notPlain("maxDeliveries", Cell.Limit.onDeliveries(options.maxDeliveries())),
                 Field.notPlain("deadLetters", options.deadLettersOf(label)),

@@ -13,6 +13,7 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.Rate;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.TimeOfDay;
 import org.ftqueue.text.Durations;
 import org.ftqueue.wire.queue.OptionRow;
 import org.ftqueue.wire.queue.PushTable;

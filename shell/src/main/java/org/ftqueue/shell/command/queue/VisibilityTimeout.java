@@ -4,16 +4,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.SqsAttribute;
 import org.ftqueue.api.SqsCommands;
-import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
@@ -55,22 +56,25 @@ record VisibilityTimeout(String seconds) {
                 queue, "", false, Map.of(ATTRIBUTE.title(), seconds), Optional.empty(), Map.of(), List.of());
     }
 
-    /** Sets it, then runs a second change. Only the second can be asked about with {@code --request-id}. */
-    Operations.Done setBefore(Supplier<Operations.Done> second, Label queue, Operations operations) {
-        try {
+    /** Sets it, then sends a second change. Only the second can be asked about with {@code --request-id}. */
+    Operations.Done setBefore(QueueCommand second, Label queue, Invocation shell) {
+        PartialWork work = new PartialWork(shell);
+        Operations operations = work.operations();
+        AtomicBoolean isSet = new AtomicBoolean();
+        return work.run(failure -> position(failure, isSet.get()), () -> {
             operations.changeAnew(commandFor(queue));
-        } catch (Failure failure) {
-            throw failure.code() == ExitCode.REJECTED || failure.request().isEmpty()
-                    ? failure
-                    : new Failure(
-                            failure.code(),
-                            "the visibility timeout may have been set, the other settings were not; run the command again");
+            isSet.set(true);
+            return operations.change(second);
+        });
+    }
+
+    private static Failure position(Failure failure, boolean isSet) {
+        if (isSet) {
+            return PartialWork.repeatable(failure, "the visibility timeout was set");
         }
-        try {
-            return second.get();
-        } catch (Failure failure) {
-            throw failure.because("the visibility timeout was set; the other settings: " + failure.getMessage());
-        }
+        return failure.isDefinite()
+                ? failure
+                : PartialWork.repeatable(failure, "only the visibility timeout may have been set");
     }
 
     /** Returns its column, which a table has only if it was set. */

@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.session;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.SessionInfo;
@@ -9,6 +10,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Field;
 import picocli.CommandLine.Command;
@@ -47,17 +49,21 @@ final class SessionClose extends ShellCommand {
         if (shell.options().requestId().isPresent()) {
             throw Failure.usage("--request-id goes with session ids only; run this command again without it");
         }
-        Operations operations = new Operations(shell);
+        PartialWork work = new PartialWork(shell);
+        Operations operations = work.operations();
         List<Operations.Done> closings = new ArrayList<>();
-        Operations.Done lastRead = filter.forEachPage(operations, sessions -> {
-            if (!sessions.isEmpty()) {
-                closings.add(operations.change(
-                        close(sessions.stream().map(SessionInfo::id).toList())));
-            }
-        });
-        long closed = closings.stream().mapToLong(Operations.Done::number).sum();
+        LongSupplier closed =
+                () -> closings.stream().mapToLong(Operations.Done::number).sum();
+        Operations.Done lastRead = work.run(
+                failure -> PartialWork.repeatable(failure, closed.getAsLong(), "session", "closed"),
+                () -> filter.forEachPage(operations, sessions -> {
+                    if (!sessions.isEmpty()) {
+                        closings.add(operations.change(
+                                close(sessions.stream().map(SessionInfo::id).toList())));
+                    }
+                }));
         Operations.Done last = closings.isEmpty() ? lastRead : closings.get(closings.size() - 1);
-        return operations.print(last, Field.everywhere("closed", closed));
+        return operations.print(last, Field.everywhere("closed", closed.getAsLong()));
     }
 
     private ExitCode closeNamed(Invocation shell) {

@@ -1,4 +1,4 @@
-package org.ftqueue.shell.command.queue;
+package org.ftqueue.shell.invocation;
 
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -15,7 +15,7 @@ import org.ftqueue.schedule.Zones;
 import org.ftqueue.shell.render.Fitting;
 
 /** Parses a time of day as people and programs spell it. It must name one instant, whatever the zone of this machine is. */
-final class TimeOfDay {
+public final class TimeOfDay {
     private static final String EXAMPLES =
             "2027-01-04T09:00+01:00, 2027-01-04T08:00Z or '2027-01-04T09:00[Europe/Berlin]'";
     private static final int LONGEST = 100;
@@ -34,7 +34,7 @@ final class TimeOfDay {
      *
      * @throws IllegalArgumentException with a line that says what would be right
      */
-    static Instant parse(String typed) {
+    public static Instant parse(String typed) {
         String text = typed.replaceAll("\\p{Zs}", " ")
                 .replaceAll("[\\p{Pd}\u2212]", "-")
                 .strip();

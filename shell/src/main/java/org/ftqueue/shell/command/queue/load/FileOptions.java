@@ -1,0 +1,80 @@
+package org.ftqueue.shell.command.queue.load;
+
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.jobfile.JobFile;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that say how the file of an import is read. */
+final class FileOptions {
+    @Option(names = "--rows", description = "Make each JSON line, or each CSV row as a JSON object of texts, one body.")
+    private boolean rows;
+
+    @Option(
+            names = "--group-from",
+            paramLabel = "COLUMN",
+            description = "With --rows: the column that has the group or tenant.")
+    private @Nullable String groupFrom;
+
+    @Option(
+            names = "--encoding",
+            paramLabel = "CHARSET",
+            description = "Encoding, such as windows-1250 (default: UTF-8, UTF-16 or Windows-1252, as detected).")
+    private @Nullable String encoding;
+
+    @Option(
+            names = "--separator",
+            paramLabel = "CHAR",
+            description = "Separator of CSV cells, or 'tab' (default: comma, semicolon, tab or |, as detected).")
+    private @Nullable String separator;
+
+    @Option(names = "--header-line", paramLabel = "N", description = "Line of the CSV header (default: detected).")
+    private @Nullable Integer headerLine;
+
+    /** Returns them for the file that messages name so. Throws a {@link Failure} if one is wrong. */
+    JobFile of(String source) {
+        if (groupFrom != null && !rows) {
+            throw Failure.usage("--group-from goes with --rows; a record has its group under the name 'group'");
+        } else if (headerLine != null && headerLine < 1) {
+            throw Failure.usage("--header-line is " + headerLine + "; lines are counted from 1");
+        }
+        return new JobFile(
+                source,
+                rows,
+                Optional.ofNullable(groupFrom),
+                Optional.ofNullable(encoding).map(FileOptions::charset),
+                Optional.ofNullable(separator).map(FileOptions::character),
+                Optional.ofNullable(headerLine));
+    }
+
+    /** Returns them as they are typed. */
+    List<String> words() {
+        List<String> words = new ArrayList<>(rows ? List.of("--rows") : List.of());
+        Optional.ofNullable(groupFrom).ifPresent(value -> words.add("--group-from=" + value));
+        Optional.ofNullable(encoding).ifPresent(value -> words.add("--encoding=" + value));
+        Optional.ofNullable(separator).ifPresent(value -> words.add("--separator=" + value));
+        Optional.ofNullable(headerLine).ifPresent(value -> words.add("--header-line=" + value));
+        return words;
+    }
+
+    private static Charset charset(String name) {
+        try {
+            return Charset.forName(name);
+        } catch (IllegalArgumentException unknown) {
+            throw Failure.usage("'" + name + "' is not an encoding; examples are utf-8, windows-1250 and shift_jis");
+        }
+    }
+
+    private static String character(String typed) {
+        if (typed.equalsIgnoreCase("tab") || typed.equals("\\t")) {
+            return "\t";
+        } else if (typed.length() != 1 || "\"\r\n".contains(typed)) {
+            throw Failure.usage("--separator is 'tab', or one character that is no quote or line end");
+        }
+        return typed;
+    }
+}

@@ -1,0 +1,78 @@
+package org.ftqueue.shell.command.queue.load;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.DashedWords;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.ShellCommand;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ftq queue import}. */
+@Command(
+        name = "import",
+        description = {
+            "Push the records of a JSON Lines or CSV file, in order. Prints how many items were added.",
+            "A record has item or itemBase64, and may have group, attributes, dueAt or delay, ttl and unique.",
+            "The whole file is checked before the first push.",
+            "With --key, the command can be repeated for 7 days after its first run, and stores each record once.",
+            "Its progress is kept in the empty queue LABEL.import-keys, which is created on demand."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ftq queue import jobs backlog.jsonl --key move-1",
+            "  ftq queue import jobs jobs.csv --dry-run",
+            "  ftq queue import mail customers.csv --rows --group-from tenant"
+        })
+public final class QueueImport extends ShellCommand implements DashedWords {
+    @Parameters(index = "0", paramLabel = "LABEL", description = "Label of the queue.")
+    private String label = "";
+
+    @Parameters(index = "1", paramLabel = "FILE", description = "The file to read; - is standard input.")
+    private Path file = Path.of("");
+
+    @Option(
+            names = "--key",
+            paramLabel = "KEY",
+            description = "Name of this import, which makes it safe to repeat. A changed file is refused.")
+    private @Nullable String key;
+
+    @Option(names = "--dry-run", description = "Check the file, show its first item, and push nothing.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--skip",
+            paramLabel = "N",
+            description = "Leave out the first N records, to resume an import that had no --key.")
+    private long skip;
+
+    @Mixin
+    private FileOptions reading = new FileOptions();
+
+    @Override
+    protected ExitCode run(Invocation shell) {
+        if (skip < 0) {
+            throw Failure.usage("--skip is " + skip + "; it must be at least 0");
+        } else if (key != null && (key.isEmpty() || Item.of(key).length > Label.MAX_BYTES)) {
+            throw Failure.usage("--key has 1 to " + Label.MAX_BYTES + " bytes");
+        } else if (shell.options().requestId().isPresent() && (key != null || dryRun)) {
+            throw Failure.usage("with --key or --dry-run, run the command again without --request-id");
+        }
+        var plan = new Import.Plan(
+                Invocation.checked(() -> Label.of(label)),
+                file,
+                reading,
+                Optional.ofNullable(key).map(Label::of),
+                skip,
+                dryRun);
+        return shell.print(new Import(plan, shell).run());
+    }
+}

@@ -1,0 +1,147 @@
+package org.ftqueue.shell.jobfile;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.ftqueue.shell.environment.Failure;
+
+/**
+ * The separator and the header of a CSV file.
+ *
+ * @param headerLine from 1; the header is the first row from here on that is not empty
+ */
+record CsvLayout(String separator, long headerLine) {
+    /** Of equally good ones the first wins: a comma also occurs in numbers and in prose. */
+    private static final List<String> SEPARATORS = List.of("\t", ";", ",", "|");
+
+    /** For a file of one column, whose cells a spreadsheet does not quote for the separators of other countries. */
+    private static final String NO_SEPARATOR = "\u001f";
+
+    private static final Pattern DECLARED = Pattern.compile("(?i)\"?sep=([^\"\r\n])\"?[\r\n]");
+    private static final Pattern VALUE = Pattern.compile("[-+]?[0-9][-+0-9.,:/ TZ]*+|[^@ ]++@[^@ ]++|https?://.*+");
+    private static final int MAX_TITLE_ROWS = 20;
+
+    /** A possible header among the rows that a separator gives. */
+    private record Candidate(String separator, CsvRow header, List<CsvRow> rows) {
+        long fittingRows() {
+            return asWideAs(header, rows);
+        }
+
+        /** As in {@code name} above {@code Smith, Ann}. */
+        boolean mayBeOneColumn() {
+            int at = rows.indexOf(header);
+            return at > 0 && isSpaced(header) && rows.get(at - 1).cells().size() == 1;
+        }
+    }
+
+    /** Detects what the options leave open, from the start of the text. */
+    static CsvLayout of(JobFile file, String head) throws IOException {
+        Matcher declared = DECLARED.matcher(head);
+        boolean declares = declared.lookingAt();
+        Optional<String> given =
+                file.separator().or(() -> declares ? Optional.of(declared.group(1)) : Optional.empty());
+        int firstLine = file.headerLine().orElse(declares ? 2 : 1);
+        List<Candidate> candidates = new ArrayList<>();
+        for (String separator : given.map(List::of).orElse(SEPARATORS)) {
+            List<CsvRow> rows = rows(file, head, separator, firstLine);
+            header(file, rows)
+                    .filter(header -> header.cells().size() > 1)
+                    .ifPresent(header -> candidates.add(new Candidate(separator, header, rows)));
+        }
+        Optional<Candidate> best = candidates.stream()
+                .max(Comparator.comparingLong(Candidate::fittingRows)
+                        .thenComparingInt(each -> each.header().filled()));
+        if (best.isPresent()) {
+            Candidate found = best.get();
+            if (file.rows() && found.mayBeOneColumn()) {
+                throw file.mistake(
+                        found.header().line(),
+                        "this may be a header below a title, or a row of a single column; give the line of the header with --header-line");
+            }
+            return new CsvLayout(
+                    found.separator() + (given.isEmpty() && isSpaced(found.header()) ? " " : ""),
+                    found.header().line());
+        }
+        String separator = given.orElse(NO_SEPARATOR);
+        return new CsvLayout(
+                separator,
+                header(file, rows(file, head, separator, firstLine))
+                        .map(CsvRow::line)
+                        .orElse((long) firstLine));
+    }
+
+    /** Returns whether a cell looks like data rather than the name of a column. */
+    static boolean isValue(String cell) {
+        return VALUE.matcher(CsvRow.trim(cell)).matches();
+    }
+
+    private static List<CsvRow> rows(JobFile file, String head, String separator, int firstLine) throws IOException {
+        List<CsvRow> rows = new ArrayList<>();
+        try {
+            CsvRow.parse(file, new StringReader(head), separator, line -> {}, rows::add);
+        } catch (Failure wrongSeparatorOrCut) {
+            // The rows before it decide. A real mistake is reported when the file is read.
+        }
+        return rows.stream()
+                .dropWhile(row -> row.line() < firstLine || row.filled() == 0)
+                .toList();
+    }
+
+    private static Optional<CsvRow> header(JobFile file, List<CsvRow> rows) {
+        if (file.headerLine().isPresent() || rows.isEmpty()) {
+            return rows.stream().findFirst();
+        } else if (file.rows()) {
+            return Optional.of(belowTitle(rows));
+        }
+        List<CsvRow> top = rows.subList(0, Math.min(rows.size(), MAX_TITLE_ROWS));
+        return top.stream()
+                .filter(row -> row.cells().stream().anyMatch(RecordField::isBody))
+                .findFirst();
+    }
+
+    /**
+     * Without known names, a title is told by its shape: it is narrower than the table, and has single cells or an empty row below it.
+     * Otherwise the first row is the header, so that a header with too few names is reported and not skipped.
+     */
+    private static CsvRow belowTitle(List<CsvRow> rows) {
+        CsvRow header = rows.get(0);
+        int widest = header.filled();
+        for (int i = 1; i < Math.min(rows.size(), MAX_TITLE_ROWS); i++) {
+            CsvRow row = rows.get(i);
+            List<CsvRow> table = rows.subList(i, rows.size());
+            boolean setOff = rows.get(i - 1).filled() == 0 || widest == 1;
+            if (row.filled() > widest
+                    && setOff
+                    && row.cells().stream().noneMatch(CsvLayout::isValue)
+                    && 2 * asWideAs(row, table)
+                            > Math.max(
+                                    2,
+                                    table.stream()
+                                            .filter(each -> each.filled() > 0)
+                                            .count())) {
+                return row;
+            }
+            widest = Math.max(widest, row.filled());
+        }
+        return header;
+    }
+
+    private static long asWideAs(CsvRow header, List<CsvRow> rows) {
+        return rows.stream()
+                .filter(row -> row.line() >= header.line()
+                        && row.cells().size() == header.cells().size())
+                .count();
+    }
+
+    /** Whether a space follows each separator, as people type it. */
+    private static boolean isSpaced(CsvRow row) {
+        return row.cells().size() > 1
+                && !row.cells().get(0).startsWith(" ")
+                && row.cells().stream().skip(1).allMatch(cell -> cell.startsWith(" "));
+    }
+}

@@ -1,0 +1,12 @@
+package org.ftqueue.shell.jobfile;
+
+import org.ftqueue.api.PushOptions;
+
+/**
+ * One record of a file.
+ *
+ * @param line where it begins, from 1
+ * @param body not copied
+ */
+@SuppressWarnings("ArrayRecordComponent") // A body is large, and is not copied.
+public record Job(long line, byte[] body, PushOptions options) {}

@@ -1,0 +1,148 @@
+package org.ftqueue.shell.jobfile;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.shell.invocation.TimeOfDay;
+import org.ftqueue.shell.render.Fitting;
+import org.ftqueue.text.Durations;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the values of one record, from either format. Each method throws {@link IllegalArgumentException} for a mistake. */
+final class JobBuilder {
+    private static final int LONGEST_TIME = 100;
+
+    private final Set<RecordField> given = EnumSet.noneOf(RecordField.class);
+    private byte @Nullable [] body;
+    private Optional<Label> group = Optional.empty();
+    private Optional<Label> unique = Optional.empty();
+    private Optional<Instant> dueAt = Optional.empty();
+    private Attributes attributes = Attributes.NONE;
+    private long delayMillis;
+    private long ttlMillis;
+    private boolean leased;
+
+    /** Sets a field from its text. An empty text is no value, except for a body. */
+    void set(RecordField field, String text) {
+        if (field == RecordField.IGNORED
+                || (text.isEmpty() && field != RecordField.ITEM && field != RecordField.ITEM_BASE64)) {
+            return;
+        }
+        once(field);
+        try {
+            switch (field) {
+                case ITEM -> setBody(Item.of(whole(text)));
+                case ITEM_BASE64 -> setBody(base64(text));
+                case GROUP -> group = Optional.of(key(text));
+                case UNIQUE -> unique = Optional.of(key(text));
+                case ATTRIBUTES -> attributes = JsonValues.attributes(text);
+                case DUE_AT -> dueAt = Optional.of(time(text));
+                case DELAY -> delayMillis = millis(Durations.parse(Fitting.cut(text, LONGEST_TIME)));
+                case TTL -> ttlMillis = millis(Durations.parsePositive(Fitting.cut(text, LONGEST_TIME)));
+                case STATE -> leased = text.equals(ItemState.LEASED.word());
+                case IGNORED -> {}
+            }
+        } catch (IllegalArgumentException wrong) {
+            throw new IllegalArgumentException(field.title() + ": " + wrong.getMessage(), wrong);
+        }
+        if (delayMillis > 0 && dueAt.isPresent()) {
+            throw new IllegalArgumentException("dueAt and delay are given; use only one of them");
+        }
+    }
+
+    void setAttributes(Attributes all) {
+        once(RecordField.ATTRIBUTES);
+        attributes = all;
+    }
+
+    /** Returns the job of the record that begins in this line. */
+    Job build(long line) {
+        if (body == null) {
+            throw new IllegalArgumentException("the record has no item; give item or itemBase64, or add --rows");
+        }
+        return new Job(
+                line,
+                body,
+                new PushOptions(
+                        delayMillis,
+                        Optional.empty(),
+                        0,
+                        attributes,
+                        leased ? Optional.empty() : dueAt,
+                        ttlMillis,
+                        group,
+                        unique,
+                        false,
+                        Optional.empty()));
+    }
+
+    private void once(RecordField field) {
+        if (!given.add(field)) {
+            throw new IllegalArgumentException(field.title() + " is given twice");
+        }
+    }
+
+    private void setBody(byte[] bytes) {
+        if (body != null) {
+            throw new IllegalArgumentException("item and itemBase64 are given; use only one of them");
+        } else if (bytes.length > Item.MAX_BYTES) {
+            throw new IllegalArgumentException("it has " + bytes.length + " bytes, and the limit is " + Item.MAX_BYTES);
+        }
+        body = bytes;
+    }
+
+    /** Returns the text, unless an escape has left half a surrogate pair, which UTF-8 would store as a question mark. */
+    static String whole(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) >= Character.MIN_SURROGATE) {
+                if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+                    throw new IllegalArgumentException(
+                            "an escape is half of a surrogate pair; use itemBase64 for bytes");
+                }
+                break;
+            }
+        }
+        return text;
+    }
+
+    private static byte[] base64(String text) {
+        try {
+            return Base64.getDecoder().decode(text.replace("\n", "").replace("\r", ""));
+        } catch (IllegalArgumentException other) {
+            throw new IllegalArgumentException(JobFile.quote(text) + " is not Base64", other);
+        }
+    }
+
+    private static Label key(String text) {
+        byte[] bytes = Item.of(whole(text));
+        if (bytes.length > Label.MAX_BYTES) {
+            throw new IllegalArgumentException(
+                    "it has " + bytes.length + " bytes, and the limit is " + Label.MAX_BYTES);
+        }
+        return Label.ofUtf8(bytes);
+    }
+
+    private static Instant time(String text) {
+        Instant time = TimeOfDay.parse(text);
+        if (time.isBefore(Instant.EPOCH) || time.isAfter(Instant.now().plusMillis(PushOptions.MAX_MILLIS))) {
+            throw new IllegalArgumentException(JobFile.quote(text) + " is before 1970, or more than 366 days ahead");
+        }
+        return time;
+    }
+
+    private static long millis(Duration span) {
+        if (span.toMillis() > PushOptions.MAX_MILLIS) {
+            throw new IllegalArgumentException("the limit is 366 days");
+        }
+        return span.toMillis();
+    }
+}

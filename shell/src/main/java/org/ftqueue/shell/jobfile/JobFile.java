@@ -1,0 +1,71 @@
+package org.ftqueue.shell.jobfile;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.render.Fitting;
+
+/**
+ * How to read a file of jobs. Encoding, separator and header are detected unless they are given.
+ *
+ * @param source     the file as messages name it
+ * @param rows       whether each row is a body, rather than a record
+ * @param groupFrom  with {@code rows}, the column that has the group
+ * @param headerLine of a CSV file, from 1
+ */
+public record JobFile(
+        String source,
+        boolean rows,
+        Optional<String> groupFrom,
+        Optional<Charset> encoding,
+        Optional<String> separator,
+        Optional<Integer> headerLine) {
+    private static final int QUOTED_CHARS = 60;
+
+    /**
+     * Passes each job to {@code jobs}, in order, and holds one at a time. Blocks until the input ends.
+     *
+     * @param remarks gets a line for each guess that the user should check
+     * @throws Failure at the first mistake, with its line and column
+     */
+    public void read(InputStream in, Consumer<Job> jobs, Consumer<String> remarks) throws IOException {
+        FileText text = new FileText(this, in, remarks);
+        String head = text.head();
+        if (!isJson(head.stripLeading())) {
+            new CsvJobs(this, text).read(CsvLayout.of(this, head), jobs, remarks);
+        } else if (rows) {
+            new JsonRows(this, text).read(jobs);
+        } else {
+            new JsonRecords(this, text).read(jobs);
+        }
+    }
+
+    private boolean isJson(String head) {
+        String name = source.toLowerCase(Locale.ROOT);
+        return separator.isEmpty()
+                && headerLine.isEmpty()
+                && (head.startsWith("{")
+                        || (head.startsWith("[") && !name.endsWith(".csv"))
+                        || name.endsWith(".jsonl")
+                        || name.endsWith(".ndjson"));
+    }
+
+    /** Returns the failure for a mistake that concerns a whole record. */
+    public Failure mistake(long line, String problem) {
+        return Failure.configuration(source + ", line " + line + ": " + problem);
+    }
+
+    /** Returns the failure for a mistake in a column: a cell of CSV or a character, from 1. */
+    Failure mistake(long line, long column, String problem) {
+        return Failure.configuration(source + ", line " + line + ", column " + column + ": " + problem);
+    }
+
+    /** Returns the start of a text of the file, in quotes, for a message. */
+    static String quote(String text) {
+        return "'" + Fitting.cut(text, QUOTED_CHARS) + "'";
+    }
+}

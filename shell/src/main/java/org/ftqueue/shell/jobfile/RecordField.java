@@ -1,0 +1,95 @@
+package org.ftqueue.shell.jobfile;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The names that a record may have. */
+enum RecordField {
+    ITEM("item"),
+    ITEM_BASE64("itemBase64"),
+    GROUP("group"),
+    ATTRIBUTES("attributes"),
+    DUE_AT("dueAt"),
+    DELAY("delay"),
+    TTL("ttl"),
+    UNIQUE("unique"),
+    /** In a listing, the {@code dueAt} of a leased item is the end of its lease. */
+    STATE("state"),
+    /** What an export or a listing adds for readers. */
+    IGNORED("id");
+
+    private static final Map<String, RecordField> BY_NAME = new HashMap<>();
+
+    static {
+        for (RecordField field : values()) {
+            add(field.title, field);
+        }
+        Stream.of(
+                        "queue",
+                        "deliveries",
+                        "bytes",
+                        "pushedAt",
+                        "expiresAt",
+                        "holder",
+                        "failure",
+                        "batch",
+                        "doneAt",
+                        "result",
+                        "idempotencyKey")
+                .forEach(name -> add(name, IGNORED));
+    }
+
+    private final String title;
+
+    RecordField(String title) {
+        this.title = title;
+    }
+
+    private static void add(String name, RecordField field) {
+        BY_NAME.put(name, field);
+        BY_NAME.put(normal(name), field);
+    }
+
+    /** Returns the name as an export writes it. */
+    String title() {
+        return title;
+    }
+
+    /** Returns a name without letter case and word separators, so that {@code Due at} equals {@code dueAt}. */
+    static String normal(String name) {
+        StringBuilder letters = new StringBuilder();
+        for (int i = 0; i < name.length(); i++) {
+            char next = name.charAt(i);
+            if (next != '_' && next != '-' && !CsvRow.isSpace(next)) {
+                letters.append(Character.toLowerCase(next));
+            }
+        }
+        return letters.toString();
+    }
+
+    /** Returns whether this is a name of the body. */
+    static boolean isBody(String name) {
+        RecordField field = BY_NAME.get(normal(name));
+        return field == ITEM || field == ITEM_BASE64;
+    }
+
+    /**
+     * Returns the field with this name, in any spelling.
+     *
+     * @throws IllegalArgumentException if a record has no such field
+     */
+    static RecordField named(String name) {
+        RecordField field = BY_NAME.get(name);
+        field = field != null ? field : BY_NAME.get(normal(name));
+        if (field != null) {
+            return field;
+        } else if (name.equals("holder.identity")) {
+            throw new IllegalArgumentException(
+                    "this is a listing as CSV, which changes some bodies; write the file with 'ftq queue export'");
+        }
+        throw new IllegalArgumentException(
+                "unknown name " + JobFile.quote(name)
+                        + "; a record has item or itemBase64, and may have group, attributes, dueAt, delay, ttl and unique; with --rows, each row is one body");
+    }
+}

@@ -1,0 +1,215 @@
+package org.ftqueue.shell.jobfile;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.shell.environment.Failure;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A file gives the jobs that its author meant, or a message with the place and the cause. */
+class JobFileTest {
+    private static final JobFile RECORDS =
+            new JobFile("f", false, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    private static final JobFile ROWS =
+            new JobFile("f", true, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    private static final JobFile TENANTS =
+            new JobFile("f", true, Optional.of("Tenant"), Optional.empty(), Optional.empty(), Optional.empty());
+
+    private final List<String> remarks = new ArrayList<>();
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "UTF-16LE", "UTF-16BE", "X-UTF-32LE-BOM", "windows-1252"})
+    void separatorsLineEndsTitlesAndEmptyRowsDoNotMatter(String encoding) throws IOException {
+        for (String separator : List.of(",", ";", "\t", "|", ", ")) {
+            for (String end : List.of("\n", "\r\n", "\r")) {
+                for (String title : List.of("", "/", "Jobs/", "Jobs~~/~~/", "Jobs/Exported:~today//")) {
+                    byte[] saved = (title + "ITEM~Group~delay/\"Grüße; a,b\n\"\"c\"\"\"~acme~5s/~~//7 €~~/")
+                            .replace("~", separator)
+                            .replace("/", end)
+                            .getBytes(Charset.forName(encoding));
+                    List<Job> jobs = read(RECORDS, saved);
+                    assertThat(bodies(jobs)).containsExactly("Grüße; a,b\n\"c\"", "7 €");
+                    assertThat(jobs)
+                            .extracting(Job::options)
+                            .containsExactly(
+                                    PushOptions.NONE.inGroup(Label.of("acme")).delayedBy(5_000), PushOptions.NONE);
+                    if (separator.equals(", ") && title.equals("Jobs/")) {
+                        assertThatThrownBy(() -> read(ROWS, saved))
+                                .hasMessageContaining("may be a header below a title");
+                        continue;
+                    }
+                    assertThat(bodies(read(ROWS, saved)))
+                            .hasSize(2)
+                            .endsWith("{\"ITEM\":\"7 €\",\"Group\":\"\",\"delay\":\"\"}");
+                }
+            }
+        }
+    }
+
+    @Test
+    void eachGuessIsReportedAndCanBeOverridden() throws IOException {
+        read(RECORDS, "Jobs\nitem\ncafé\n".getBytes(StandardCharsets.ISO_8859_1));
+        assertThat(String.join("\n", remarks)).contains("Windows-1252, with 'é' in line 3", "line 2 is the header");
+
+        Charset cyrillic = Charset.forName("windows-1251");
+        byte[] saved = "x:y\nname:2026\nПривет:7\n".getBytes(cyrillic);
+        assertThatThrownBy(() -> read(ROWS, saved)).hasMessageContainingAll("line 3, column 1", "--encoding");
+        var given = new JobFile("f", true, Optional.empty(), Optional.of(cyrillic), Optional.of(":"), Optional.of(2));
+        assertThat(bodies(read(given, saved))).containsExactly("{\"name\":\"Привет\",\"2026\":\"7\"}");
+    }
+
+    @Test
+    void aSingleColumnKeepsItsCommas() throws IOException {
+        assertThat(bodies(read(RECORDS, "\uFEFFitem\na,b\nc,d\n"))).containsExactly("a,b", "c,d");
+        assertThat(read(ROWS, "name\nSmith, Ann\nBen\n")).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "%s\n%s\n",
+                "\uFEFF%s\r\r%s",
+                "[%s,\n%s]",
+                "{\"items\":[%s,%s],\"more\":false,\"position\":\"7-0\"}"
+            })
+    void recordsAreReadFromLinesArraysAndListings(String form) throws IOException {
+        List<Job> jobs = read(RECORDS, form.formatted("""
+                {"Item": "a", "group": 7, "due_at": "2020-01-04 09:00+01:00",
+                 "attributes": {"n": 1.50}, "ttl": "1h", "unique": "u", "failure": {"reason": "x"}}""", """
+                {"item": {"base64": "Yg=="}, "group": null, "dueAt": "2020-01-04T08:00Z", "state": "leased"}"""));
+        assertThat(bodies(jobs)).containsExactly("a", "b");
+        assertThat(jobs)
+                .extracting(Job::options)
+                .containsExactly(
+                        PushOptions.NONE
+                                .inGroup(Label.of(7))
+                                .at(Instant.parse("2020-01-04T08:00:00Z"))
+                                .withAttribute("n", "1.50")
+                                .expiringAfter(3_600_000)
+                                .uniqueBy(Label.of("u")),
+                        PushOptions.NONE);
+    }
+
+    @Test
+    void aJsonRowStaysAsItIsWritten() throws IOException {
+        String row = "{ \"in\": {\"tenant\": \"no\"}, \"tenant\": \"acme\", \"n\": 1.0e3 }";
+        List<Job> jobs = read(TENANTS, row + "\r\n\r\n");
+        assertThat(bodies(jobs)).containsExactly(row);
+        assertThat(jobs.get(0).options().group()).contains(Label.of("acme"));
+    }
+
+    static Stream<Arguments> mistakes() {
+        return Stream.of(
+                arguments(RECORDS, "item,tenant\na,b", "1, column 2: unknown name 'tenant'"),
+                arguments(
+                        RECORDS,
+                        "item,dueAt\n\"a\nb\",\nc,01/02/2027 09:00",
+                        "4, column 2: dueAt: '01/02/2027 09:00' is not"),
+                arguments(
+                        RECORDS,
+                        "item,dueAt\nc,2020-01-02 09:00",
+                        "2, column 2: dueAt: '2020-01-02 09:00' has no time zone"),
+                arguments(
+                        RECORDS,
+                        "item,dueAt\nc,9000-01-02 09:00Z",
+                        "2, column 2: dueAt: '9000-01-02 09:00Z' is before 1970, or more"),
+                arguments(RECORDS, "item,dueAt,delay\nc,2020-01-02 09:00Z,1", "2, column 3: dueAt and delay"),
+                arguments(RECORDS, "group,item\na,\"b\nc,d\n", "2, column 2: a cell that begins with a quote"),
+                arguments(RECORDS, "group,item\na,b,c", "2, column 3: the header in line 1 has no name for 'c'"),
+                arguments(RECORDS, "item,group\na,b\nc", "3, column 2: the row ends before"),
+                arguments(RECORDS, "group,item\na,", "2, column 2: the record has no item"),
+                arguments(RECORDS, "item,group\na,b\nitem,group\n", "3, column 1: the header is repeated"),
+                arguments(RECORDS, "item,attributes\na,b=c", "2, column 2: attributes: write them as a JSON object"),
+                arguments(RECORDS, "id,item,holder.identity\n1-0,'=a,", "1, column 3: this is a listing as CSV"),
+                arguments(
+                        RECORDS, "{\"item\":\"a\"}\n{\"item\":\"b\",\"grup\":1}", "2, column 13: unknown name 'grup'"),
+                arguments(RECORDS, "{\"item\":\"a\"}\n{\"item\":\"b", "2, column 11: not valid JSON"),
+                arguments(RECORDS, "{\"item\":\"a\",\"item\":\"b\"}", "1, column 20: item is given twice"),
+                arguments(RECORDS, "{\"item\":\"\\ud800\"}", "1, column 9: item: an escape is half"),
+                arguments(RECORDS, "{\"itemBase64\":\"a!\"}", "1, column 15: itemBase64: 'a!' is not Base64"),
+                arguments(ROWS, "ann,7\nben,8\n", "1, column 2: '7' looks like a value"),
+                arguments(ROWS, "a,b\nc,d,e\nf,g,h\n", "2, column 3: the header in line 1 has no name"),
+                arguments(ROWS, "a,a\n1,2", "1, column 2: two columns"),
+                arguments(ROWS, "{\n\"a\": 1\n}", "1, column 2: not valid JSON"),
+                arguments(ROWS, "[{\"a\":1},{\"a\":2}]", "1, column 1: the whole file is one array"),
+                arguments(TENANTS, "a,b\n1,2", "1: there is no column 'Tenant'"),
+                arguments(TENANTS, "{\"a\":1}", "1, column 7: the line has no 'Tenant'"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mistakes")
+    void aMistakeNamesItsPlaceAndCause(JobFile file, String text, String message) {
+        assertThatThrownBy(() -> read(file, text))
+                .isInstanceOf(Failure.class)
+                .hasMessageStartingWith("f, line " + message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"{\"item\":\"a\"}\n{\"item\":\"", "{\"item\":\"a\"}\n{\"id\":\"", "item\n", "item,group\n\""})
+    void anEndlessRecordIsRefused(String start) {
+        for (JobFile file : List.of(RECORDS, ROWS)) {
+            InputStream endless = new InputStream() {
+                @Override
+                public int read() {
+                    return 'x';
+                }
+
+                @Override
+                public int read(byte[] into, int offset, int length) {
+                    Arrays.fill(into, offset, offset + length, (byte) 'x');
+                    return length;
+                }
+            };
+            var in = new SequenceInputStream(new ByteArrayInputStream(start.getBytes(UTF_8)), endless);
+            assertThatThrownBy(() -> file.read(in, job -> {}, remarks::add))
+                    .hasMessageStartingWith("f, line 2: the record is too long");
+        }
+    }
+
+    @Test
+    void theLargestBodyIsReadHoweverItIsEscaped() throws IOException {
+        String line = "{\"item\":\"" + "\\u0000".repeat(Item.MAX_BYTES) + "\"}\n";
+        assertThat(read(RECORDS, line + line))
+                .hasSize(2)
+                .allMatch(job -> Arrays.equals(job.body(), new byte[Item.MAX_BYTES]));
+        assertThatThrownBy(() -> read(RECORDS, "item\n" + "ü".repeat(Item.MAX_BYTES / 2) + "x"))
+                .hasMessage("f, line 2, column 1: item: it has 1048577 bytes, and the limit is 1048576");
+    }
+
+    private List<Job> read(JobFile file, String text) throws IOException {
+        return read(file, text.getBytes(UTF_8));
+    }
+
+    private List<Job> read(JobFile file, byte[] saved) throws IOException {
+        List<Job> jobs = new ArrayList<>();
+        file.read(new ByteArrayInputStream(saved), jobs::add, remarks::add);
+        return jobs;
+    }
+
+    private static List<String> bodies(List<Job> jobs) {
+        return jobs.stream().map(job -> Item.text(job.body())).toList();
+    }
+}
