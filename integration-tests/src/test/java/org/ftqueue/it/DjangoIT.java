@@ -68,7 +68,8 @@ class DjangoIT {
             shell.set("DJANGO_SETTINGS_MODULE", "tests.django_tasks.settings");
             shell.set("PYTHONPATH", Python.project().resolve("src") + ":" + Python.project());
 
-            assertThat(shell.run(PYTHON + " -B -m unittest tests.django_tasks.test_backend"))
+            assertThat(shell.run(PYTHON
+                            + " -B -m unittest tests.django_tasks.test_backend tests.django_tasks.test_released"))
                     .endsWith("\nOK\n")
                     .doesNotContain("Ran 0 tests");
         }

@@ -30,11 +30,25 @@ class LibrariesTest {
     @ParameterizedTest
     @ValueSource(strings = {"spring", "outbox", "testing"})
     void everyReleasedSignatureIsKept(String module) throws IOException {
-        SortedMap<String, ClassFile> types = publicTypes(module);
-        String jar = module + "-api.jar";
+        assertKept(module, module);
+    }
+
+    /** Also the types that no page names: the client ships most, and the test kit the others. */
+    @Test
+    void everyShippedTypeOfThePackageApiIsKept() throws IOException {
+        assertKept("api", "client", "testing");
+    }
+
+    private static void assertKept(String packageName, String... modules) throws IOException {
+        SortedMap<String, ClassFile> types = new TreeMap<>();
+        URL[] directories = new URL[modules.length];
+        for (int i = 0; i < modules.length; i++) {
+            types.putAll(publicTypes(modules[i], packageName));
+            directories[i] = classes(modules[i]).toUri().toURL();
+        }
+        String jar = packageName + "-api.jar";
         Path now = Releases.ofThisBuild(jar);
-        try (URLClassLoader files =
-                new URLClassLoader(new URL[] {classes(module).toUri().toURL()}, null)) {
+        try (URLClassLoader files = new URLClassLoader(directories, null)) {
             ClientApi api = new ClientApi(files);
             api.types().addAll(types.keySet());
             api.write(now);
@@ -43,7 +57,7 @@ class LibrariesTest {
         assertThat(Releases.files(jar))
                 .isNotEmpty()
                 .allSatisfy(release -> assertThat(ApiComparison.broken(
-                                release, now, name -> types.containsKey(name) && isAnnotation(types.get(name))))
+                                release, now, name -> types.containsKey(name) && mayGetMethods(types.get(name))))
                         .as("Programs were written against %s. Keep each member, and add new ones beside it", release)
                         .isEmpty());
     }
@@ -57,7 +71,7 @@ class LibrariesTest {
             Map<?, ?> property = (Map<?, ?>) each;
             now.put((String) property.get("name"), (String) property.get("type"));
         }
-        publicTypes("spring").forEach((name, type) -> {
+        publicTypes("spring", "spring").forEach((name, type) -> {
             if (isAnnotation(type)) {
                 now.put("@" + name, "requires " + requiredElements(type));
             }
@@ -73,6 +87,10 @@ class LibrariesTest {
                 .toList();
     }
 
+    private static boolean mayGetMethods(ClassFile type) {
+        return isAnnotation(type) || type.getAttribute("PermittedSubclasses") != null;
+    }
+
     private static boolean isAnnotation(ClassFile type) {
         return (type.getAccessFlags() & AccessFlag.ANNOTATION) != 0;
     }
@@ -81,10 +99,10 @@ class LibrariesTest {
         return Path.of("..", "ratis-node", module, "target", "classes");
     }
 
-    /** Returns the types that programs can name, in the package that is named as the module. */
-    private static SortedMap<String, ClassFile> publicTypes(String module) throws IOException {
+    /** Returns the types that programs can name, in one package below {@code org.ftqueue}. */
+    private static SortedMap<String, ClassFile> publicTypes(String module, String packageName) throws IOException {
         SortedMap<String, ClassFile> types = new TreeMap<>();
-        try (Stream<Path> files = Files.list(classes(module).resolve("org/ftqueue/" + module))) {
+        try (Stream<Path> files = Files.list(classes(module).resolve("org/ftqueue/" + packageName))) {
             for (Path file : files.filter(Files::isRegularFile)
                     .filter(one -> one.toString().endsWith(".class"))
                     .toList()) {

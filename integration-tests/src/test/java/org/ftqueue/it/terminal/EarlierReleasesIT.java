@@ -90,13 +90,13 @@ class EarlierReleasesIT {
     }
 
     static Stream<Arguments> backupsWithChunks() {
-        return Stream.of("records", "jobs")
+        return Stream.of("records", "jobs", "tenants")
                 .flatMap(cluster -> releasesWith(cluster + ".txt").map(release -> Arguments.of(release, cluster)));
     }
 
     /** Each release with the directory of each cluster that it left; a transcript has the same name. */
     private static Stream<Arguments> allClusters() {
-        return Stream.of("stopped", "killed", "secured", "records", "jobs")
+        return Stream.of("stopped", "killed", "secured", "records", "jobs", "tenants")
                 .flatMap(cluster -> Releases.files(cluster + ".txt").stream()
                         .map(transcript -> Arguments.of(transcript.getParent(), cluster)));
     }

@@ -119,6 +119,29 @@ public abstract class ReleasedCases {
         }
     }
 
+    @Test
+    protected void theLastReleaseWorksOnTheTablesOfThisOne(@TempDir Path directory) throws Exception {
+        Outbox.createTables(database());
+        try (URLClassLoader old = jarOf("0.5.0", directory);
+                Connection connection = database().getConnection()) {
+            Class<?> outbox = old.loadClass(Outbox.class.getName());
+            Class<?> relay = old.loadClass(OutboxRelay.class.getName());
+            outbox.getMethod("createTables", DataSource.class).invoke(null, database());
+            outbox.getMethod("push", Connection.class, String.class, String.class)
+                    .invoke(null, connection, "jobs", "1");
+            flush();
+            Outbox.push(connection, "jobs", "2");
+            sql("INSERT INTO ftq_outbox (queue, body) VALUES ('jobs', '3')");
+            relay.getMethod("flush")
+                    .invoke(relay.getConstructor(DataSource.class, FtqClient.class)
+                            .newInstance(database(), ftq.client()));
+
+            assertThat(sql("SELECT id FROM ftq_outbox")).isEmpty();
+            flush();
+            assertThat(ftq.texts("jobs")).containsExactly("1", "2", "3");
+        }
+    }
+
     /** Returns a loader that takes the outbox's classes from that release, and the client from this build. */
     private static URLClassLoader jarOf(String release, Path directory) throws Exception {
         Path jar = directory.resolve("outbox.jar");

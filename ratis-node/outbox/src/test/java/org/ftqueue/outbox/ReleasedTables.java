@@ -30,6 +30,19 @@ final class ReleasedTables {
     private static final Label LATE_BATCH = Label.of("late");
     private static final Attributes ATTRIBUTES = new Attributes(Map.of("note", "Grüße 🎈"));
 
+    /** They use each readable column. */
+    private static final List<String> READABLE_ROWS = List.of(
+            "(queue, body, group_key, attributes) VALUES ('readable', 'text', 'ann', '{\"note\": \"Grüße 🎈\"}')",
+            "(queue, body_bytes, ttl_ms) VALUES ('readable', X'6279746573', 60000)",
+            "(queue, body, unique_key) VALUES ('readable', 'replaced', 'key')",
+            "(queue, body, unique_key, replaces) VALUES ('readable', 'unique', 'key', TRUE)",
+            "(queue, body, dedup_key, dedup_ms) VALUES ('readable', 'first', 'key', 60000)",
+            "(queue, body, dedup_key, dedup_ms) VALUES ('readable', 'duplicate', 'key', 60000)",
+            "(queue, body, batch, follow_up_queue, within_ms) VALUES ('', 'follow-up', 'rows', 'then', 60000)",
+            "(queue, body, batch, due_at_ms) VALUES ('readable', 'overdue', 'rows', 1000)",
+            "(queue, batch, closes) VALUES ('', 'rows', TRUE)",
+            "(queue, body, delay_ms) VALUES ('readable', 'delayed', 3600000)");
+
     private ReleasedTables() {}
 
     /** Fills an empty H2 database with this build, and returns the script that makes the same tables. */
@@ -54,12 +67,16 @@ final class ReleasedTables {
             Outbox.openBatch(connection, new BatchDefinition(BATCH, Label.of("then"), Item.of("follow-up")));
             push(connection, "members", "member", PushOptions.NONE.inBatch(BATCH));
             Outbox.closeBatch(connection, BATCH);
-            Sql.run(connection, "INSERT INTO ftq_outbox (queue, body, group_key) VALUES ('readable', 'text', 'ann')");
+            for (String row : READABLE_ROWS) {
+                Sql.run(connection, "INSERT INTO ftq_outbox " + row);
+            }
             return Outbox.schema("h2")
                     + inserts(
                             connection,
                             "ftq_outbox",
-                            "token, queue, push, refusal, batch, closes, held, body, group_key")
+                            "token, queue, push, refusal, batch, closes, held, body, body_bytes, attributes, delay_ms,"
+                                    + " due_at_ms, ttl_ms, group_key, unique_key, replaces, dedup_key, dedup_ms,"
+                                    + " follow_up_queue, within_ms")
                     + inserts(connection, "ftq_outbox_identity", "id, checkpoint_queue, place");
         }
     }
@@ -94,7 +111,9 @@ final class ReleasedTables {
                 assertThat(ftq.items("later"))
                         .singleElement()
                         .matches(item -> item.dueAt().isPresent());
-                assertThat(ftq.texts("readable")).isEqualTo(release.equals("0.4.0") ? List.of() : List.of("text"));
+                if (!release.equals("0.4.0")) {
+                    assertReadableRowsRelayed(ftq);
+                }
                 assertThat(ftq.texts("missing")).containsExactly("refused");
                 assertThat(ftq.texts("members")).containsExactlyInAnyOrder("held", "member");
                 assertThat(ftq.batch("import").state().word()).isEqualTo("closed");
@@ -103,6 +122,17 @@ final class ReleasedTables {
                 assertThat(inserts(connection, "ftq_outbox", "token")).isEmpty();
             }
         }
+    }
+
+    private static void assertReadableRowsRelayed(InMemoryFtq ftq) {
+        assertThat(ftq.texts("readable")).containsExactly("text", "bytes", "unique", "first", "overdue", "delayed");
+        var items = ftq.items("readable");
+        assertThat(items.get(0).attributes()).isEqualTo(ATTRIBUTES);
+        assertThat(items.get(0).group()).contains(Label.of("ann"));
+        assertThat(items.get(1).expiresAt()).isPresent();
+        assertThat(items.get(5).dueAt()).isPresent();
+        assertThat(ftq.batch("rows").state().word()).isEqualTo("closed");
+        assertThat(ftq.batch("rows").pending()).isOne();
     }
 
     private static String forPostgres(String script) {
