@@ -49,6 +49,7 @@ class GrpcSessionsTest extends GrpcCluster {
                         response -> response.getRejected().hasPosition())
                 .getRejected();
         assertThat(full.getReason()).isEqualTo(Rejected.Reason.WINDOW_FULL);
+        assertThat(full.getHint()).contains("acknowledged_through");
         assertThat(full.getPassing()).isTrue();
         Command acknowledging = unacknowledged.apply(257).toBuilder()
                 .setAcknowledgedThrough(256)

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueuePage;
+import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.grpc.v1.CloseSessionResponse;
@@ -76,9 +77,12 @@ final class Responses {
     }
 
     static Rejected rejected(Outcome.Rejected no) {
+        String field = no.reason() == Reason.WINDOW_FULL
+                ? "; set command.acknowledged_through to the last number whose answer you have"
+                : "";
         Rejected.Builder rejected = Rejected.newBuilder()
                 .setReasonValue(no.reason().code())
-                .setHint(OneLine.of(no.hint()))
+                .setHint(OneLine.of(no.hint()) + field)
                 .setPassing(no.reason().passing());
         no.position().ifPresent(at -> rejected.setPosition(position(at)));
         RejectionDetail detail = no.detail().orElse(null);
