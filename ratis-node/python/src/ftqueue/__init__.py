@@ -2,6 +2,7 @@
 
 from . import commands
 from ._hooks import RunningJob
+from ._once.schema import create_once_table
 from .batches import AsyncBatches, Batches
 from .client import AsyncClient, AsyncTransaction, Client, Result, Transaction, connect, connect_async
 from .errors import (
@@ -67,5 +68,6 @@ __all__ = [
     "commands",
     "connect",
     "connect_async",
+    "create_once_table",
     "current_item",
 ]

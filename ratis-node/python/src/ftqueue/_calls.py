@@ -21,6 +21,7 @@ def call(handler: Callable[[WorkItem], object], item: WorkItem) -> BaseException
         for result in _parts(returned):
             with exit_is_success:
                 _require_done(item, _waited(result))
+        item._results.require_once_awaited()
         require_no_interrupt(item)
     except BaseException as error:
         return blame(item, error)
@@ -40,6 +41,7 @@ async def await_handler(handler: Callable[[WorkItem], object], item: WorkItem) -
         for result in _parts(returned):
             with exit_is_success:
                 _require_done(item, await _awaited(result))
+        item._results.require_once_awaited()
     finally:
         item._results.closed = True
 

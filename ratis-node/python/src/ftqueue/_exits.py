@@ -6,17 +6,11 @@ from functools import cache, wraps
 from itertools import pairwise
 from typing import Any
 
+from ._run import ROLLED_BACK, note_rollback
 from ._work_item import WorkItem
 from .errors import PermanentFailureError
 
-_ROLLED_BACK = "_ftqueue_rolled_back"
 REMEDY = "return instead, or call a click command with standalone_mode=False"
-
-
-def note_rollback(raised: BaseException | None) -> None:
-    """Notes that this exception has rolled a transaction back. If it is an exit with code 0, its job becomes a dead letter."""
-    if isinstance(raised, SystemExit):
-        setattr(raised, _ROLLED_BACK, True)
 
 
 class ExitIsSuccess:
@@ -34,7 +28,7 @@ class ExitIsSuccess:
             return False
         if self._item._interrupted or _is_from_signal_handler(raised):
             return False
-        if hasattr(raised, _ROLLED_BACK):
+        if hasattr(raised, ROLLED_BACK):
             raise PermanentFailureError(f"an exit with code 0 has rolled back a database transaction; {REMEDY}") from raised
         self._item._run.exited = True
         return True

@@ -2,6 +2,7 @@
 
 import logging
 import os
+import threading
 from collections.abc import Generator, Iterable
 from typing import Any
 
@@ -35,6 +36,12 @@ class Results(list[Command[Any]]):
         self.batches: set[object] = set()
         #: The handler has returned a str or bytes, which is no result.
         self.returned_text = False
+        #: The key and name of each call of `once` that has added its results.
+        self.once_committed: set[tuple[str, str]] = set()
+        #: Held during a call of `once`, which takes all new results for those of its function.
+        self.once_running = threading.Lock()
+        #: The calls of `once` whose coroutines have not started.
+        self.once_unstarted: set[object] = set()
 
     def __reduce__(self) -> tuple[Any, ...]:
         return Results, (list(self), True)
@@ -51,6 +58,11 @@ class Results(list[Command[Any]]):
         if not self.closed:
             self.value = value
         return self._accepted(item_id)
+
+    def require_once_awaited(self) -> None:
+        """Raises WorkerFaultError if the handler, which has returned, has left a call of `once` undone."""
+        if self.once_unstarted or self.once_running.locked():
+            raise WorkerFaultError("the handler returned before its call of once had ended; with an async connection, await it")
 
     def _accepted(self, item_id: str) -> Added:
         if self._owner != os.getpid():

@@ -13,10 +13,18 @@ from .errors import PermanentFailureError
 
 T = TypeVar("T")
 
+#: The attribute that `note_rollback` sets.
+ROLLED_BACK = "_ftqueue_rolled_back"
 #: Tells the worker that the job of a handler process is a coroutine, so that it need not be killed.
 CANCELLABLE = "cancellable"
 
 log = logging.getLogger("ftqueue")
+
+
+def note_rollback(raised: BaseException | None) -> None:
+    """Notes that this exception has rolled a transaction back. If it is an exit with code 0, its job becomes a dead letter."""
+    if isinstance(raised, SystemExit):
+        setattr(raised, ROLLED_BACK, True)
 
 
 def timeout_seconds(timeout: Duration) -> float:

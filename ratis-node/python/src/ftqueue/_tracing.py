@@ -31,4 +31,17 @@ def transaction(steps: Sequence[Command[Any]]) -> Command[list[Any]]:
     try:
         return commands.transaction(steps)
     except ValueError:
-        return commands.transaction([(step.plain or step) if isinstance(step, _Traced) else step for step in steps])
+        return commands.transaction(_untraced(steps))
+
+
+def fitting(steps: Sequence[Command[Any]]) -> Sequence[Command[Any]]:
+    """Returns the steps as `transaction` would send them, or raises like it."""
+    try:
+        commands.transaction(steps)
+    except ValueError:
+        commands.transaction(steps := _untraced(steps))
+    return steps
+
+
+def _untraced(steps: Sequence[Command[Any]]) -> list[Command[Any]]:
+    return [(step.plain or step) if isinstance(step, _Traced) else step for step in steps]

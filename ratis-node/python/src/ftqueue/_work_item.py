@@ -6,9 +6,10 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec
 
 from . import _tracing, commands
+from ._once.call import KEEP, Key, once
 from ._results import Added, Results
 from ._run import Run
-from .commands import Command
+from .commands import Command, Duration
 from .items import Item
 
 P = ParamSpec("P")
@@ -47,6 +48,8 @@ class WorkItem(Item):
     _interrupted = False
     #: The handler knows of the interrupt, and has not cleared it.
     _interrupt_pending = False
+    #: False in a test that runs the job only once. There `once` needs no table.
+    _may_repeat = True
 
     push = _push(commands.push)
     open_batch = _open_batch(commands.open_batch)
@@ -58,6 +61,17 @@ class WorkItem(Item):
     def result(self, value: bytes | str) -> Added:
         """Sets the result that `status` shows, of up to 64 KiB. The last call counts. The queue needs `keep_done`."""
         return self._results.set_value(self.id, commands._result(value))
+
+    def once(
+        self, connection: Any, name: str, function: Callable[..., object], key: Key | None = None, *, keep: Duration = KEEP
+    ) -> Any:
+        """Calls the function in a transaction that commits once for this job and name, and returns its value as read from JSON.
+
+        A later run does not call it, but gets the stored value, pushes and result. `connection` is of DB-API or SQLAlchemy, and
+        has no transaction open; if it is async, await the call. The function takes that connection or no argument, and must not
+        commit. Jobs with the same `key` share one effect. The row in `ftq_once` stays for `keep` after the job has ended.
+        """
+        return once(self, connection, name, function, key, keep)
 
     def _ack(self) -> Command[bool | None]:
         return commands.ack(self, result=self._results.value)

@@ -2,6 +2,7 @@
 
 from ._backend import Backend
 from ._limits import limits
+from ._once import once
 from ._push_options import using
 
-__all__ = ["Backend", "limits", "using"]
+__all__ = ["Backend", "limits", "once", "using"]

@@ -22,7 +22,7 @@ from .._task_bodies import Call
 from ..client import Client
 from ..errors import PermanentFailureError, Reason, RejectedError
 from ..records import QueuedItem
-from . import _outbox, _registry, _results, _values
+from . import _once, _outbox, _registry, _results, _values
 from ._options import Options
 from ._push_options import push_options
 
@@ -93,7 +93,9 @@ class Backend(BaseTaskBackend):
             else:
                 enqueued()
 
-        if not _in_transaction() or (outbox and connections[outbox].in_atomic_block):
+        if _once.records(self.settings, queue, body, options):
+            _after_commits(enqueued)
+        elif not _in_transaction() or (outbox and connections[outbox].in_atomic_block):
             push()
             _after_commits(enqueued)
         else:

@@ -1,0 +1,204 @@
+"""One call of `once`: it runs the function, or finds what an earlier run has stored."""
+
+import asyncio
+import inspect
+import json
+import logging
+import time
+import uuid
+from collections.abc import Callable
+from datetime import timedelta
+from typing import Any, Protocol
+from urllib.parse import quote_plus
+
+from .. import _tracing, commands
+from .._results import Results
+from .._run import Run, note_rollback
+from ..commands import Command, Duration
+from ..errors import WorkerFaultError
+from . import dialects, drivers, outcome
+from .cleanup import Cleanup
+from .database import Database, resolved
+from .outcome import Outcome
+from .row import MissingTableError, Row, RowGoneError
+
+Key = str | int | uuid.UUID
+KEEP = timedelta(days=7)
+
+_RETRY_SECONDS = 0.05
+
+log = logging.getLogger("ftqueue")
+cleanup = Cleanup()
+
+
+class Job(Protocol):
+    """The part of a WorkItem that a call uses."""
+
+    id: str
+    queue: str | int
+    batch: str | None
+    _taken_millis: int
+    _interrupted: bool
+    _may_repeat: bool
+    _results: Results
+    _run: Run
+
+    @property
+    def idempotency_key(self) -> str: ...
+
+    def _ack(self) -> Command[Any]: ...
+
+
+def once(item: Job | None, source: Any, name: str, function: Callable[..., object], key: Key | None, keep: Duration) -> Any:
+    """Returns the value, or a coroutine for it if the connection is async. Without an item, `source` must be a Database."""
+    call = _Call(name, function, key, keep)
+    if drivers.is_engine(source) and not call.takes_connection:
+        raise TypeError("with an engine, the function must take the connection of the transaction as its argument")
+    if item:
+        item._results.once_unstarted.add(call)
+    return drivers.finish(source, call.run(item, source) if item else call.without_row(source))
+
+
+class _Call:
+    def __init__(self, name: str, function: Callable[..., object], key: Key | None, keep: Duration) -> None:
+        self._name, self._function = _checked("name", name), function
+        self._key = None if key is None else _checked("key", str(key) if type(key) is int or isinstance(key, uuid.UUID) else key)
+        self._keep_millis = commands._millis("keep", keep, 3650)
+        if self._keep_millis < 1000:
+            raise ValueError(f"keep must be 1 second to 3650 days, not {keep}")
+        if not callable(function):
+            raise TypeError(f"once needs a function, not {type(function).__name__}; write 'lambda:' before the call")
+        self.takes_connection = _needs_argument(function)
+        self._called = False
+
+    async def run(self, item: Job, source: Any) -> Any:
+        results, identity = item._results, (self._key or item.idempotency_key, self._name)
+        results.once_unstarted.discard(self)
+        results._accepted(item.id)
+        if self._key is None and item._run.cluster and not item._taken_millis:
+            raise WorkerFaultError("once needs a Raft cluster at level 3 or above, or a key of your own")
+        if not results.once_running.acquire(blocking=False):
+            raise RuntimeError(f"once {self._name!r} was called inside or beside another; call them one after the other")
+        try:
+            if identity in results.once_committed and self._key is None:
+                raise RuntimeError(f"once {self._name!r} was called twice in one run; give each effect a name of its own")
+            async with drivers.opened(source) as database:
+                found = await self._commit(item, database, identity[0])
+        finally:
+            results.once_running.release()
+        if identity not in results.once_committed:
+            results.once_committed.add(identity)
+            for step in found.steps:
+                results.add(item.id, step)
+            if found.result is not None:
+                results.set_value(item.id, found.result)
+        return json.loads(found.value)
+
+    async def without_row(self, database: Database) -> Any:
+        async with database.transaction():
+            return json.loads(await self._call(database))
+
+    async def _commit(self, item: Job, database: Database, key: str) -> Outcome:
+        cluster = item._run.cluster
+        if await database.is_in_transaction() or (cluster and database.commits_later()):
+            raise RuntimeError(
+                f"once {self._name!r} needs a transaction of its own, but the connection has one open, perhaps from a read;"
+                " end that first, or move its statements into the function"
+            )
+        if cluster:
+            await cleanup.run_if_due(database, cluster, self._keep_millis)
+        job = f"{item.idempotency_key} {quote_plus(item.queue) if isinstance(item.queue, str) else ''}"
+        try:
+            return await self._with_row(item, database, Row(database, key, self._name, job, self._keep_millis))
+        except MissingTableError:
+            if item._may_repeat:
+                raise
+        async with database.transaction():
+            return await self._record(item, database)
+
+    async def _with_row(self, item: Job, database: Database, row: Row) -> Outcome:
+        """Outlasts the database's lock timeout while another run has the row."""
+        waits = False
+        while True:
+            try:
+                async with database.transaction():
+                    return await (self._first_run(item, database, row) if await row.insert() else self._later_run(item, row))
+            except Exception as error:
+                if self._called or item._interrupted or not (isinstance(error, RowGoneError) or dialects.is_contention(error)):
+                    raise
+            if not waits:
+                waits = True
+                log.warning("once %r of item %s waits for another transaction", self._name, item.id)
+            await resolved((asyncio.sleep if database.is_async else time.sleep)(_RETRY_SECONDS))
+
+    async def _first_run(self, item: Job, database: Database, row: Row) -> Outcome:
+        made = await self._record(item, database)
+        if not await row.store(made.encode(item.batch)):
+            raise RuntimeError(
+                f"the transaction of once {self._name!r} has failed or rolled back inside the function; let errors of the"
+                " database pass, or use a savepoint"
+            )
+        return made
+
+    async def _later_run(self, item: Job, row: Row) -> Outcome:
+        stored = await row.reuse()
+        if stored is None:
+            raise RuntimeError(
+                f"once {self._name!r} is incomplete: its function has committed by itself, and did not finish;"
+                " remove that commit, undo the effect, and delete the job's row of ftq_once"
+            )
+        if not (found := outcome.decode(stored, item.batch)):
+            raise RuntimeError(f"the outcome of once {self._name!r} is damaged or of a later version; upgrade this worker")
+        return found
+
+    async def _record(self, item: Job, database: Database) -> Outcome:
+        """Calls the function, and takes back what it adds to the item, since the transaction can still fail."""
+        results = item._results
+        count, earlier, results.value = len(results), results.value, None
+        try:
+            made = Outcome(await self._call(database), results.value, results[count:])
+            if made.result is None:
+                results.value = earlier
+            if results:
+                # Raises if no acknowledgement could ever carry these steps.
+                sent = _tracing.fitting([item._ack(), *results])
+                made = made._replace(steps=sent[1 + count :])
+            return made
+        finally:
+            del results[count:]
+            results.value = earlier
+
+    async def _call(self, database: Database) -> bytes:
+        self._called = True
+        try:
+            value = self._function(database.connection) if self.takes_connection else self._function()
+            if database.is_async:
+                value = await resolved(value)
+        except SystemExit as raised:
+            note_rollback(raised)
+            raise
+        if inspect.iscoroutine(value):
+            value.close()
+            raise TypeError(f"the function of once {self._name!r} is async, but the connection is not; use a plain function")
+        encoded = outcome.as_json(self._name, value)
+        await database.flush()
+        return encoded
+
+
+def _checked(what: str, text: object) -> str:
+    if not isinstance(text, str):
+        raise TypeError(f"the {what} of once must be a str, not {type(text).__name__}")
+    if not 0 < len(text.encode()) <= 255 or "\0" in text:
+        raise ValueError(f"the {what} of once must have 1 to 255 bytes of UTF-8, and no NUL")
+    # A driver would store the name of an enum's member.
+    return str.__str__(text)
+
+
+def _needs_argument(function: Callable[..., object]) -> bool:
+    try:
+        inspect.signature(function).bind()
+    except TypeError:
+        return True
+    except ValueError:
+        pass
+    return False

@@ -1,0 +1,220 @@
+"""Adapts the connections of DB-API, asyncpg and SQLAlchemy. It imports none of them."""
+
+import inspect
+from collections.abc import AsyncIterator, Coroutine, Mapping
+from contextlib import asynccontextmanager
+from functools import lru_cache
+from typing import Any
+
+from ..errors import WorkerFaultError
+from . import dialects
+from .database import Answer, Database, resolved, unprepared, with_marks
+from .dialects import MYSQL, POSTGRESQL, SQLITE
+
+_DB_API = {
+    "psycopg.Connection": POSTGRESQL,
+    "psycopg.AsyncConnection": POSTGRESQL,
+    "psycopg2.connection": POSTGRESQL,
+    "MySQLdb.Connection": MYSQL,
+    "pymysql.Connection": MYSQL,
+    "sqlite3.Connection": SQLITE,
+    "aiosqlite.Connection": SQLITE,
+}
+
+#: The call that uses each connection now, by the connection's id.
+_users: dict[int, Database] = {}
+
+
+@lru_cache(maxsize=64)
+def _kinds(of: type) -> frozenset[str]:
+    """Returns PACKAGE.CLASS for a class and its bases."""
+    return frozenset(f"{each.__module__.partition('.')[0]}.{each.__name__}" for each in of.__mro__)
+
+
+def _is(connection: Any, *kinds: str) -> bool:
+    return not _kinds(connection.__class__).isdisjoint(kinds)
+
+
+def is_engine(source: Any) -> bool:
+    return _is(source, "sqlalchemy.Engine", "sqlalchemy.AsyncEngine")
+
+
+def is_async(source: Any) -> bool:
+    """Tells whether the methods of a connection, session or engine must be awaited."""
+    closing = getattr(source, "dispose" if is_engine(source) else "close", None)
+    return inspect.iscoroutinefunction(closing) or _is(source, "asyncpg.PoolConnectionProxy")
+
+
+def finish(source: Any, work: Coroutine[Any, Any, Any]) -> Any:
+    """Returns the result of work on a blocking connection, which never suspends. For an async one, returns the work itself."""
+    if is_async(source):
+        return work
+    try:
+        work.send(None)
+    except StopIteration as end:
+        return end.value
+    work.close()
+    raise TypeError("a blocking connection has returned something to await")
+
+
+@asynccontextmanager
+async def opened(source: Any) -> AsyncIterator[Database]:
+    """Yields the connection or session, or one of an engine. Raises WorkerFaultError if it cannot hold this transaction."""
+    if is_engine(source):
+        connection = await resolved(source.connect())
+        try:
+            yield _adapted(connection)
+        finally:
+            await resolved(connection.close())
+        return
+    database = _adapted(source() if _is(source, "sqlalchemy.scoped_session", "sqlalchemy.async_scoped_session") else source)
+    if _users.setdefault(id(database.connection), database) is not database:
+        raise WorkerFaultError("another job has its transaction on this connection; give each job a connection of its own")
+    try:
+        yield database
+    finally:
+        del _users[id(database.connection)]
+
+
+def _adapted(connection: Any) -> Database:
+    if isinstance(connection, Database):
+        return connection
+    awaited = is_async(connection)
+    if _is(connection, "sqlalchemy.Session", "sqlalchemy.AsyncSession"):
+        return _Session(connection, dialects.named(connection.get_bind().dialect.name), awaited)
+    if _is(connection, "sqlalchemy.Connection", "sqlalchemy.AsyncConnection"):
+        return _SqlAlchemy(connection, dialects.named(connection.dialect.name), awaited)
+    if _is(connection, "asyncpg.Connection", "asyncpg.PoolConnectionProxy"):
+        return _Asyncpg(connection, POSTGRESQL, awaited)
+    for kind, dialect in _DB_API.items():
+        if _is(connection, kind):
+            return _DbApi(connection, dialect, awaited)
+    raise WorkerFaultError(
+        f"once cannot hold a transaction on a {type(connection).__module__}.{type(connection).__name__}; give it a connection of"
+        " psycopg, psycopg2, asyncpg, mysqlclient, PyMySQL, sqlite3 or aiosqlite, or an engine, connection or session of"
+        " SQLAlchemy. In Django, call ftqueue.django.once"
+    )
+
+
+class _DbApi(Database):
+    """Sends BEGIN and COMMIT itself unless the driver does, so it works with and without autocommit."""
+
+    async def is_in_transaction(self) -> bool:
+        if self.dialect is POSTGRESQL:
+            # libpq's states: active, in a transaction, and in a failed one.
+            return self.connection.info.transaction_status in (1, 2, 3)
+        if self.dialect is SQLITE:
+            return bool(self.connection.in_transaction) and not self._begins_by_itself()
+        try:
+            await self.execute("SET TRANSACTION READ WRITE")
+        except Exception as error:
+            if dialects.is_in_transaction(error):
+                return True
+            raise
+        return False
+
+    async def execute(self, sql: str, *parameters: object) -> Answer:
+        cursor = await resolved(self.connection.cursor())
+        try:
+            if self.dialect is SQLITE:
+                cursor.row_factory = None
+            elif _is(cursor, "psycopg.Cursor", "psycopg.AsyncCursor"):
+                cursor.row_factory = lambda _: tuple
+            with unprepared(self.connection):
+                await resolved(cursor.execute(with_marks(sql, "qmark" if self.dialect is SQLITE else "format"), parameters))
+            rows = await resolved(cursor.fetchall()) if cursor.description else []
+            return Answer(cursor.rowcount, [list(row.values()) if isinstance(row, Mapping) else row for row in rows])
+        finally:
+            await resolved(cursor.close())
+
+    def _begins_by_itself(self) -> bool:
+        return getattr(self.connection, "autocommit", None) is False
+
+    async def _begin(self) -> None:
+        if not self._begins_by_itself():
+            await self.execute("BEGIN")
+        elif self.dialect is SQLITE:
+            # It always has a transaction, whose earlier writes a rollback of ours must not undo.
+            await resolved(self.connection.commit())
+
+    async def _commit(self) -> None:
+        await resolved(self.connection.commit() if self._begins_by_itself() else self.execute("COMMIT"))
+
+    async def _roll_back(self) -> None:
+        await resolved(self.connection.rollback() if self._begins_by_itself() else self.execute("ROLLBACK"))
+
+
+class _Asyncpg(Database):
+    """Uses the driver's own transaction, so that one inside the function is a savepoint."""
+
+    async def is_in_transaction(self) -> bool:
+        return bool(self.connection.is_in_transaction())
+
+    async def execute(self, sql: str, *parameters: object) -> Answer:
+        sql = with_marks(sql, "numeric_dollar")
+        if sql.startswith("SELECT"):
+            return Answer(0, await self.connection.fetch(sql, *parameters))
+        count = (await self.connection.execute(sql, *parameters)).split()[-1]
+        return Answer(int(count) if count.isdigit() else 0, [])
+
+    async def _begin(self) -> None:
+        self._transaction = self.connection.transaction()
+        await self._transaction.start()
+
+    async def _commit(self) -> None:
+        await self._transaction.commit()
+
+    async def _roll_back(self) -> None:
+        await self._transaction.rollback()
+
+
+class _SqlAlchemy(Database):
+    async def is_in_transaction(self) -> bool:
+        return bool(self.connection.in_transaction())
+
+    async def execute(self, sql: str, *parameters: object) -> Answer:
+        core = await self._core()
+        with unprepared(_pooled(core).driver_connection):
+            result = await resolved(core.exec_driver_sql(with_marks(sql, core.dialect.paramstyle), parameters))
+        return Answer(0, result.all()) if result.returns_rows else Answer(result.rowcount, [])
+
+    async def _core(self) -> Any:
+        """Returns the Connection or AsyncConnection of the transaction."""
+        return self.connection
+
+    async def _driver(self) -> Any:
+        return _pooled(await self._core()).driver_connection
+
+    async def _begin(self) -> None:
+        await resolved(self.connection.begin())
+        pooled = _pooled(await self._core())
+        driver, autocommit = pooled.driver_connection, getattr(pooled.dbapi_connection, "autocommit", None) is True
+        if self.dialect is SQLITE:
+            # An event handler of the application may have sent BEGIN.
+            autocommit = (autocommit or driver.isolation_level is None) and not driver.in_transaction
+        if autocommit or (hasattr(driver, "get_autocommit") and driver.get_autocommit()):
+            raise WorkerFaultError(
+                "a connection with AUTOCOMMIT cannot hold the transaction of once; set another isolation_level"
+            )
+
+    async def _commit(self) -> None:
+        await resolved(self.connection.commit())
+
+    async def _roll_back(self) -> None:
+        await resolved(self.connection.rollback())
+
+
+def _pooled(core: Any) -> Any:
+    return getattr(core, "sync_connection", core).connection
+
+
+class _Session(_SqlAlchemy):
+    def commits_later(self) -> bool:
+        bind = self.connection.get_bind()
+        return not is_engine(bind) and bool(bind.in_transaction())
+
+    async def flush(self) -> None:
+        await resolved(self.connection.flush())
+
+    async def _core(self) -> Any:
+        return await resolved(self.connection.connection())

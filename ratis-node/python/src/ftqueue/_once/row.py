@@ -1,0 +1,73 @@
+"""The statements of one call on its row of `ftq_once`. All run in the transaction of the effect."""
+
+from ..errors import WorkerFaultError
+from . import dialects
+from .database import Database
+from .dialects import MYSQL
+
+#: A row whose job has not ended is checked so many times within its `keep_ms`.
+CHECKS_PER_KEEP = 24
+
+_MOST_JOBS = 100
+_BY_KEY = "WHERE job_key = ? AND name = ?"
+
+
+class MissingTableError(WorkerFaultError):
+    """The database has no table `ftq_once`."""
+
+
+class RowGoneError(Exception):
+    """The cleanup has deleted the row between two statements."""
+
+
+class Row:
+    """`job` is the line of the column `jobs` that names the running job."""
+
+    def __init__(self, database: Database, key: str, name: str, job: str, keep_millis: int) -> None:
+        self._database, self._job, self._keep_millis = database, job, keep_millis
+        self._check_at = f"{database.dialect.now} + {keep_millis // CHECKS_PER_KEEP}"
+        # MySQL would put '?' for each character that the connection's character set lacks.
+        self._key = (key.encode(), name.encode()) if database.dialect is MYSQL else (key, name)
+
+    async def insert(self) -> bool:
+        """Returns whether this is the first run. Waits while another run has the row."""
+        values = self._database.dialect.insert.format(f"?, ?, ?, {self._keep_millis}, {self._check_at}")
+        sql = f"INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) {values}"
+        try:
+            return (await self._database.execute(sql, *self._key, self._job)).changed == 1
+        except Exception as error:
+            if dialects.is_missing_table(error):
+                raise MissingTableError(
+                    "the database lacks the table ftq_once; create it with 'ftq outbox create-tables',"
+                    " ftqueue.create_once_table(connection), or Django's 'manage.py migrate'"
+                ) from None
+            raise
+
+    async def store(self, outcome: bytes) -> bool:
+        """Returns False if the transaction that inserted the row has failed or rolled back."""
+        mark, value = ("UNHEX(?)", outcome.hex()) if self._database.dialect is MYSQL else ("?", outcome)
+        sql = f"UPDATE ftq_once SET outcome = {mark} {_BY_KEY} AND outcome IS NULL"
+        try:
+            return (await self._database.execute(sql, value, *self._key)).changed == 1
+        except Exception as error:
+            if dialects.is_aborted(error):
+                return False
+            raise
+
+    async def reuse(self) -> bytes | None:
+        """Returns the stored outcome. Its write makes our commit wait until the first run's is on disk and on the standby."""
+        execute = self._database.execute
+        changes = f"runs = runs + 1, ended = FALSE, keep_ms = {self._keep_millis}, check_at_ms = {self._check_at}"
+        if not (await execute(f"UPDATE ftq_once SET {changes} {_BY_KEY}", *self._key)).changed:
+            raise RowGoneError
+        outcome, jobs = (await execute(f"SELECT outcome, jobs FROM ftq_once {_BY_KEY}", *self._key)).rows[0]
+        if self._job not in (lines := lines_of(jobs)):
+            if len(lines) >= _MOST_JOBS:
+                del lines[1]
+            await execute(f"UPDATE ftq_once SET jobs = ? {_BY_KEY}", "\n".join([*lines, self._job]), *self._key)
+        return None if outcome is None else bytes(outcome)
+
+
+def lines_of(jobs: str | bytes) -> list[str]:
+    """Splits the column `jobs`. Each line has an idempotency key, a space and the URL-encoded name of a queue."""
+    return (jobs if isinstance(jobs, str) else jobs.decode(errors="replace")).splitlines()

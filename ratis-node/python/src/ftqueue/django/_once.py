@@ -1,0 +1,118 @@
+"""`once` on Django's connections, with the tasks that its function enqueues."""
+
+import logging
+from collections.abc import Callable, Mapping
+from contextlib import ExitStack
+from contextvars import ContextVar
+from typing import Any, NamedTuple
+
+from django.conf import settings
+from django.db import DEFAULT_DB_ALIAS, connections, transaction
+
+from .._once import call, dialects
+from .._once.database import Answer, Database, with_marks
+from .._work_item import WorkItem, handled
+from ..client import Client
+from ..commands import Duration
+from ._options import Options
+
+log = logging.getLogger("ftqueue")
+
+
+def once(
+    name: str,
+    function: Callable[..., object],
+    key: call.Key | None = None,
+    using: str | None = None,
+    *,
+    keep: Duration | None = None,
+) -> Any:
+    """Calls the function in a transaction that commits once for this job and name, and returns its value as read from JSON.
+
+    A later run does not call it, but gets the stored value. Call it outside `atomic()`. `using` is the alias of the database.
+    `key` and `keep` (default: the setting FTQUEUE_ONCE_KEEP, or 7 days) are as in `WorkItem.once`. Outside a worker, it only
+    calls the function in `atomic()`.
+    """
+    item = handled.get()
+    database = _Django(connections[using or DEFAULT_DB_ALIAS], item)
+    token = _running.set(database)
+    try:
+        return call.once(
+            item, database, name, function, key, getattr(settings, "FTQUEUE_ONCE_KEEP", call.KEEP) if keep is None else keep
+        )
+    finally:
+        _running.reset(token)
+
+
+def records(backend: Options, queue: str, body: bytes, options: Mapping[str, Any]) -> bool:
+    """Inside `once`, stores a task with its row and returns True. A push after the commit would be lost if the worker died."""
+    database = _running.get()
+    if not database or not database.item:
+        return False
+    if database.has_run:
+        log.warning("a task is enqueued after the commit of once, so a crash can lose it; call enqueue without on_commit")
+        return False
+    if backend.outbox == database.connection.alias:
+        return False
+    if isinstance(worker := database.item._run.cluster, Client):
+        if set(worker._settings.addresses).isdisjoint(backend.cluster.client._settings.addresses):
+            raise RuntimeError("a task for another cluster cannot be stored by once; enqueue it after once, or use the outbox")
+        backend.cluster._create_if_missing(queue)
+    database.connection.on_commit(_Enqueued(queue, body, options))
+    return True
+
+
+class _Enqueued(NamedTuple):
+    """It waits among the commit hooks, so that Django drops it if a savepoint rolls back."""
+
+    queue: str
+    body: bytes
+    options: Mapping[str, Any]
+
+    def __call__(self) -> None:
+        pass
+
+
+class _Django(Database):
+    def __init__(self, connection: Any, item: WorkItem | None) -> None:
+        super().__init__(connection, dialects.named(connection.vendor))
+        self.item = item
+        #: The function has returned, so only commit hooks can still enqueue.
+        self.has_run = False
+        self._block = ExitStack()
+        self._earlier_hooks = len(connection.run_on_commit)
+
+    async def is_in_transaction(self) -> bool:
+        if self.connection.in_atomic_block:
+            return not self.connection.atomic_blocks[-1]._from_testcase
+        return not self.connection.get_autocommit()
+
+    def commits_later(self) -> bool:
+        return bool(self.connection.in_atomic_block)
+
+    async def execute(self, sql: str, *parameters: object) -> Answer:
+        with self.connection.cursor() as cursor:
+            cursor.execute(with_marks(sql, "format"), parameters)
+            return Answer(cursor.rowcount, cursor.fetchall() if cursor.description else [])
+
+    async def flush(self) -> None:
+        self.has_run = True
+        self.connection.validate_no_broken_transaction()
+        for _, hook, _ in self.connection.run_on_commit[self._earlier_hooks :]:
+            if self.item and isinstance(hook, _Enqueued):
+                self.item.push(hook.queue, hook.body, **hook.options)
+
+    async def _driver(self) -> Any:
+        return self.connection.connection
+
+    async def _begin(self) -> None:
+        self._block.enter_context(transaction.atomic(self.connection.alias))
+
+    async def _commit(self) -> None:
+        self._block.close()
+
+    async def _roll_back(self) -> None:
+        self._block.__exit__(RuntimeError, RuntimeError(), None)
+
+
+_running: ContextVar[_Django | None] = ContextVar("ftqueue once", default=None)

@@ -1,0 +1,91 @@
+"""The cases on a connection that the application has opened itself."""
+
+import asyncio
+import sqlite3
+import tempfile
+from contextlib import closing
+
+import psycopg
+
+import ftqueue
+from ftqueue._once import drivers
+from ftqueue._once.database import resolved
+from tests.once.cases import BOOK, PORTS, Cases, PostgresCases, blocking
+
+POSTGRES = f"postgresql://postgres@127.0.0.1:{PORTS['postgres']}/postgres"
+MYSQL = {"host": "127.0.0.1", "port": PORTS["mysql"], "user": "root", "database": "shop"}
+
+
+class Link:
+    """One connection for all runs of a test, so that a run notices what an earlier one has left behind."""
+
+    def __init__(self, test):
+        self.loop, self.statement = asyncio.new_event_loop(), test.statement
+        self.connection = self.loop.run_until_complete(resolved(test.connect()))
+        self.is_async = drivers.is_async(self.connection)
+        test.addCleanup(self.loop.close)
+        test.addCleanup(lambda: self.finish(resolved(self.connection.close())))
+
+    def source(self):
+        return self.connection
+
+    def finish(self, work):
+        return self.loop.run_until_complete(work) if self.is_async else blocking(work)
+
+    async def once(self, item, name, function, key):
+        return await resolved(item.once(self.connection, name, function if self.is_async else lambda: blocking(function()), key))
+
+    async def execute(self, sql):
+        executor = self.connection if hasattr(self.connection, "execute") else self.connection.cursor()
+        await resolved(executor.execute(self.statement(sql)))
+
+
+class OwnConnection(Cases):
+    """A subclass gives `connect`, and sets `beside` to a connection with autocommit."""
+
+    statement = str
+    #: The statement that opens a transaction, where a write alone does not.
+    begin = "SELECT 1"
+
+    def link(self):
+        return Link(self)
+
+    def sql(self, statement):
+        with closing(self.beside.cursor()) as cursor:
+            cursor.execute(statement)
+            return cursor.fetchall() if cursor.description else []
+
+    def create_table(self):
+        self.own.finish(resolved(ftqueue.create_once_table(self.own.connection)))
+
+    def test_an_open_transaction_is_refused_and_not_committed(self):
+        self.own.finish(self.own.execute(self.begin))
+        self.own.finish(self.own.execute(BOOK.format(1)))
+        self.step_run("a job(book=5)")
+        self.step_expect("dead error=open calls=0 balance=0")
+
+
+class OnPostgres(OwnConnection, PostgresCases):
+    def setUp(self):
+        self.beside = self.enterContext(psycopg.connect(POSTGRES, autocommit=True, prepare_threshold=None))
+        super().setUp()
+
+
+class OnMySql(OwnConnection):
+    """A subclass gives the module `driver`."""
+
+    vendor = "mysql"
+
+    def setUp(self):
+        self.beside = self.enterContext(self.driver.connect(**MYSQL, autocommit=True))
+        super().setUp()
+
+
+class OnSqlite(OwnConnection):
+    vendor = "sqlite"
+
+    def setUp(self):
+        self.file = self.enterContext(tempfile.TemporaryDirectory()) + "/bank.db"
+        self.beside = self.enterContext(closing(sqlite3.connect(self.file, isolation_level=None)))
+        self.sql("PRAGMA journal_mode = WAL")
+        super().setUp()

@@ -1,0 +1,183 @@
+"""`ftqueue.django.once` on each database, and Django's driver for MySQL on its own."""
+
+import io
+import json
+import os
+import subprocess
+import tempfile
+from contextlib import suppress
+from unittest import TestCase, addModuleCleanup, mock
+
+import django
+import django.test
+import MySQLdb
+from asgiref.sync import sync_to_async
+from django.conf import settings
+from django.core.management import call_command
+from django.db import connections, transaction
+from django.tasks import task
+
+import ftqueue
+from ftqueue import testing
+from ftqueue.django import _once, once
+from tests.django_tasks.settings import DATABASES, TASKS
+from tests.once.cases import BOOK, PORTS, Cases, PostgresCases, blocking
+from tests.once.links import MYSQL, OnMySql
+
+directory = tempfile.TemporaryDirectory()
+addModuleCleanup(directory.cleanup)
+SQLITE = {"ENGINE": "django.db.backends.sqlite3", "NAME": f"{directory.name}/db", "OPTIONS": {"timeout": 0.05}}
+POOLED = {**DATABASES["default"], "PORT": PORTS["pgbouncer"]}
+settings.configure(DATABASES={**DATABASES, "sqlite": SQLITE, "pooled": POOLED}, TASKS=TASKS, INSTALLED_APPS=["ftqueue.django"])
+django.setup()
+
+
+def sql(statement, alias="default"):
+    with connections[alias].cursor() as cursor:
+        cursor.execute(statement)
+        return cursor.fetchall() if cursor.description else []
+
+
+@task(queue_name="urgent")
+def receipt(text):
+    pass
+
+
+@task
+def credit(backend):
+    def book():
+        sql(BOOK.format(5))
+        follower = receipt if backend == "default" else receipt.using(backend=backend, queue_name="default")
+        with suppress(OSError), transaction.atomic():
+            follower.enqueue("rolled back")
+            raise OSError
+        follower.enqueue("kept")
+
+    once("credit", book)
+    if ftqueue.current_item().deliveries == 1:
+        raise OSError("after the commit")
+
+
+@task
+async def credit_async():
+    await sync_to_async(credit.func)("default")
+
+
+class Link:
+    def __init__(self, alias):
+        self.alias = alias
+
+    def source(self):
+        return _once._Django(connections[self.alias], None)
+
+    def finish(self, work):
+        try:
+            return blocking(work)
+        finally:
+            connections.close_all()
+
+    async def once(self, item, name, function, key):
+        return once(name, lambda: blocking(function()), key, self.alias)
+
+    async def execute(self, statement):
+        sql(statement, self.alias)
+
+
+class InDjango(Cases):
+    def link(self):
+        return Link(self.alias)
+
+    def sql(self, statement):
+        return sql(statement, self.alias)
+
+    def create_table(self):
+        if "ftq_once" not in connections[self.alias].introspection.table_names():
+            for target in ("0001", "0002"):
+                call_command("migrate", "ftqueue", target, database=self.alias, verbosity=0)
+
+
+class PostgresTest(InDjango, PostgresCases, TestCase):
+    alias, thorough = "default", True
+
+    def work(self, job, *arguments):
+        call_command("migrate", verbosity=0)
+        for queue in ("default", "urgent"):
+            self.client.destroy(self.client.create(queue))
+        result = job.enqueue(*arguments)
+        call_command("ftqueue_worker", "--queue", "default", "--count", "2", "--backoff", "1ms", verbosity=0)
+        result.refresh()
+        self.assertEqual((result.status, self.balance()), ("SUCCESSFUL", 5), result.errors)
+
+    def test_a_task_that_the_function_enqueues_arrives_once(self):
+        for job, *arguments in ((credit, "default"), (credit_async,)):
+            self.reset()
+            self.work(job, *arguments)
+            self.assertEqual([json.loads(item.body)["args"] for item in self.client.items("urgent")], [["kept"]])
+            self.assertIn(b"kept", sql("SELECT outcome FROM ftq_once")[0][0])
+
+    def test_with_the_outbox_that_task_is_a_row(self):
+        self.work(credit, "postgresql")
+        self.assertEqual([json.loads(row[0])["args"] for row in sql("DELETE FROM ftq_outbox RETURNING body")], [["kept"]])
+
+    def test_an_enqueue_that_a_crash_could_lose_is_logged(self):
+        with self.assertLogs("ftqueue") as logged:
+            testing.call(lambda _: once("a", lambda: transaction.on_commit(lambda: receipt.enqueue("late"))), "")
+        self.assertIn("without on_commit", logged.output[0])
+
+    def test_an_atomic_block_around_it_is_refused(self):
+        with self.assertRaisesRegex(RuntimeError, "transaction of its own"):
+            testing.call(transaction.atomic(lambda _: once("a", self.fail)), "")
+
+    def test_outside_a_worker_it_is_only_a_transaction(self):
+        for _ in range(2):
+            self.assertEqual(once("a", lambda: (sql(BOOK.format(5)), 7), key=1), [[], 7])
+        self.assertRaisesRegex(TypeError, "JSON", once, "a", lambda: (sql(BOOK.format(5)), {7}))
+        self.step_expect("balance=10 rows=0")
+
+    def test_it_works_behind_pgbouncer_and_keeps_rows_as_long_as_the_setting_says(self):
+        with django.test.override_settings(FTQUEUE_ONCE_KEEP=60):
+            for _ in range(10):
+                testing.call(lambda _: once("a", lambda: sql(BOOK.format(1), "pooled"), using="pooled"), "", twice=True)
+        self.assertEqual((self.balance(), sql("SELECT DISTINCT keep_ms FROM ftq_once")), (10, [(60_000,)]))
+
+
+class MySqlTest(InDjango, TestCase):
+    alias = vendor = "mysql"
+
+
+class SqliteTest(InDjango, TestCase):
+    alias = vendor = "sqlite"
+
+
+class MysqlclientTest(OnMySql, TestCase):
+    driver, begin = MySQLdb, "BEGIN"
+
+    def connect(self):
+        return MySQLdb.connect(**MYSQL, autocommit=True)
+
+
+class UsersTest(django.test.TestCase):
+    def test_a_task_runs_twice_inside_the_transaction_of_a_test(self):
+        call_command("migrate", verbosity=0)
+        calls = []
+        pushed = testing.call(lambda _: once("a", lambda: calls.append(receipt.enqueue("x"))), "", twice=True)
+        self.assertEqual((len(calls), [each.queue for each in pushed]), (1, ["urgent"]))
+
+
+class UrlTest(TestCase):
+    def url(self, alias, **changes):
+        with mock.patch.dict(connections[alias].settings_dict, changes):
+            return call_command("ftqueue_database_url", database=alias, stdout=io.StringIO())
+
+    def test_ftq_connects_with_the_settings_and_obeys_their_tls(self):
+        for url, failure in (
+            (self.url("default", PASSWORD="a/b?#&% @é", OPTIONS={"pool": True, "assume_role": "postgres"}), "^$"),
+            (self.url("mysql", OPTIONS={"ssl": {"ca": "ca.pem"}}), "ssl not enabled"),
+        ):
+            command = [os.environ["FTQ"], "outbox", "create-tables"]
+            ended = subprocess.run(command, env=os.environ | {"FTQ_DATABASE_URL": url}, capture_output=True, text=True)
+            self.assertRegex(ended.stderr, failure)
+
+    def test_sockets_and_lists_of_hosts_are_kept(self):
+        self.assertEqual(self.url("mysql", HOST="/run/my.sock", PORT=""), "mysql://root:@%2Frun%2Fmy.sock/shop")
+        self.assertEqual(self.url("default", HOST="a,::1", PORT="1,2"), "postgresql://postgres:@a,[::1]/postgres?port=1,2")

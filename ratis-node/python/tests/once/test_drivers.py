@@ -1,0 +1,207 @@
+"""`item.once` with each driver, and with SQLAlchemy."""
+
+import asyncio
+import sqlite3
+import time
+from unittest import TestCase
+
+import aiosqlite
+import asyncpg
+import psycopg
+import psycopg2.extras
+import pymysql
+from sqlalchemy import NullPool, create_engine, orm, text
+from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
+
+from ftqueue import WorkerFaultError, testing
+from tests import LIMIT
+from tests.once.cases import BOOK, PORTS
+from tests.once.links import MYSQL, POSTGRES, OnMySql, OnPostgres, OnSqlite
+
+
+def book(connection):
+    connection.execute(text(BOOK.format(5)))
+
+
+class PsycopgTest(OnPostgres, TestCase):
+    thorough = True
+
+    def connect(self):
+        return psycopg.connect(POSTGRES, row_factory=psycopg.rows.dict_row)
+
+    def test_it_works_behind_pgbouncer(self):
+        with psycopg.connect(POSTGRES, port=PORTS["pgbouncer"]) as pooled:
+            for cents in range(10):
+                testing.call(
+                    lambda item: item.once(pooled, "a", lambda: pooled.execute(BOOK.format(item.text)).rowcount),
+                    str(cents),
+                    twice=True,
+                )
+        self.assertEqual(self.balance(), 45)
+
+    def test_the_cleanup_passes_a_row_that_a_frozen_worker_holds(self):
+        self.step_run("a one(book=1) two(book=1)")
+        self.sql("UPDATE ftq_once SET check_at_ms = 0, ended = TRUE")
+        with self.connect() as frozen:
+            frozen.execute("SELECT 1 FROM ftq_once WHERE name = 'one' FOR UPDATE")
+            self.clean()
+        self.assertEqual(self.sql("SELECT name FROM ftq_once"), [("one",)])
+
+
+class AsyncPsycopgTest(OnPostgres, TestCase):
+    begin = "BEGIN"
+
+    def connect(self):
+        return psycopg.AsyncConnection.connect(POSTGRES, autocommit=True)
+
+
+class Psycopg2Test(OnPostgres, TestCase):
+    def connect(self):
+        return psycopg2.connect(POSTGRES, cursor_factory=psycopg2.extras.RealDictCursor)
+
+
+class AsyncpgTest(OnPostgres, TestCase):
+    begin = "BEGIN"
+
+    def connect(self):
+        return asyncpg.connect(POSTGRES)
+
+    def test_a_connection_of_a_pool_works(self):
+        async def handle(item):
+            async with asyncpg.create_pool(POSTGRES, min_size=1) as pool, pool.acquire() as connection:
+                await item.once(connection, "a", lambda: connection.execute(BOOK.format(5)))
+
+        testing.call(handle, "", twice=True)
+        self.assertEqual(self.balance(), 5)
+
+
+class PyMySqlTest(OnMySql, TestCase):
+    driver, thorough = pymysql, True
+
+    def connect(self):
+        return pymysql.connect(**MYSQL, charset="latin1", cursorclass=pymysql.cursors.DictCursor)
+
+
+class SqliteTest(OnSqlite, TestCase):
+    thorough = True
+
+    def connect(self):
+        return sqlite3.connect(self.file, timeout=0, check_same_thread=False)
+
+    def test_a_connection_without_autocommit_works(self):
+        self.own.connection.autocommit = False
+        self.step_run("a ?job(book=1 raise) job(book=5) crash")
+        self.step_run("a job(book=7)")
+        self.step_expect("done balance=5")
+
+    def test_later_jobs_delete_old_rows_also_in_processes(self):
+        def handle(item):
+            connection = sqlite3.connect(self.file, timeout=LIMIT)
+            item.once(connection, "new", lambda: None)
+            connection.close()
+
+        self.step_run("a old(book=1)")
+        self.sql("UPDATE ftq_once SET check_at_ms = 0, keep_ms = 0")
+        deadline = time.monotonic() + LIMIT
+        while self.sql("SELECT 1 FROM ftq_once WHERE name = 'old'"):
+            self.assertLess(time.monotonic(), deadline)
+            self.client.push(self.queue, *"x" * 100)
+            self.client.work(self.queue, handle, processes=1, until_empty=True)
+
+
+class AiosqliteTest(OnSqlite, TestCase):
+    def connect(self):
+        return aiosqlite.connect(self.file, timeout=0)
+
+    def test_a_forgotten_await_is_no_success(self):
+        async def handle(item):
+            item.once(self.own.connection, "a", self.fail).close()
+
+        self.assertRaisesRegex(WorkerFaultError, "await it", testing.call, handle, "")
+
+
+class Alchemy:
+    """A subclass gives `url`."""
+
+    statement = staticmethod(text)
+
+    def engine(self, **options):
+        return create_engine(self.url, poolclass=NullPool, **options)
+
+    def test_an_engine_gives_the_function_a_connection(self):
+        testing.call(lambda item: item.once(self.engine(), "a", book), "", twice=True)
+        with self.assertRaisesRegex(TypeError, "must take the connection"):
+            testing.call(lambda item: item.once(self.engine(), "a", lambda: None), "")
+        with self.assertRaisesRegex(WorkerFaultError, "AUTOCOMMIT"):
+            testing.call(lambda item: item.once(self.engine(isolation_level="AUTOCOMMIT"), "a", book), "")
+        self.step_expect("balance=5 rows=1")
+
+
+class SessionTest(Alchemy, OnPostgres, TestCase):
+    url = POSTGRES.replace(":", "+psycopg2:", 1)
+
+    def connect(self):
+        return orm.Session(self.engine())
+
+    def test_objects_of_a_scoped_session_commit_with_the_row(self):
+        class Account(orm.declarative_base()):
+            __tablename__ = "account"
+            balance: orm.Mapped[int] = orm.mapped_column(primary_key=True)
+
+        session = orm.scoped_session(self.connect)
+        testing.call(lambda item: item.once(session, "a", lambda: session.add(Account(balance=7))), "", twice=True)
+        self.assertEqual(self.sql("SELECT sum(balance) FROM account"), [(7,)])
+
+
+class MySqlConnectionTest(Alchemy, OnMySql, TestCase):
+    driver, url = pymysql, f"mysql+pymysql://root@127.0.0.1:{PORTS['mysql']}/shop"
+
+    def connect(self):
+        return self.engine().connect()
+
+
+class SqliteConnectionTest(Alchemy, OnSqlite, TestCase):
+    url = property(lambda self: f"sqlite:///{self.file}?timeout=0&check_same_thread=false")
+
+    def connect(self):
+        return self.engine().connect()
+
+
+class AsyncSessionTest(OnPostgres, TestCase):
+    statement, thorough = staticmethod(text), True
+
+    def engine(self, **options):
+        return create_async_engine(POSTGRES.replace(":", "+asyncpg:", 1), **options)
+
+    def link(self):
+        self.pool = pool = self.engine()
+        link = super().link()
+        self.addCleanup(lambda: link.finish(pool.dispose()))
+        self.addCleanup(lambda: link.finish(link.connection.close()))
+        return link
+
+    def connect(self):
+        return AsyncSession(self.pool)
+
+    def test_a_cancelled_call_on_an_engine_leaves_nothing(self):
+        async def cancelled(connection):
+            await connection.run_sync(book)
+            asyncio.current_task().cancel()
+            await asyncio.sleep(LIMIT)
+
+        async def handle(item):
+            with self.assertRaisesRegex(WorkerFaultError, "AUTOCOMMIT"):
+                await item.once(self.pool.execution_options(isolation_level="AUTOCOMMIT"), "a", cancelled)
+            with self.assertRaises(asyncio.CancelledError):
+                await asyncio.create_task(item.once(self.pool, "a", cancelled))
+            await item.once(self.pool, "a", lambda connection: connection.run_sync(book))
+
+        self.own.finish(testing.call_async(handle, ""))
+        self.step_expect("balance=5 rows=1")
+
+
+class AsyncSqliteConnectionTest(OnSqlite, TestCase):
+    statement = staticmethod(text)
+
+    def connect(self):
+        return create_async_engine(f"sqlite+aiosqlite:///{self.file}?timeout=0", poolclass=NullPool).connect()

@@ -1,0 +1,94 @@
+"""`once` in the test kit, on SQLite, and its stored bytes. `tests/once` has the real workers and servers."""
+
+import sqlite3
+import unittest
+
+import ftqueue
+from ftqueue import commands, testing
+from ftqueue._once import dialects, outcome, schema
+from tests import REPOSITORY
+
+
+class OnceTest(unittest.TestCase):
+    def setUp(self):
+        self.db = sqlite3.connect(":memory:")
+        self.addCleanup(self.db.close)
+        self.db.execute("CREATE TABLE credits (cents INTEGER)")
+        ftqueue.create_once_table(self.db)
+
+    def book(self):
+        self.db.execute("INSERT INTO credits VALUES (5)")
+        ftqueue.current_item().push("receipts", "a", delay=5)
+
+    def credit(self, item):
+        item.once(self.db, "credit", self.book)
+
+    def balance(self):
+        return self.db.execute("SELECT total(cents) FROM credits").fetchone()[0]
+
+    def test_twice_shows_whether_a_handler_repeats_its_effect(self):
+        for handler, balance in ((self.credit, 5), (self.credit, 10), (lambda _: self.book(), 20)):
+            self.assertEqual(testing.call(handler, "", twice=True), [("receipts", b"a", {"delay": 5})])
+            self.assertEqual(self.balance(), balance)
+
+    def test_tasks_in_memory_run_twice(self):
+        tasks, runs = ftqueue.Tasks(), []
+
+        @tasks.task
+        def count():
+            runs.append(ftqueue.current_item().deliveries)
+            return ftqueue.current_item().once(self.db, "count", lambda: len(runs))
+
+        with testing.in_memory(tasks, twice=True):
+            self.assertEqual([count.enqueue().result(wait=1), count.enqueue().result(wait=1)], [1, 3])
+        self.assertEqual(runs, [1, 2, 1, 2])
+
+    def test_only_a_single_run_needs_no_table(self):
+        self.db.execute("DROP TABLE ftq_once")
+        testing.call(self.credit, "")
+        self.assertRaisesRegex(ftqueue.WorkerFaultError, "create_once_table", testing.call, self.credit, "", twice=True)
+        self.assertEqual(self.balance(), 5)
+
+    def test_each_mistake_has_a_clear_error_and_no_effect(self):
+        async def later():
+            pass
+
+        for arguments, message in (
+            ((self.db.cursor(), "a", self.book), "cannot hold a transaction on a sqlite3.Cursor"),
+            ((self.db, "a", None), "needs a function"),
+            ((self.db, "a", later), "is async"),
+            ((self.db, "a" * 256, self.book), "name of once must have"),
+            ((self.db, "a", self.book, 1.5), "key of once must be"),
+            ((self.db, "a", lambda: self.book() or float("nan")), "not JSON"),
+            ((self.db, "a", lambda: self.book() or "x" * 2**20), "more than 1 MiB"),
+            ((self.db, "a", lambda: testing.call(self.credit, "")), "another job has its transaction"),
+        ):
+            with self.subTest(message), self.assertRaisesRegex(Exception, message):
+                testing.call(lambda item, arguments=arguments: item.once(*arguments), "")
+        self.assertEqual(self.balance(), 0)
+
+    def test_stored_steps_follow_the_batch_of_their_job(self):
+        def steps(batch):
+            return [
+                commands.push(7, "a", "b"),
+                commands.push("q", "a", delay=1, key="k", key_for=1),
+                commands.push("q", "a", batch=batch),
+                commands.push("q", "a", delay=1, batch=batch),
+                commands.push("q", "a", key="k", key_for=1, batch=batch),
+                commands.push("q", "a", ids=True, batch=batch),
+                commands.push("q", "a", group="g", attributes={"a": "b"}, batch=batch),
+                commands.open_batch("inner", "q", "a", parent=batch),
+                commands.push("q", "a", batch="inner"),
+                commands.close_batch("inner"),
+            ]
+
+        stored = outcome.Outcome(b"7", b"", steps("old")).encode("old")
+        for batch in ("old", "new", None):
+            self.assertEqual(outcome.decode(stored, batch), (b"7", b"", steps(batch)))
+        for damaged in (stored + b"x", *(stored[:end] for end in range(len(stored)))):
+            self.assertIsNone(outcome.decode(damaged, None))
+
+    def test_the_table_is_that_of_ftq(self):
+        for vendor in ("postgresql", "mysql", "sqlite"):
+            script = (REPOSITORY / f"ratis-node/outbox/src/main/resources/org/ftqueue/outbox/once-{vendor}.sql").read_text()
+            self.assertEqual(";".join([*schema.statements(dialects.named(vendor)), ""]).split(), script.split())
