@@ -1,6 +1,8 @@
-"""Orders and their receipts."""
+"""Orders, their receipts, and the account that gets their money."""
 
 from django.db import models
+
+PRICE_CENTS = 100
 
 
 class Order(models.Model):
@@ -10,3 +12,8 @@ class Order(models.Model):
 
 class Receipt(models.Model):
     order = models.OneToOneField(Order, models.CASCADE, primary_key=True)
+
+
+class Account(models.Model):
+    #: In cents. The migration creates the only row.
+    balance = models.BigIntegerField(default=0)

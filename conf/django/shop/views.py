@@ -5,8 +5,8 @@ from django.http import HttpResponse
 from django.urls import path
 from django.views.decorators.http import require_POST
 
-from .models import Order
-from .tasks import send_receipt
+from .models import PRICE_CENTS, Order
+from .tasks import credit, send_receipt
 
 
 class DeclinedError(Exception):
@@ -23,6 +23,7 @@ def place(number):
         order, is_new = Order.objects.get_or_create(number=number)
         if is_new:
             send_receipt.enqueue(number)
+            credit.enqueue(PRICE_CENTS)
             charge(order)
 
 

@@ -5,7 +5,7 @@ import time
 from django.core.management import BaseCommand, CommandError
 from django.db import connection
 from django.tasks import default_task_backend
-from shop.models import Order, Receipt
+from shop.models import PRICE_CENTS, Account, Order, Receipt
 
 
 def counts():
@@ -19,7 +19,7 @@ def counts():
 
 
 class Command(BaseCommand):
-    help = "Waits until no job is left, and checks that each order had one job and has one receipt."
+    help = "Waits until no job is left, and checks that each order had two jobs, has one receipt, and was credited once."
 
     def add_arguments(self, parser):
         parser.add_argument("--wait", type=float, default=120, metavar="SECONDS", help="longest wait (default: 120)")
@@ -29,8 +29,9 @@ class Command(BaseCommand):
         while counts()[0] and time.monotonic() < deadline:
             time.sleep(0.2)
         waiting, orders, jobs, receipts = counts()
-        self.stdout.write(f"{orders} orders, {jobs} jobs, {receipts} receipts")
+        cents = Account.objects.get().balance
+        self.stdout.write(f"{orders} orders, {jobs} jobs, {receipts} receipts, {cents} cents")
         if waiting:
             raise CommandError(f"{waiting} jobs still wait; check that the relay and the worker run")
-        if not orders == jobs == receipts:
-            raise CommandError("these numbers differ; they are equal only if the shop began with a new queue and database")
+        if (jobs, receipts, cents) != (2 * orders, orders, orders * PRICE_CENTS):
+            raise CommandError("these numbers differ from those of the orders; they fit only with a new queue and database")
