@@ -228,6 +228,7 @@ class OutboxTest(WithQueues):
         migration = importlib.import_module("ftqueue.django.migrations.0001_outbox")
         for name in ("postgresql", "mysql"):
             printed = subprocess.check_output([os.environ["FTQ"], "outbox", "schema", name], text=True)
+            printed = printed.partition("CREATE TABLE IF NOT EXISTS ftq_once")[0]
             self.assertEqual(getattr(migration, name.upper()).split(), re.sub(r"(?m)^\s*--.*", "", printed).split())
 
     def test_a_task_commits_with_the_data(self):

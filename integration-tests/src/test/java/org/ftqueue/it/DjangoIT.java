@@ -85,7 +85,7 @@ class DjangoIT {
     }
 
     @Test
-    void eachOrderHasOneJobAndOneReceiptOnPostgresWhileEverythingIsKilled() throws Exception {
+    void eachOrderHasOneReceiptAndOneCreditOnPostgresWhileEverythingIsKilled() throws Exception {
         try (Postgres database = new Postgres()) {
             runTheShop(database, "");
         }
@@ -93,7 +93,7 @@ class DjangoIT {
 
     @Test
     @Tag("full")
-    void eachOrderHasOneJobAndOneReceiptOnMySqlWhileEverythingIsKilled() throws Exception {
+    void eachOrderHasOneReceiptAndOneCreditOnMySqlWhileEverythingIsKilled() throws Exception {
         try (MySql database = new MySql()) {
             runTheShop(database, "?allowPublicKeyRetrieval=true");
         }
@@ -144,6 +144,7 @@ class DjangoIT {
                     .isEqualTo(PageBlocks.of(PAGE, "text")
                             .get(0)
                             .replace("500 declined", ORDERS / 10 + " declined")
+                            .replace("9000", String.valueOf(2 * accepted(ORDERS)))
                             .replace("4500", String.valueOf(accepted(ORDERS))));
             assertThat(shell.run("ftq queue push default extra; ! python manage.py audit --wait 10"))
                     .contains("these numbers differ");
