@@ -152,7 +152,7 @@ class _Asyncpg(Database):
 
     async def execute(self, sql: str, *parameters: object) -> Answer:
         sql = with_marks(sql, "numeric_dollar")
-        if sql.startswith("SELECT"):
+        if sql.startswith("SELECT") or " RETURNING " in sql:
             return Answer(0, await self.connection.fetch(sql, *parameters))
         count = (await self.connection.execute(sql, *parameters)).split()[-1]
         return Answer(int(count) if count.isdigit() else 0, [])

@@ -3,13 +3,18 @@
 from ..errors import WorkerFaultError
 from . import dialects
 from .database import Database
-from .dialects import MYSQL
+from .dialects import MYSQL, POSTGRESQL
 
 #: A row whose job has not ended is checked so many times within its `keep_ms`.
 CHECKS_PER_KEEP = 24
 
 _MOST_JOBS = 100
 _BY_KEY = "WHERE job_key = ? AND name = ?"
+#: At SERIALIZABLE an UPDATE would lock the index page on which other jobs insert, and make them fail.
+_STORE_BY_UPSERT = (
+    "INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) VALUES (?, ?, '', 0, 0) ON CONFLICT (job_key, name)"
+    " DO UPDATE SET outcome = ? WHERE ftq_once.outcome IS NULL RETURNING outcome IS NOT NULL"
+)
 
 
 class MissingTableError(WorkerFaultError):
@@ -45,10 +50,12 @@ class Row:
 
     async def store(self, outcome: bytes) -> bool:
         """Returns False if the transaction that inserted the row has failed or rolled back."""
-        mark, value = ("UNHEX(?)", outcome.hex()) if self._database.dialect is MYSQL else ("?", outcome)
-        sql = f"UPDATE ftq_once SET outcome = {mark} {_BY_KEY} AND outcome IS NULL"
-        try:
+        if self._database.dialect is not POSTGRESQL:
+            mark, value = ("UNHEX(?)", outcome.hex()) if self._database.dialect is MYSQL else ("?", outcome)
+            sql = f"UPDATE ftq_once SET outcome = {mark} {_BY_KEY} AND outcome IS NULL"
             return (await self._database.execute(sql, value, *self._key)).changed == 1
+        try:
+            return any(row[0] for row in (await self._database.execute(_STORE_BY_UPSERT, *self._key, outcome)).rows)
         except Exception as error:
             if dialects.is_aborted(error):
                 return False
