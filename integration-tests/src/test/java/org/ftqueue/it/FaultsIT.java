@@ -25,6 +25,7 @@ class FaultsIT {
                             "Each retried dead letter",
                             "No paused queue",
                             "No id was given twice",
+                            "Each tenant got its turn",
                             "While a majority was healthy",
                             "Each /readyz");
         }

@@ -6,13 +6,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
@@ -24,20 +27,23 @@ import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One node of three is left, and one of its chunks is damaged. The operator goes on with the commands that the messages name. */
 class LostChunkRecoveryIT {
     private static final int ITEM_BYTES = 1_024;
     private static final int ITEMS = 200;
+    private static final int TENANTS = 3;
     private static final int DAMAGED_ITEM = 20;
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final ClusterSpec SPEC =
             ClusterSpec.ofThree().withItemMemory(64).withSnapshotEvery(10);
 
-    @Test
-    void onlyTheItemsOfThatChunkAreLost(@TempDir Path home) throws IOException {
+    @ParameterizedTest(name = "fair: {0}")
+    @ValueSource(booleans = {false, true})
+    void onlyTheItemsOfThatChunkAreLost(boolean fair, @TempDir Path home) throws IOException {
         InProcessFtq ftq = new InProcessFtq(UserEnvironment.at(home));
         try (TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), SPEC);
                 FtqClient client =
@@ -45,6 +51,9 @@ class LostChunkRecoveryIT {
             NodeId survivor = cluster.nodes().get(0);
             client.create(Label.of("jobs")).join();
             NumberedItems items = new NumberedItems(client, "jobs", ITEM_BYTES);
+            if (fair) {
+                items.shareAmong(TENANTS);
+            }
             items.pushBytes((long) ITEMS * ITEM_BYTES);
             String mark = NumberedItems.mark("jobs", DAMAGED_ITEM);
             Path file = awaitInSnapshot(cluster, client, survivor, mark);
@@ -77,13 +86,34 @@ class LostChunkRecoveryIT {
             }
             assertThat(refusal.get().hint()).contains("queue 'jobs' is stalled");
             String node = NodeAddress.join(List.of(cluster.address(survivor)));
-            long next = items.first()
-                    + Long.parseLong(ftq.done("queue", "skip-lost", "jobs", "--yes", "--connect", node)
-                            .strip());
+            long lost = Long.parseLong(ftq.done("queue", "skip-lost", "jobs", "--yes", "--connect", node)
+                    .strip());
             assertThat(items.first()).isBetween(1L, (long) DAMAGED_ITEM);
-            assertThat(next).isBetween(DAMAGED_ITEM + 1L, ITEMS - 1L);
-            new NumberedItems(client, "jobs", ITEM_BYTES, next, ITEMS).drain();
+            if (fair) {
+                assertTenantsGoOnInOrder(client, items.first(), lost);
+            } else {
+                long next = items.first() + lost;
+                assertThat(next).isBetween(DAMAGED_ITEM + 1L, ITEMS - 1L);
+                new NumberedItems(client, "jobs", ITEM_BYTES, next, ITEMS).drain();
+            }
         }
+    }
+
+    private static void assertTenantsGoOnInOrder(FtqClient client, long consumed, long lost) {
+        QueueRef queue = QueueRef.of(Label.of("jobs"));
+        List<Long> numbers = new ArrayList<>();
+        while (client.size(queue).join() > 0) {
+            client.pop(queue, ITEMS).join().forEach(item -> numbers.add(NumberedItems.numberOf(item)));
+        }
+        assertThat(numbers)
+                .hasSize((int) (ITEMS - consumed - lost))
+                .doesNotHaveDuplicates()
+                .allMatch(number -> number >= consumed && number != DAMAGED_ITEM);
+        assertThat(numbers.stream()
+                        .collect(Collectors.groupingBy(number -> number % TENANTS))
+                        .values())
+                .hasSize(TENANTS)
+                .allSatisfy(ofTenant -> assertThat(ofTenant).isSorted());
     }
 
     /** Returns the chunk file with this text, once a replay of the log would not write the chunk again. */

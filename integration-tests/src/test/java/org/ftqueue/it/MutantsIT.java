@@ -18,18 +18,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What is wrong is found: servers with one known bug each. {@code -Dftq.mutants=own-time,no-order} chooses them. */
 @Alone
 class MutantsIT {
-    /** How the claim that must be broken begins, for mutants that give no wrong answer. */
-    private static final Map<Mutant, String> CLAIMS = Map.of(
-            Mutant.LEADS_ON_HUNG_DISK,
-            "While a majority was healthy",
-            Mutant.HURRIES_ELECTIONS,
-            "While a majority was healthy",
-            Mutant.STAYS_CANDIDATE,
-            "While a majority was healthy",
-            Mutant.SWAPS_IN_ONE_STEP,
-            "No node exited",
-            Mutant.REFUSES_EMPTY_VOTE,
-            "No node exited");
+    /** How the claim that must be broken begins, for mutants that give no wrong answer, and for those of jobs. */
+    private static final Map<Mutant, String> CLAIMS = Map.ofEntries(
+            Map.entry(Mutant.FORGETS_FAILED_MEMBERS, "Each batch"),
+            Map.entry(Mutant.MISSES_UNIQUE_KEYS, "Each unique key"),
+            Map.entry(Mutant.KEEPS_LATE_RESULTS, "Each result"),
+            Map.entry(Mutant.EXCEEDS_TENANT_LEASES, "Each tenant stayed"),
+            Map.entry(Mutant.FAVOURS_SLOW_TENANTS, "Each tenant got"),
+            Map.entry(Mutant.LEADS_ON_HUNG_DISK, "While a majority was healthy"),
+            Map.entry(Mutant.HURRIES_ELECTIONS, "While a majority was healthy"),
+            Map.entry(Mutant.STAYS_CANDIDATE, "While a majority was healthy"),
+            Map.entry(Mutant.SWAPS_IN_ONE_STEP, "No node exited"),
+            Map.entry(Mutant.REFUSES_EMPTY_VOTE, "No node exited"));
 
     static Stream<Mutant> chosen() {
         String names = System.getProperty("ftq.mutants", String.join(",", SecondTier.MUTANTS));

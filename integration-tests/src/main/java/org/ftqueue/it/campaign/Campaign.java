@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -27,20 +26,7 @@ import org.ftqueue.it.fault.Fault;
 import org.ftqueue.it.fault.FaultChoice;
 import org.ftqueue.it.fault.FaultKind;
 import org.ftqueue.it.fault.ViolationException;
-import org.ftqueue.it.load.Drain;
-import org.ftqueue.it.load.Load;
 import org.ftqueue.it.load.Recorder;
-import org.ftqueue.it.load.RecordingClient;
-import org.ftqueue.it.load.RunningSchedule;
-import org.ftqueue.it.load.StandingBacklog;
-import org.ftqueue.it.load.Workload;
-import org.ftqueue.it.load.chat.ChatCrowd;
-import org.ftqueue.it.load.chat.ChatRecorder;
-import org.ftqueue.it.load.sqs.SqsTraffic;
-import org.ftqueue.it.load.work.Opcodes;
-import org.ftqueue.it.load.work.WorkDrain;
-import org.ftqueue.it.load.work.WorkLoad;
-import org.ftqueue.it.load.work.WorkRecorder;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.ClusterSpec.Own;
 import org.ftqueue.it.process.Distribution;
@@ -68,23 +54,15 @@ public final class Campaign implements AutoCloseable {
     /** Progress must be seen after this long before the planned end of a fault, so a cluster that serves does not prolong it. */
     private static final int PROGRESS_MILLIS = 750;
 
-    private static final int OUTSTANDING = 2;
-    private static final int PAUSE_MILLIS = 10;
-    private static final int QUEUES = 4;
-
     private final Plan plan;
     private final Consumer<String> progress;
     private final Recorder recorder;
-    private final ChatRecorder chatRecorder;
-    private final WorkRecorder workRecorder;
     private final long electionTimeoutNanos;
     private final List<FaultInterval> strikes = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
     private final Queue<Observation> observations = new ConcurrentLinkedQueue<>();
     private final TestCluster cluster;
-    private final StandingBacklog backlog;
-    private final SqsTraffic sqs;
-    private final RunningSchedule schedule = new RunningSchedule();
+    private final Clients clients;
 
     /**
      * Starts the cluster. Does not wait for it.
@@ -119,16 +97,8 @@ public final class Campaign implements AutoCloseable {
                 new ClusterSpec(plan.nodes(), raft, own, 0, plan.heapMebibytes())
                         .withSnapshotEvery(SNAPSHOT_EVERY_ENTRIES)
                         .withItemMemory(plan.itemsInHeap() ? 0 : ITEM_MEMORY_KIBIBYTES));
-        this.backlog = new StandingBacklog(
-                ClientOptions.of(cluster.addresses()),
-                plan.heapMebibytes() == 0
-                        ? StandingBacklog.Size.SMALL
-                        : StandingBacklog.Size.beyond(plan.heapMebibytes()));
-        this.sqs =
-                new SqsTraffic(cluster.nodes().stream().map(cluster::sqsAddress).toList());
-        this.recorder = new Recorder();
-        this.chatRecorder = new ChatRecorder(recorder::now);
-        this.workRecorder = new WorkRecorder(recorder::now);
+        this.clients = new Clients(plan, cluster, progress);
+        this.recorder = clients.queues;
         this.electionTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(raft.electionTimeoutMaxMillis());
     }
 
@@ -141,27 +111,13 @@ public final class Campaign implements AutoCloseable {
     public Recorded run() throws InterruptedException {
         cluster.nodes().forEach(cluster::awaitCaughtUp);
         ClientOptions options = ClientOptions.of(cluster.addresses()).withDeadline(DEADLINE);
-        progress.accept("filling the standing backlog");
-        try (RecordingClient creator = new RecordingClient(options, recorder)) {
-            backlog.start(creator);
-            schedule.start(creator);
-            sqs.start(creator, plan.seed());
-        }
-        SplittableRandom random = new SplittableRandom(plan.seed());
-        Workload workload = new Workload(plan.clients(), OUTSTANDING, PAUSE_MILLIS, QUEUES, random.nextLong());
         try (LeaderWatch leaders = new LeaderWatch(cluster, recorder::now);
-                Load load = Load.start(workload, options, recorder);
-                ChatCrowd crowd =
-                        ChatCrowd.of(plan.users(), cluster.addresses(), options, chatRecorder, random.split());
-                WorkLoad work = WorkLoad.start(
-                        plan.workers(), Opcodes.ALL, options, workRecorder, recorder, random.nextLong());
-                ProgressObserver observer = new ProgressObserver(cluster, load, recorder::now, observations::add)) {
-            List<Consumer<Boolean>> idlers =
-                    List.of(load::setIdle, crowd::setIdle, work::setIdle, backlog::setIdle, sqs::setIdle);
+                ProgressObserver observer =
+                        new ProgressObserver(cluster, clients.start(), recorder::now, observations::add)) {
             awaitSnapshots();
             ChunkList atFirst = listedChunks();
             for (Plan.Step step : plan.steps()) {
-                if (backlog.violation().isPresent()) {
+                if (!clients.violations().isEmpty()) {
                     break;
                 }
                 if (strikes.size() == (plan.faults() + 1) / 2) {
@@ -170,27 +126,26 @@ public final class Campaign implements AutoCloseable {
                 }
                 recorder.awaitFurtherAnswers(ANSWERS_BETWEEN_FAULTS);
                 // A second cluster gets the CPU time of the clients.
-                idlers.forEach(each -> each.accept(step.kind().usesSecondCluster()));
+                clients.setIdle(step.kind().usesSecondCluster());
                 try {
                     strike(step, observer);
                 } catch (ViolationException e) {
                     violations.add(step.choice() + ": " + e.getMessage());
                     break;
                 } finally {
-                    idlers.forEach(each -> each.accept(false));
+                    clients.setIdle(false);
                 }
                 TimeUnit.MILLISECONDS.sleep(step.restMillis());
             }
             if (!plan.itemsInHeap()
                     && violations.isEmpty()
-                    && backlog.violation().isEmpty()) {
+                    && clients.violations().isEmpty()) {
                 requireSpillsAndLoads(atFirst);
             }
-            progress.accept("letting the clients finish");
-            work.finish();
-            load.finish();
-            crowd.finish();
+            clients.finish();
             return conclude(options, leaders);
+        } finally {
+            clients.abort();
         }
     }
 
@@ -238,7 +193,7 @@ public final class Campaign implements AutoCloseable {
         long healing = recorder.now();
         if (step.choice().stopsEveryNode() && healing > there + electionTimeoutNanos) {
             // Until then a leader that only stood still may still be one.
-            workRecorder.record(new Outage(there + electionTimeoutNanos, healing));
+            clients.work.record(new Outage(there + electionTimeoutNanos, healing));
         }
         fault.heal();
         cluster.nodes().forEach(cluster::awaitCaughtUp);
@@ -248,7 +203,7 @@ public final class Campaign implements AutoCloseable {
     private Recorded conclude(ClientOptions options, LeaderWatch leaders) throws InterruptedException {
         progress.accept("comparing the nodes");
         cluster.heal();
-        drain(options);
+        clients.drain(servedPushes());
         try (FtqClient asker = FtqClient.connect(options)) {
             Verdict replicas = Replicas.verdict(cluster, asker);
             return recorded(leaders.reigns(), replicas);
@@ -261,7 +216,7 @@ public final class Campaign implements AutoCloseable {
         Verdict replicas = new Verdict.Undecided("the run did not come to its end: " + why);
         try {
             cluster.heal();
-            drain(options);
+            clients.drain(servedPushes());
             try (FtqClient asker = FtqClient.connect(options)) {
                 replicas = Verdict.worst(List.of(Replicas.verdict(cluster, asker), replicas));
             }
@@ -273,34 +228,19 @@ public final class Campaign implements AutoCloseable {
 
     private Recorded recorded(List<LeaderInterval> leaders, Verdict replicas) {
         List<String> incidents = new ArrayList<>(violations);
-        backlog.violation().ifPresent(incidents::add);
-        incidents.addAll(schedule.violations());
-        incidents.addAll(sqs.violations());
+        incidents.addAll(clients.violations());
         incidents.addAll(cluster.incidents());
         return new Recorded(
                 plan,
                 strikes,
                 leaders,
                 recorder.history(),
-                chatRecorder.history(),
-                workRecorder.history(),
+                clients.chat.history(),
+                clients.work.history(),
+                clients.jobHistory(),
                 replicas,
                 incidents,
                 Optional.of(List.copyOf(observations)));
-    }
-
-    private void drain(ClientOptions options) throws InterruptedException {
-        backlog.finish();
-        progress.accept(backlog.checkedItems() + " items of the standing backlog were checked");
-        schedule.finish(options, servedPushes());
-        progress.accept(schedule.checkedItems() + " items of the schedule were checked; " + schedule.requiredItems()
-                + " due times had no outage");
-        sqs.finish(options);
-        progress.accept(sqs.checkedMessages() + " SQS messages were checked");
-        WorkDrain.all(options, workRecorder);
-        try (RecordingClient client = new RecordingClient(options, recorder)) {
-            Drain.all(client, recorder);
-        }
     }
 
     /** Leaves out the times at which a debugger may have held the thread that runs schedules, and no other. */
@@ -321,8 +261,7 @@ public final class Campaign implements AutoCloseable {
     /** Kills all nodes and deletes what they left. */
     @Override
     public void close() {
-        backlog.close();
-        sqs.close();
+        clients.close();
         cluster.close();
     }
 }

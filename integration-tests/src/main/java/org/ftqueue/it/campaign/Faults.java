@@ -250,7 +250,7 @@ public final class Faults {
         private int callMutant(long chosen) throws IOException, InterruptedException {
             if (mutant.equals("list")) {
                 for (Mutant each : Mutant.values()) {
-                    System.out.printf("%-20s %s%n", each, each.bug());
+                    System.out.printf("%-22s %s%n", each, each.bug());
                 }
                 return 0;
             }

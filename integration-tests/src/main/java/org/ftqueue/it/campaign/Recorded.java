@@ -2,12 +2,15 @@ package org.ftqueue.it.campaign;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.ftqueue.api.Level;
 import org.ftqueue.it.check.Checks;
 import org.ftqueue.it.check.History;
 import org.ftqueue.it.check.Verdict;
 import org.ftqueue.it.check.chat.ChatChecks;
 import org.ftqueue.it.check.chat.ChatHistory;
+import org.ftqueue.it.check.job.JobChecks;
 import org.ftqueue.it.check.progress.AnswerCheck;
 import org.ftqueue.it.check.progress.Delay;
 import org.ftqueue.it.check.progress.Observation;
@@ -18,6 +21,7 @@ import org.ftqueue.it.check.work.WorkHistory;
 /**
  * Everything that a run left behind.
  *
+ * @param jobs      empty for a run without workers, or of a release before 0.6.0
  * @param replicas  whether the nodes had the same state at the end
  * @param incidents unexpected exits of nodes, full heaps, and violations that a fault, the standing backlog, the schedule or the SQS
  *                  clients found
@@ -30,6 +34,7 @@ public record Recorded(
         History queues,
         ChatHistory chat,
         WorkHistory work,
+        Optional<WorkHistory> jobs,
         Verdict replicas,
         List<String> incidents,
         Optional<List<Observation>> observations) {
@@ -40,8 +45,19 @@ public record Recorded(
         observations = observations.map(List::copyOf);
     }
 
-    /** What is claimed of a cluster, and whether it held. */
-    public record Judgement(String claim, Verdict verdict) {}
+    /** What is claimed of a cluster, and whether it held. A claim about jobs also has the counts of the cases that tested it. */
+    public record Judgement(String claim, Verdict verdict, Map<String, Integer> cases) {
+        public Judgement(String claim, Verdict verdict) {
+            this(claim, verdict, Map.of());
+        }
+
+        /** Judges a history of jobs by the claims of this level. */
+        public static List<Judgement> ofJobs(WorkHistory jobs, Level level) {
+            return JobChecks.findings(jobs, level).stream()
+                    .map(finding -> new Judgement(finding.claim(), finding.verdict(), finding.cases()))
+                    .toList();
+        }
+    }
 
     /** Takes seconds for a million operations. */
     public List<Judgement> judge() {
@@ -57,10 +73,11 @@ public record Recorded(
         if (plan.workers() > 0) {
             WorkChecks.verdicts(work).forEach((claim, verdict) -> judgements.add(new Judgement(claim, verdict)));
         }
+        jobs.ifPresent(history -> judgements.addAll(Judgement.ofJobs(history, Level.NEWEST)));
         observations.ifPresent(observed -> judgements.addAll(judgeProgress(observed)));
         judgements.add(new Judgement("All nodes came back, with the same state at the same position", replicas));
         judgements.add(new Judgement(
-                "No node exited unexpectedly or ran out of heap, the standing backlog was whole, the schedule fired once for each due time, each SQS message was stored once, and the checks of each fault passed",
+                "No node exited unexpectedly or ran out of heap, the standing backlogs were whole, the schedule fired once for each due time, each SQS message was stored once, and the checks of each fault passed",
                 Verdict.of(incidents)));
         return judgements;
     }

@@ -42,6 +42,7 @@ public record RunFiles(Path directory) {
     private static final String QUEUES = "queues.txt.gz";
     private static final String CHAT = "chat.txt.gz";
     private static final String WORK = "work.txt.gz";
+    private static final String JOBS = "jobs.txt.gz";
     private static final String PROGRESS = "progress.txt.gz";
     private static final String EQUAL = "equal";
     private static final String UNDECIDED = "undecided: ";
@@ -80,6 +81,9 @@ public record RunFiles(Path directory) {
         pack(QUEUES, HistoryText.write(run.queues()));
         pack(CHAT, ChatHistoryText.write(run.chat()));
         pack(WORK, WorkHistoryText.write(run.work()));
+        if (run.jobs().isPresent()) {
+            pack(JOBS, WorkHistoryText.write(run.jobs().get()));
+        }
         if (run.observations().isPresent()) {
             pack(
                     PROGRESS,
@@ -119,6 +123,9 @@ public record RunFiles(Path directory) {
                 queues,
                 chat,
                 work,
+                Files.exists(directory.resolve(JOBS))
+                        ? Optional.of(WorkHistoryText.read(unpack(JOBS)))
+                        : Optional.empty(),
                 replicas.equals(EQUAL)
                         ? new Verdict.Passed()
                         : replicas.startsWith(UNDECIDED)

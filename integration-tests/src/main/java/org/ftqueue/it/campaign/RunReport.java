@@ -1,6 +1,7 @@
 package org.ftqueue.it.campaign;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,10 +9,12 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import org.ftqueue.it.bench.Spread;
 import org.ftqueue.it.check.Verdict;
 import org.ftqueue.it.check.progress.AnswerCheck;
 import org.ftqueue.it.check.progress.Delay;
 import org.ftqueue.it.check.progress.ReadinessCheck;
+import org.ftqueue.it.check.work.WorkHistory;
 import org.ftqueue.it.fault.FaultChoice;
 import org.ftqueue.it.fault.FaultKind;
 import org.ftqueue.lab.page.Block;
@@ -71,6 +74,7 @@ final class RunReport {
 
     private List<Block> checked() {
         List<Block> blocks = new ArrayList<>();
+        WorkHistory jobs = run.jobs().orElse(WorkHistory.EMPTY);
         for (Recorded.Judgement judgement : judgements) {
             if (judgement.verdict() instanceof Verdict.Violated violated) {
                 violated.reasons().forEach(reason -> blocks.add(new Block.Notice(reason)));
@@ -88,16 +92,31 @@ final class RunReport {
                         .formatted(
                                 run.queues().answered(),
                                 run.chat().applied(),
-                                run.work().answered(),
+                                run.work().answered() + jobs.answered(),
                                 run.chat().shown().size(),
                                 run.queues().unknownCommands().size()
                                         + run.chat().unknown()
-                                        + run.work().unknown())));
+                                        + run.work().unknown()
+                                        + jobs.unknown())));
         blocks.add(new Block.Paragraph(run.observations()
                 .map(observed -> "Longest wait: " + longest(AnswerCheck.delays(observed, run.queues()))
                         + ". Longest wrong /readyz: " + longest(ReadinessCheck.delays(observed)) + ".")
                 .orElse("Progress is not judged: the release that recorded this run did not observe it.")));
+        if (run.jobs().isPresent()) {
+            blocks.add(cases());
+        }
         return blocks;
+    }
+
+    private Block cases() {
+        List<List<String>> rows = new ArrayList<>();
+        for (Recorded.Judgement judgement : judgements) {
+            judgement.cases().forEach((name, count) -> rows.add(List.of(judgement.claim(), name, whole(count))));
+        }
+        return new Block.Table(
+                "The cases that tested each claim about jobs. A claim is undecided if one of its cases never occurred.",
+                List.of("claim", "case", "times"),
+                rows);
     }
 
     private static String longest(List<Delay> delays) {
@@ -143,7 +162,7 @@ final class RunReport {
         return List.of(
                 kind.toString(),
                 Integer.toString(strikes.size()),
-                whole(silences[silences.length / 2]),
+                whole(Spread.of(Arrays.stream(silences).boxed().toList()).median()),
                 whole(silences[(int) Math.ceil(NINETY_NINE * silences.length) - 1]),
                 whole(mean(strikes, interval -> availability.perSecond(interval.begun() - BESIDE, interval.begun()))),
                 whole(mean(strikes, interval -> availability.perSecond(interval.begun(), interval.healing()))),

@@ -92,6 +92,8 @@ public record EventLine(int client, long id, long invoked, String operation, End
                     .map(word ->
                             word.equals(Result.Found.NONE) ? Optional.<ItemState>empty() : Optional.of(state(word)))
                     .toList());
+        } else if (text.startsWith("(") && text.endsWith(")")) {
+            return Result.Fields.parse(text);
         } else if (text.startsWith("{") && text.endsWith("}")) {
             return new Result.Listed(rows(text.substring(1, text.length() - 1)));
         }
@@ -106,11 +108,12 @@ public record EventLine(int client, long id, long invoked, String operation, End
 
     private static List<Result.Delivery> deliveries(String text) {
         return Arrays.stream(text.split(","))
-                .map(each -> each.split(":", 3))
+                .map(each -> each.split(":", 4))
                 .map(each -> new Result.Delivery(
                         Lease.parse(each[0]),
                         Integer.parseInt(each[1]),
-                        each.length > 2 ? Optional.of(ItemId.parse(each[2])) : Optional.empty()))
+                        each.length > 2 ? Optional.of(ItemId.parse(each[2])) : Optional.empty(),
+                        each.length > 3 ? Result.Fields.parse(each[3]) : Result.Fields.NONE))
                 .toList();
     }
 

@@ -1,6 +1,9 @@
 package org.ftqueue.it.check;
 
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -47,23 +50,25 @@ public sealed interface Result {
     /**
      * An item under a lease.
      *
-     * @param id empty unless the take asked for records
+     * @param id     empty unless the take asked for records
+     * @param fields further parts of its record
      */
-    record Delivery(Lease lease, int value, Optional<ItemId> id) {
+    record Delivery(Lease lease, int value, Optional<ItemId> id, Fields fields) {
         public Delivery {
             Objects.requireNonNull(lease, "lease");
         }
 
         @Override
         public String toString() {
-            return lease + ":" + value + id.map(known -> ":" + known).orElse("");
+            return lease + ":" + value + id.map(known -> ":" + known).orElse("")
+                    + (fields.equals(Fields.NONE) ? "" : ":" + fields);
         }
     }
 
     /**
-     * The answer to a push that asked for ids and stored its items.
+     * The answer to a push that asked for ids, and stored its items or found its unique key taken.
      *
-     * @param ready how many items are ready now
+     * @param ready how many items are ready now; -1 if the key was taken
      */
     record Stored(long ready, List<ItemId> ids) implements Result {
         public Stored {
@@ -109,6 +114,44 @@ public sealed interface Result {
         @Override
         public String toString() {
             return id + ":" + value + ":" + state.word();
+        }
+    }
+
+    /** Named values of a record, written as {@code (done=2;state=open)}. A value has no blank, comma or semicolon. */
+    record Fields(Map<String, String> values) implements Result {
+        public static final Fields NONE = new Fields(Map.of());
+
+        public Fields {
+            values = Map.copyOf(values);
+        }
+
+        /** Reads the text of {@link #toString}. */
+        static Fields parse(String text) {
+            return new Fields(Arrays.stream(text.substring(1, text.length() - 1).split(";"))
+                    .filter(field -> !field.isEmpty())
+                    .map(field -> field.split("=", 2))
+                    .collect(Collectors.toMap(field -> field[0], field -> field[1])));
+        }
+
+        /** Returns these fields and one more, with the text of the value. */
+        public Fields with(String name, Object value) {
+            Map<String, String> more = new HashMap<>(values);
+            more.put(name, value.toString());
+            return new Fields(more);
+        }
+
+        /** Returns these fields, and one more if the value is present. */
+        public Fields withAny(String name, Optional<?> value) {
+            return value.map(present -> with(name, present)).orElse(this);
+        }
+
+        public Optional<String> get(String name) {
+            return Optional.ofNullable(values.get(name));
+        }
+
+        @Override
+        public String toString() {
+            return values.entrySet().stream().map(Object::toString).sorted().collect(Collectors.joining(";", "(", ")"));
         }
     }
 

@@ -12,14 +12,16 @@ import org.ftqueue.it.load.NumberedItems;
 import org.ftqueue.it.load.StandingBacklog;
 import org.ftqueue.it.process.TestCluster;
 
-/** Tells how far the consumer of the {@link StandingBacklog} is. Methods block. */
+/** Tells how far the consumer of a {@link StandingBacklog} is. Methods block. */
 final class BacklogHead implements AutoCloseable {
     /** For one more item, in a cluster whose nodes all run. */
     private static final Duration STEP = Duration.ofSeconds(30);
 
     private final FtqClient client;
+    private final String label;
 
-    BacklogHead(TestCluster cluster) {
+    BacklogHead(TestCluster cluster, String label) {
+        this.label = label;
         this.client = FtqClient.connect(ClientOptions.of(cluster.addresses()).withDeadline(STEP));
     }
 
@@ -51,11 +53,11 @@ final class BacklogHead implements AutoCloseable {
                     .pollDelay(Duration.ZERO)
                     .ignoreExceptionsInstanceOf(CompletionException.class)
                     .until(
-                            () -> NumberedItems.numberOf(client.top(QueueRef.of(Label.of(StandingBacklog.LABEL)))
-                                    .join()),
+                            () -> NumberedItems.numberOf(
+                                    client.top(QueueRef.of(Label.of(label))).join()),
                             now -> now > before);
         } catch (ConditionTimeoutException e) {
-            throw new ViolationException("the standing backlog does not get past item " + before);
+            throw new ViolationException("the backlog in '" + label + "' does not get past item " + before);
         }
     }
 

@@ -321,7 +321,13 @@ public enum FaultKind {
     WORKER_OUTAGE("every job of a queue that has filled the disks fails; workers and a small queue must go on", 0, 0) {
         @Override
         public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
-            return new SecondCluster(cluster, new WorkerOutage(random.split()));
+            return new SecondCluster(cluster, new WorkerOutage(random.split(), 0));
+        }
+    },
+    TENANT_OUTAGE("as worker-outage, in a fair queue", 0, 0) {
+        @Override
+        public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
+            return new SecondCluster(cluster, new WorkerOutage(random.split(), random.nextInt(2, 100)));
         }
     };
 
@@ -348,6 +354,7 @@ public enum FaultKind {
         return this == CUT_POWER
                 || this == TORN_WRITE
                 || this == WORKER_OUTAGE
+                || this == TENANT_OUTAGE
                 || this == CHANGE_BESIDE_FAILURE
                 || this == FAIL_DISK
                 || this == HANG_DISK
@@ -372,6 +379,7 @@ public enum FaultKind {
         return this == QUIET_CLUSTER
                 || this == SMALL_HEAPS
                 || this == WORKER_OUTAGE
+                || this == TENANT_OUTAGE
                 || this == CHANGE_BESIDE_FAILURE
                 || this == OLD_IMAGE;
     }

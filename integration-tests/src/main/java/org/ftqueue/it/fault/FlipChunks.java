@@ -1,7 +1,9 @@
 package org.ftqueue.it.fault;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.ftqueue.api.NodeId;
@@ -11,7 +13,7 @@ import org.ftqueue.it.process.StoredChunks;
 import org.ftqueue.it.process.TestCluster;
 
 /**
- * One byte flips in each of the next items of the {@link StandingBacklog}, in a chunk file of the leader. Only a read finds that,
+ * One byte flips in each of the next items of each {@link StandingBacklog}, in a chunk file of the leader. Only a read finds that,
  * so it is healed when the consumer has got these items, which the leader must fetch from another node.
  */
 final class FlipChunks implements Fault {
@@ -22,7 +24,7 @@ final class FlipChunks implements Fault {
 
     private final TestCluster cluster;
     private final NodeId leader;
-    private long end;
+    private final Map<String, Long> ends = new HashMap<>();
     private int flipped;
 
     FlipChunks(TestCluster cluster, NodeId leader) {
@@ -34,31 +36,37 @@ final class FlipChunks implements Fault {
     public void inject() {
         cluster.nodes().forEach(node -> new StoredChunks(cluster, node).awaitComplete());
         StoredChunks chunks = new StoredChunks(cluster, leader);
-        try (BacklogHead head = new BacklogHead(cluster)) {
-            Awaitility.await("a chunk file of " + leader + " with the next items")
-                    .atMost(PATIENCE)
-                    .pollDelay(Duration.ZERO)
-                    .pollInSameThread()
-                    .until(() -> flip(chunks, head.number() + AHEAD));
+        for (String label : StandingBacklog.LABELS) {
+            try (BacklogHead head = new BacklogHead(cluster, label)) {
+                Awaitility.await("a chunk file of " + leader + " with the next items of " + label)
+                        .atMost(PATIENCE)
+                        .pollDelay(Duration.ZERO)
+                        .pollInSameThread()
+                        .until(() -> flip(chunks, label, head.number() + AHEAD));
+            }
         }
     }
 
-    private boolean flip(StoredChunks chunks, long first) {
-        end = first + ITEMS;
+    private boolean flip(StoredChunks chunks, String label, long first) {
+        long end = first + ITEMS;
+        ends.put(label, end);
         List<String> marks = LongStream.range(first, end)
-                .mapToObj(number -> NumberedItems.mark(StandingBacklog.LABEL, number))
+                .mapToObj(number -> NumberedItems.mark(label, number))
                 .toList();
-        flipped = chunks.fileWith(marks.get(ITEMS / 2))
+        int found = chunks.fileWith(marks.get(ITEMS / 2))
                 .map(file -> StoredChunks.flipAfter(file, marks))
                 .orElse(0);
-        return flipped > 0;
+        flipped += found;
+        return found > 0;
     }
 
     @Override
     public void heal() {
-        try (BacklogHead head = new BacklogHead(cluster)) {
-            head.awaitAtLeast(end);
-        }
+        ends.forEach((label, end) -> {
+            try (BacklogHead head = new BacklogHead(cluster, label)) {
+                head.awaitAtLeast(end);
+            }
+        });
     }
 
     @Override

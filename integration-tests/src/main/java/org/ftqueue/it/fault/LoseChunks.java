@@ -14,7 +14,7 @@ import org.ftqueue.it.process.StoredChunks;
 import org.ftqueue.it.process.TestCluster;
 
 /**
- * Closed chunk files of a running node are cut short or deleted: the one with the next items of the {@link StandingBacklog}, and
+ * Closed chunk files of a running node are cut short or deleted: those with the next items of each {@link StandingBacklog}, and
  * some others. The other nodes have all chunks then. Healed when the node has been restarted, which makes it notice what it has
  * not read yet, and has all chunks again.
  */
@@ -70,12 +70,21 @@ final class LoseChunks implements Fault {
             }
             return;
         }
-        try (BacklogHead head = new BacklogHead(cluster)) {
-            Awaitility.await("a closed chunk file of " + node + " with the next items")
-                    .atMost(PATIENCE)
-                    .pollDelay(Duration.ZERO)
-                    .pollInSameThread()
-                    .until(() -> damage(chunks, head.number() + AHEAD));
+        // Both backlogs may have their next items in one file, so all are found before any is damaged.
+        Awaitility.await("closed chunk files of " + node + " with the next items")
+                .atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .pollInSameThread()
+                .until(() -> damage(
+                        chunks,
+                        StandingBacklog.LABELS.stream()
+                                .map(label -> fileAhead(chunks, label))
+                                .toList()));
+    }
+
+    private Optional<Path> fileAhead(StoredChunks chunks, String label) {
+        try (BacklogHead head = new BacklogHead(cluster, label)) {
+            return chunks.fileWith(NumberedItems.mark(label, head.number() + AHEAD));
         }
     }
 
@@ -84,10 +93,10 @@ final class LoseChunks implements Fault {
         return files.subList(0, Math.max(0, files.size() - 1));
     }
 
-    private boolean damage(StoredChunks chunks, long item) {
+    private boolean damage(StoredChunks chunks, List<Optional<Path>> next) {
         List<Path> closed = closedFiles(chunks);
-        Optional<Path> next = chunks.fileWith(NumberedItems.mark(StandingBacklog.LABEL, item));
-        if (next.filter(closed::contains).filter(damage).isEmpty()) {
+        if (!next.stream().allMatch(file -> file.filter(closed::contains).isPresent())
+                || !next.stream().flatMap(Optional::stream).distinct().allMatch(damage)) {
             return false;
         }
         for (int i = 0; i < OTHER_FILES; i++) {

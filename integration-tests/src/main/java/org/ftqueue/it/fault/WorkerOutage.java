@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.PushOptions;
@@ -45,8 +46,11 @@ final class WorkerOutage implements SecondCluster.Experiment {
     private final SplittableRandom random;
     private final int diskMebibytes;
     private final int bodyBytes;
+    private final int tenants;
 
-    WorkerOutage(SplittableRandom random) {
+    /** @param tenants among so many the jobs are spread, in a fair queue; 0 for a plain queue */
+    WorkerOutage(SplittableRandom random, int tenants) {
+        this.tenants = tenants;
         this.random = random;
         this.diskMebibytes = 32 * random.nextInt(2, 4);
         this.bodyBytes = random.nextInt(1_000, 4_000);
@@ -88,6 +92,10 @@ final class WorkerOutage implements SecondCluster.Experiment {
         void run() {
             client.setOptions(jobs.queue(), new QueueOptions(2, Optional.empty()))
                     .join();
+            if (tenants > 0) {
+                client.groups(jobs.queue()).makeFair().join();
+                client.groups(dead.queue()).makeFair().join();
+            }
             step("filling the queue", this::fill);
             step("taking jobs for workers that crash", () -> {
                 for (int taken = 0; taken < pushed / 4 && !paced; taken += FAILING_BATCH) {
@@ -141,7 +149,8 @@ final class WorkerOutage implements SecondCluster.Experiment {
             }
         }
 
-        private boolean isPushed(PushOptions options) {
+        private boolean isPushed(PushOptions kind) {
+            PushOptions options = tenants == 0 ? kind : kind.inGroup(Label.of("t" + random.nextInt(tenants)));
             Outcome outcome =
                     client.submit(jobs.push(pushed, BATCH, options)).join().outcome();
             if (outcome instanceof Outcome.Rejected refusal && refusal.reason() == Reason.NO_SPACE) {
@@ -202,6 +211,7 @@ final class WorkerOutage implements SecondCluster.Experiment {
 
     @Override
     public String toString() {
-        return "jobs of " + bodyBytes + " bytes fill disks of " + diskMebibytes + " MiB, and all fail";
+        return "jobs of " + bodyBytes + " bytes" + (tenants == 0 ? "" : " from " + tenants + " tenants")
+                + " fill disks of " + diskMebibytes + " MiB, and all fail";
     }
 }

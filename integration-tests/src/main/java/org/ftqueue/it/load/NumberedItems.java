@@ -11,9 +11,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
@@ -39,6 +41,7 @@ public final class NumberedItems {
     private long first;
     private long end;
     private boolean waitsForSpace;
+    private int tenants;
 
     /**
      * Uses an empty queue.
@@ -116,11 +119,35 @@ public final class NumberedItems {
 
     /** Pushes so many items in one request; returns its refusal, if there is one. */
     public Optional<Outcome.Rejected> tryPush(int count) {
+        if (tenants > 0) {
+            return refusal(client.transaction(pushesOfTenants(count)), replies -> end += count);
+        }
         List<byte[]> items = new ArrayList<>();
         while (items.size() < count) {
             items.add(item(end + items.size()));
         }
         return refusal(client.push(queue, items), size -> end += count);
+    }
+
+    /**
+     * Makes the empty queue fair, and gives the items to so many tenants in rotation. They come in the order of their numbers only if
+     * each tenant gets exactly its turn. Needs level 5, and its client library.
+     */
+    public void shareAmong(int count) {
+        client.groups(queue).makeFair().join();
+        tenants = count;
+    }
+
+    /** Returns one push for each tenant, so the items are stored in another order than they are delivered in. */
+    private List<QueueCommand> pushesOfTenants(int count) {
+        List<QueueCommand> pushes = new ArrayList<>();
+        for (long from = end; from < end + Math.min(count, tenants); from++) {
+            List<byte[]> items = LongStream.iterate(from, number -> number < end + count, number -> number + tenants)
+                    .mapToObj(this::item)
+                    .toList();
+            pushes.add(new QueueCommand.Push(queue, items, PushOptions.NONE.inGroup(Label.of("t" + from % tenants))));
+        }
+        return pushes;
     }
 
     /** Pops up to so many items in one request; returns its refusal, if there is one. */

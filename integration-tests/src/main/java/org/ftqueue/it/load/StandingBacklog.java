@@ -1,6 +1,7 @@
 package org.ftqueue.it.load;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Label;
@@ -17,8 +18,14 @@ import org.jspecify.annotations.Nullable;
  * read throughout a run. Every item is checked. For one thread, beside its own.
  */
 public final class StandingBacklog implements AutoCloseable {
-    /** The label of its queue. */
-    public static final String LABEL = "standing";
+    private static final String PLAIN = "standing";
+    private static final String FAIR = "standing-fair";
+
+    /** The labels of the queues of {@link #plain} and {@link #fair}. */
+    public static final List<String> LABELS = List.of(PLAIN, FAIR);
+
+    private static final int TENANTS = 3;
+    private static final Size FAIR_SIZE = new Size(30_000, 200, 80);
 
     /** Longer than any fault keeps a cluster from answering. */
     private static final Duration DEADLINE = Duration.ofMinutes(3);
@@ -53,17 +60,29 @@ public final class StandingBacklog implements AutoCloseable {
     }
 
     /** Connects; {@link #start} fills the queue. */
-    public StandingBacklog(ClientOptions options, Size size) {
+    public static StandingBacklog plain(ClientOptions options, Size size) {
+        return new StandingBacklog(options, PLAIN, size);
+    }
+
+    /** As {@link #plain}, for a small backlog in a fair queue, whose tenants must take exact turns. */
+    public static StandingBacklog fair(ClientOptions options) {
+        return new StandingBacklog(options, FAIR, FAIR_SIZE);
+    }
+
+    private StandingBacklog(ClientOptions options, String label, Size size) {
         this.client = FtqClient.connect(options.withDeadline(DEADLINE));
         this.size = size;
-        this.items = new NumberedItems(client, LABEL, size.itemBytes());
+        this.items = new NumberedItems(client, label, size.itemBytes());
         items.waitForSpace();
         thread.setDaemon(true);
     }
 
     /** Creates and fills the queue, and starts the thread. Blocks. */
     public void start(RecordingClient creator) {
-        creator.create(LABEL);
+        creator.create(items.label());
+        if (items.label().equals(FAIR)) {
+            items.shareAmong(TENANTS);
+        }
         client.submit(new QueueCommand.SetLimits(QueueLimits.OF_NEW_CLUSTER)).join();
         items.pushBytes(size.bytes());
         thread.start();
@@ -118,7 +137,8 @@ public final class StandingBacklog implements AutoCloseable {
         } catch (RuntimeException e) {
             failure = e;
         }
-        client.submit(new QueueCommand.Purge(QueueRef.of(Label.of(LABEL)))).join();
+        client.submit(new QueueCommand.Purge(QueueRef.of(Label.of(items.label()))))
+                .join();
     }
 
     private void drain() throws InterruptedException {

@@ -271,6 +271,37 @@ public enum Mutant {
                             }
                         }
                     """)),
+    FORGETS_FAILED_MEMBERS(
+            "how many members of a batch have failed is not in the snapshot",
+            List.of(FaultKind.KILL_ALL),
+            new Patch("statemachine/queue/BatchFormat.java", "u64(batch.failed())", "u64(0)")),
+    MISSES_UNIQUE_KEYS(
+            "a push does not find the item with its unique key once that is on disk",
+            List.of(FaultKind.KILL_FOLLOWER),
+            new Patch(
+                    "statemachine/queue/command/UniquePushes.java",
+                    "return item.extras().failure() != null",
+                    "return item.isOnDisk() || item.extras().failure() != null")),
+    KEEPS_LATE_RESULTS(
+            "an acknowledgement with a result counts although another worker has the item",
+            List.of(FaultKind.KILL_FOLLOWER),
+            new Patch(
+                    "statemachine/queue/command/Deliveries.java",
+                    "Optional<byte[]> result, long stampNanos) {\n",
+                    """
+                    Optional<byte[]> result, long stampNanos) {
+                        if (held(lease) == null) {
+                            lease = new Lease(lease.queueId(), lease.item(), lease.delivery() + 1);
+                        }
+                    """)),
+    EXCEEDS_TENANT_LEASES(
+            "a tenant gets one lease more than its limit",
+            List.of(FaultKind.KILL_FOLLOWER),
+            new Patch("statemachine/queue/items/Turns.java", "most - group.leased()", "most + 1 - group.leased()")),
+    FAVOURS_SLOW_TENANTS(
+            "the turn of a tenant does not depend on its leases, so slow jobs can occupy all workers",
+            List.of(FaultKind.KILL_FOLLOWER),
+            new Patch("statemachine/queue/items/Turns.java", " | group.leased();", ";")),
     DELETES_LISTED_CHUNKS(
             "a chunk is deleted once a snapshot is newer, although that snapshot lists it",
             List.of(FaultKind.KILL_FOLLOWER),

@@ -50,6 +50,11 @@ public enum Release {
                 .distribution(commit);
     }
 
+    /** Returns the highest level that its nodes know. */
+    Level level() {
+        return level;
+    }
+
     /** Tells whether its nodes know leases, push keys and dead letters. */
     boolean hasWorkQueues() {
         return level.isAbove(Level.FIRST);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
@@ -32,6 +33,7 @@ import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.load.Workload;
 import org.ftqueue.it.load.chat.ChatCrowd;
 import org.ftqueue.it.load.chat.ChatRecorder;
+import org.ftqueue.it.load.job.JobLoad;
 import org.ftqueue.it.load.work.WorkDrain;
 import org.ftqueue.it.load.work.WorkLoad;
 import org.ftqueue.it.load.work.WorkRecorder;
@@ -73,6 +75,7 @@ final class RollingUpgrade implements AutoCloseable {
     private final Recorder recorder = new Recorder();
     private final ChatRecorder chatRecorder = new ChatRecorder(recorder::now);
     private final WorkRecorder workRecorder = new WorkRecorder(recorder::now);
+    private final WorkRecorder jobRecorder = new WorkRecorder(recorder::now);
     private final Steps steps;
     private final List<Verdict> replicas = new ArrayList<>();
     private final TestCluster cluster;
@@ -113,7 +116,8 @@ final class RollingUpgrade implements AutoCloseable {
                 ChatCrowd crowd = ChatCrowd.of(USERS, cluster.addresses(), options, chatRecorder, random.split());
                 WorkLoad work = from.hasWorkQueues()
                         ? WorkLoad.start(WORKERS, from.opcodes(), options, workRecorder, recorder, random.nextLong())
-                        : null) {
+                        : null;
+                JobLoad jobs = hasJobs() ? startJobs() : null) {
             commands.run(current);
             besideAnApplication(this::replaceOneByOne);
             commands.run(release);
@@ -128,8 +132,21 @@ final class RollingUpgrade implements AutoCloseable {
             }
             load.finish();
             crowd.finish();
+            if (jobs != null) {
+                jobs.finish();
+            }
         }
         return judge();
+    }
+
+    private boolean hasJobs() {
+        return from.level().isAtLeast(Level.FOURTH);
+    }
+
+    private JobLoad startJobs() {
+        try (RecordingClient creator = new RecordingClient(options, recorder)) {
+            return JobLoad.start(from.level(), options, creator, jobRecorder, seed);
+        }
     }
 
     /** The history has to know every queue there is. */
@@ -272,6 +289,9 @@ final class RollingUpgrade implements AutoCloseable {
             WorkChecks.verdicts(workRecorder.history())
                     .forEach((claim, verdict) -> judgements.add(new Judgement(claim, verdict)));
         }
+        if (hasJobs()) {
+            judgements.addAll(Judgement.ofJobs(jobRecorder.history(), from.level()));
+        }
         try (RecordingClient client = new RecordingClient(options, recorder)) {
             Drain.all(client, recorder);
         }
@@ -300,6 +320,7 @@ final class RollingUpgrade implements AutoCloseable {
         cluster.keepEvidence(directory.resolve("cluster"));
         Files.writeString(directory.resolve("history.txt"), HistoryText.write(recorder.history()));
         Files.writeString(directory.resolve("work.txt"), WorkHistoryText.write(workRecorder.history()));
+        Files.writeString(directory.resolve("jobs.txt"), WorkHistoryText.write(jobRecorder.history()));
     }
 
     /** Kills all nodes and deletes what they left. */

@@ -12,6 +12,7 @@ import org.ftqueue.it.check.HistoryText;
 import org.ftqueue.it.check.Verdict;
 import org.ftqueue.it.check.chat.ChatHistory;
 import org.ftqueue.it.check.progress.Observation;
+import org.ftqueue.it.check.work.WorkHistory;
 import org.ftqueue.it.check.work.WorkHistoryText;
 import org.ftqueue.it.fault.FaultChoice;
 import org.ftqueue.it.fault.FaultKind;
@@ -57,6 +58,7 @@ class RunFilesTest {
                         """.formatted(answer)),
                 new ChatHistory(List.of(), List.of()),
                 WorkHistoryText.read("c1#1 5..6 push 2 7 = 1 @7-0\nc1#2 8..9 purge 2 = 1 @8-0\noutage 7..8"),
+                Optional.empty(),
                 new Verdict.Passed(),
                 List.of(incidents),
                 Optional.of(List.of(Observation.parse("5 faulty,silent,0,0 healthy,ok,4,3 healthy,fails,4,4 1>2"))));
@@ -108,6 +110,10 @@ class RunFilesTest {
     }
 
     private RunFiles written(Optional<List<Observation>> observations) throws Exception {
+        return written(Optional.empty(), observations);
+    }
+
+    private RunFiles written(Optional<WorkHistory> jobs, Optional<List<Observation>> observations) throws Exception {
         Recorded run = run("[5]");
         RunFiles files = new RunFiles(directory);
         files.begin(run.plan());
@@ -118,10 +124,22 @@ class RunFilesTest {
                 run.queues(),
                 run.chat(),
                 run.work(),
+                jobs,
                 run.replicas(),
                 List.of(),
                 observations));
         return files;
+    }
+
+    @Test
+    void aRunThatNeverTestedAClaimAboutJobsIsUndecided() throws Exception {
+        Optional<WorkHistory> jobs = Optional.of(WorkHistoryText.read("c1#1 5..6 show-batch b = NO_SUCH_BATCH @7-0"));
+        RunFiles files = written(jobs, Optional.empty());
+        assertThat(files.read().jobs()).isEqualTo(jobs);
+        files.report(files.read());
+        assertThat(Files.readString(directory.resolve("report.md")))
+                .startsWith("# Not everything could be judged\n")
+                .contains("not decided: the run had no follow-ups", "| reads of a batch | 1 |", "| follow-ups | 0 |");
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.ftqueue.it.check.work;
 
 import java.util.List;
 import java.util.Objects;
+import org.ftqueue.api.Reason;
 import org.ftqueue.it.check.ClientEvent;
 import org.ftqueue.it.check.Ending;
 import org.ftqueue.it.check.Result;
@@ -17,7 +18,7 @@ public record WorkEvent(int client, long id, long invoked, WorkOperation operati
 
     @Override
     public boolean isCommand() {
-        return !(operation instanceof WorkOperation.ListItems);
+        return !(operation instanceof WorkOperation.Read);
     }
 
     /** It happened for certain. */
@@ -25,25 +26,30 @@ public record WorkEvent(int client, long id, long invoked, WorkOperation operati
         return ending instanceof Ending.Answered answered && !(answered.result() instanceof Result.Rejected);
     }
 
+    /** Returns whether the cluster decided against it for this reason, at a position of the order. */
+    public boolean isRejected(Reason reason) {
+        return isAnswered() && answer().result().equals(new Result.Rejected(reason));
+    }
+
     /** Its steps of one kind, in their order. */
-    <T extends WorkOperation> List<T> steps(Class<T> kind) {
+    public <T extends WorkOperation> List<T> steps(Class<T> kind) {
         return operation.steps().filter(kind::isInstance).map(kind::cast).toList();
     }
 
     /** When the answer came, of an event that {@link #isAnswered()}. */
-    long returned() {
+    public long returned() {
         return answer().returned();
     }
 
     /** The items that it gave out. */
-    List<Result.Delivery> given() {
+    public List<Result.Delivery> given() {
         return ending instanceof Ending.Answered answered && answered.result() instanceof Result.Given given
                 ? given.deliveries()
                 : List.of();
     }
 
     /** How many items a purge threw away, or were ready after a push; 0 if it was not applied. */
-    long number() {
+    public long number() {
         if (ending instanceof Ending.Answered answered && answered.result() instanceof Result.Stored stored) {
             return stored.ready();
         }

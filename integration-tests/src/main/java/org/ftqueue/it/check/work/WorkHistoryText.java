@@ -4,13 +4,27 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Rate;
 import org.ftqueue.it.check.EventLine;
+import org.ftqueue.it.check.work.JobOperation.CloseBatch;
+import org.ftqueue.it.check.work.JobOperation.KeepDone;
+import org.ftqueue.it.check.work.JobOperation.MakeFair;
+import org.ftqueue.it.check.work.JobOperation.MoveBack;
+import org.ftqueue.it.check.work.JobOperation.OpenBatch;
+import org.ftqueue.it.check.work.JobOperation.RemoveBatch;
+import org.ftqueue.it.check.work.JobOperation.SetGroup;
+import org.ftqueue.it.check.work.JobOperation.ShowBatch;
+import org.ftqueue.it.check.work.JobOperation.ShowGroup;
+import org.ftqueue.it.check.work.JobOperation.ShowItem;
+import org.ftqueue.it.check.work.JobOperation.ShowQueue;
+import org.ftqueue.it.check.work.JobOperation.UnsetGroup;
 import org.ftqueue.it.check.work.WorkOperation.Acknowledge;
 import org.ftqueue.it.check.work.WorkOperation.Delete;
 import org.ftqueue.it.check.work.WorkOperation.Extend;
@@ -50,6 +64,16 @@ import org.ftqueue.it.check.work.WorkOperation.Transaction;
  * c3#3  61..70  pause 1 = 1                           @6-0
  * c3#4  71..80  pace 1 20/s 4 = 0                     @7-0   # rate and most leased items
  * c1#2  81..90  push 1 7,8 group ann = 4              @8-0
+ * </pre>
+ *
+ * In a history of jobs:
+ *
+ * <pre>
+ * c1#1   0..10  open b 2 then 9 = 0                         @1-0   # the follow-up is item 9 of queue 2
+ * c1#2  11..20  push 1 5 batch b unique k ids = 1 ids 1-0   @2-0
+ * c2#1  21..30  take 1 1 1000 ids = [1-0-1:5:1-0:(in=b)]    @3-0
+ * c2#2  31..40  ack 1-0-1 result 6 = 1                      @4-0
+ * c3#1  41..50  show-item 1 1-0 = (result=6;state=done;value=5) @5-0
  * </pre>
  */
 public final class WorkHistoryText {
@@ -96,10 +120,12 @@ public final class WorkHistoryText {
                         option(words, "delay").map(Long::valueOf).orElse(0L),
                         option(words, "key"),
                         option(words, "group"),
-                        forIds);
+                        forIds,
+                        new JobOptions(option(words, "batch"), option(words, "unique"), text.contains(" replace")));
             case "take" ->
                 new Take(EventLine.numbers(words[1]), Integer.parseInt(words[2]), Long.parseLong(words[3]), forIds);
-            case "ack" -> new Acknowledge(Lease.parse(words[1]));
+            case "ack" ->
+                new Acknowledge(Lease.parse(words[1]), option(words, "result").map(Integer::valueOf));
             case "release" -> new Release(Lease.parse(words[1]), Long.parseLong(words[2]), form);
             case "extend" -> new Extend(Lease.parse(words[1]), Long.parseLong(words[2]));
             case "reject" -> new Reject(Lease.parse(words[1]), form);
@@ -118,6 +144,32 @@ public final class WorkHistoryText {
                 new Transaction(Arrays.stream(text.substring("all ".length()).split(" \\+ "))
                         .map(WorkHistoryText::operation)
                         .toList());
+            default -> jobOperation(words);
+        };
+    }
+
+    private static WorkOperation jobOperation(String[] words) {
+        IntUnaryOperator number = index -> Integer.parseInt(words[index]);
+        return switch (words[0]) {
+            case "open" ->
+                new OpenBatch(words[1], number.applyAsInt(2), words[3], number.applyAsInt(4), option(words, "batch"));
+            case "close" -> new CloseBatch(words[1]);
+            case "remove" -> new RemoveBatch(words[1]);
+            case "move" -> new MoveBack(number.applyAsInt(1), number.applyAsInt(2), number.applyAsInt(3));
+            case "keep-done" -> new KeepDone(number.applyAsInt(1), number.applyAsInt(2));
+            case "fair" -> new MakeFair(number.applyAsInt(1), number.applyAsInt(2), number.applyAsInt(3));
+            case "set-group" ->
+                new SetGroup(
+                        number.applyAsInt(1),
+                        words[2],
+                        number.applyAsInt(3),
+                        Rate.parse(words[4]),
+                        number.applyAsInt(5));
+            case "unset-group" -> new UnsetGroup(number.applyAsInt(1), words[2]);
+            case "show-batch" -> new ShowBatch(words[1]);
+            case "show-item" -> new ShowItem(number.applyAsInt(1), ItemId.parse(words[2]));
+            case "show-group" -> new ShowGroup(number.applyAsInt(1), words[2]);
+            case "show-queue" -> new ShowQueue(number.applyAsInt(1));
             default -> throw new IllegalArgumentException("no operation '" + words[0] + "'");
         };
     }

@@ -11,7 +11,17 @@ import org.ftqueue.api.Lease;
 import org.ftqueue.api.Rate;
 
 /** What a worker, or who has work for one, asks of the queues. How each reads as text: {@link WorkHistoryText}. */
-public sealed interface WorkOperation {
+public sealed interface WorkOperation
+        permits WorkOperation.Push,
+                WorkOperation.Take,
+                WorkOperation.Settlement,
+                WorkOperation.Transaction,
+                WorkOperation.Purge,
+                WorkOperation.ById,
+                WorkOperation.SetPaused,
+                WorkOperation.SetPace,
+                WorkOperation.Read,
+                JobOperation {
 
     /** What it does, one after the other. */
     default Stream<WorkOperation> steps() {
@@ -25,6 +35,7 @@ public sealed interface WorkOperation {
      * @param key    for ever, as long as a history lasts
      * @param forIds whether it also answers the ids of the items; from level 3 on
      * @param group  from level 3 on
+     * @param job    from level 4 on
      */
     record Push(
             int queue,
@@ -32,8 +43,20 @@ public sealed interface WorkOperation {
             long delayMillis,
             Optional<String> key,
             Optional<String> group,
-            boolean forIds)
+            boolean forIds,
+            JobOptions job)
             implements WorkOperation {
+        /** A push without a batch and a unique key. */
+        public Push(
+                int queue,
+                List<Integer> values,
+                long delayMillis,
+                Optional<String> key,
+                Optional<String> group,
+                boolean forIds) {
+            this(queue, values, delayMillis, key, group, forIds, JobOptions.NONE);
+        }
+
         public Push {
             values = List.copyOf(values);
             Objects.requireNonNull(key, "key");
@@ -43,7 +66,7 @@ public sealed interface WorkOperation {
         public String toString() {
             return "push " + queue + " " + joined(values) + (delayMillis > 0 ? " delay " + delayMillis : "")
                     + key.map(name -> " key " + name).orElse("")
-                    + group.map(name -> " group " + name).orElse("") + (forIds ? " ids" : "");
+                    + group.map(name -> " group " + name).orElse("") + job + (forIds ? " ids" : "");
         }
     }
 
@@ -69,10 +92,15 @@ public sealed interface WorkOperation {
         Lease lease();
     }
 
-    record Acknowledge(Lease lease) implements Settlement {
+    /** @param result from level 4 on; with one, it answers 1 if the result is kept, and so does its transaction */
+    record Acknowledge(Lease lease, Optional<Integer> result) implements Settlement {
+        public Acknowledge(Lease lease) {
+            this(lease, Optional.empty());
+        }
+
         @Override
         public String toString() {
-            return "ack " + lease;
+            return "ack " + lease + result.map(value -> " result " + value).orElse("");
         }
     }
 
@@ -111,7 +139,7 @@ public sealed interface WorkOperation {
         }
     }
 
-    /** @param operations pushes and settlements */
+    /** @param operations pushes and settlements; from level 4 on, also openings and closings of batches */
     record Transaction(List<WorkOperation> operations) implements WorkOperation {
         public Transaction {
             operations = List.copyOf(operations);
@@ -189,12 +217,15 @@ public sealed interface WorkOperation {
         }
     }
 
+    /** An ordered query. It changes nothing. */
+    sealed interface Read extends WorkOperation permits ListItems, JobOperation.Show {}
+
     /**
      * Reads the first page of the items of a queue.
      *
      * @param state empty for all states
      */
-    record ListItems(int queue, int count, Optional<ItemState> state) implements WorkOperation {
+    record ListItems(int queue, int count, Optional<ItemState> state) implements Read {
         @Override
         public String toString() {
             return "list " + queue + " " + count

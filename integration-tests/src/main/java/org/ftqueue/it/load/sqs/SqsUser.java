@@ -21,11 +21,14 @@ final class SqsUser implements UserThreads.User {
     /** Leaves the CPU to the other clients of the run. */
     private static final int PAUSE_MILLIS = 50;
 
+    private static final int DELETES_PER_REPETITION = 4;
+
     private final String queue;
     private final boolean fifo;
     private final RetryingCaller caller;
     private final List<SqsCheck.Step> history = new ArrayList<>();
     private int sent;
+    private int deleted;
 
     SqsUser(String queue, List<NodeAddress> nodes) {
         this.queue = queue;
@@ -78,6 +81,10 @@ final class SqsUser implements UserThreads.User {
                     body, text(message, "MessageId"), attribute(message, "ApproximateReceiveCount")));
             if (deleteInTime(text(message, "ReceiptHandle"), begun)) {
                 history.add(new SqsCheck.Deleted(body));
+                if (!fifo && ++deleted % DELETES_PER_REPETITION == 0) {
+                    // The delete of a message that has left its queue is a command of its own.
+                    deleteInTime(text(message, "ReceiptHandle"), begun);
+                }
             }
         }
     }

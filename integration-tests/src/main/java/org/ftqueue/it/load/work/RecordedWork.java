@@ -8,7 +8,7 @@ import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.WorkOperation;
 
 /** A client of work queues that writes each operation into the history. One thread at a time, except for {@link #close}. */
-interface RecordedWork extends AutoCloseable {
+public interface RecordedWork extends AutoCloseable {
     /** Sends an operation. The future completes when the operation is in the history. */
     CompletableFuture<Ending> send(WorkOperation operation);
 

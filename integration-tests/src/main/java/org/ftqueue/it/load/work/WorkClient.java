@@ -3,6 +3,7 @@ package org.ftqueue.it.load.work;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.client.Answer;
@@ -15,16 +16,27 @@ import org.ftqueue.it.check.work.WorkOperation;
 import org.ftqueue.it.load.KnownOutcomes;
 
 /** A process that has work or does it: writes down each operation, with its outcome. One thread at a time but for {@link #close}. */
-final class WorkClient implements RecordedWork {
+public final class WorkClient implements RecordedWork {
     private final WorkRecorder recorder;
     private final FtqClient client;
     private final KnownOutcomes outcomes;
+    private final UnaryOperator<Outcome> asRecorded;
     private final int number;
     private long operations;
 
     WorkClient(ClientOptions options, WorkRecorder recorder) {
+        this(FtqClient.connect(options), recorder, UnaryOperator.identity());
+    }
+
+    /**
+     * Uses a client, and closes it in the end.
+     *
+     * @param asRecorded turns each outcome into the one that the history gets
+     */
+    public WorkClient(FtqClient client, WorkRecorder recorder, UnaryOperator<Outcome> asRecorded) {
         this.recorder = recorder;
-        this.client = FtqClient.connect(options);
+        this.client = client;
+        this.asRecorded = asRecorded;
         this.outcomes = new KnownOutcomes(client);
         this.number = recorder.nextClient();
     }
@@ -32,6 +44,10 @@ final class WorkClient implements RecordedWork {
     @Override
     public CompletableFuture<Ending> send(WorkOperation operation) {
         long invoked = recorder.now();
+        if (operation instanceof WorkOperation.Read read) {
+            return recordOutcome(
+                    read, invoked, client.read(WorkTranslation.query(read)).thenApply(Answer::outcome));
+        }
         return record(operation, invoked, client.submit(WorkTranslation.command(operation)));
     }
 
@@ -50,7 +66,7 @@ final class WorkClient implements RecordedWork {
     }
 
     /** Performs an operation without which the history cannot be judged. */
-    void require(WorkOperation operation) {
+    public void require(WorkOperation operation) {
         Ending ending = perform(operation);
         if (!(ending instanceof Ending.Answered answered) || answered.result() instanceof Result.Rejected) {
             throw new IllegalStateException("'" + operation + "' was not applied: " + ending);
@@ -59,11 +75,7 @@ final class WorkClient implements RecordedWork {
 
     /** Returns the listed items; none if the listing got no answer. */
     List<Result.Row> list(WorkOperation.ListItems list) {
-        long invoked = recorder.now();
-        CompletableFuture<Outcome> outcome =
-                client.read(WorkTranslation.query(list)).thenApply(Answer::outcome);
-        Ending ending = recordOutcome(list, invoked, outcome).join();
-        return ending instanceof Ending.Answered answered && answered.result() instanceof Result.Listed listed
+        return perform(list) instanceof Ending.Answered answered && answered.result() instanceof Result.Listed listed
                 ? listed.rows()
                 : List.of();
     }
@@ -77,13 +89,14 @@ final class WorkClient implements RecordedWork {
             WorkOperation operation, long invoked, CompletableFuture<Outcome> known) {
         long id = ++operations;
         return known.thenApply(outcome -> {
-            Ending ending = Ending.of(outcome, recorder.now(), reply -> WorkTranslation.result(operation, reply));
+            Ending ending = Ending.of(
+                    asRecorded.apply(outcome), recorder.now(), reply -> WorkTranslation.result(operation, reply));
             recorder.record(new WorkEvent(number, id, invoked, operation, ending));
             return ending;
         });
     }
 
-    FtqClient library() {
+    public FtqClient library() {
         return client;
     }
 

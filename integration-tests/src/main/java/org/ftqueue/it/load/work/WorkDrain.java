@@ -28,25 +28,30 @@ public final class WorkDrain {
      * Then purges the queues of the history, which answers that nothing was left, or how much.
      */
     public static void all(ClientOptions options, WorkRecorder recorder) throws InterruptedException {
-        List<Integer> queues = recorder.queueIds();
         try (WorkClient client = new WorkClient(options, recorder)) {
-            recorder.everPaused().forEach(queue -> client.perform(new SetPaused(queue, false)));
-            recorder.everPaced().forEach(queue -> client.require(new SetPace(queue, Rate.NONE, 0)));
-            long end = recorder.now() + PATIENCE.toNanos();
-            while (!queues.stream().allMatch(queue -> isEmpty(client, queue)) && recorder.now() < end) {
-                // Groups whose items are on disk deliver only a few at a time.
-                if (client.take(new Take(queues, ITEMS_AT_ONCE, 0, false), Duration.ZERO)
-                        .isEmpty()) {
-                    TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-                } else {
-                    end = recorder.now() + PATIENCE.toNanos();
-                }
+            all(client, recorder, false);
+        }
+    }
+
+    /** Does the same with this client; {@code forIds} says whether the items come with their records. */
+    public static void all(WorkClient client, WorkRecorder recorder, boolean forIds) throws InterruptedException {
+        List<Integer> queues = recorder.queueIds();
+        recorder.everPaused().forEach(queue -> client.perform(new SetPaused(queue, false)));
+        recorder.everPaced().forEach(queue -> client.require(new SetPace(queue, Rate.NONE, 0)));
+        long end = recorder.now() + PATIENCE.toNanos();
+        while (!queues.stream().allMatch(queue -> isEmpty(client, queue)) && recorder.now() < end) {
+            // Groups whose items are on disk deliver only a few at a time.
+            if (client.take(new Take(queues, ITEMS_AT_ONCE, 0, forIds), Duration.ZERO)
+                    .isEmpty()) {
+                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+            } else {
+                end = recorder.now() + PATIENCE.toNanos();
             }
-            for (int queue : queues) {
-                Ending ending = client.perform(new Purge(queue));
-                if (!(ending instanceof Ending.Answered)) {
-                    throw new IllegalStateException("queue " + queue + " cannot be purged: " + ending);
-                }
+        }
+        for (int queue : queues) {
+            Ending ending = client.perform(new Purge(queue));
+            if (!(ending instanceof Ending.Answered)) {
+                throw new IllegalStateException("queue " + queue + " cannot be purged: " + ending);
             }
         }
     }

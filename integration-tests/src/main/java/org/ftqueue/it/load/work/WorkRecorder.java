@@ -23,7 +23,7 @@ public final class WorkRecorder extends ClientRecorder<WorkEvent> {
     }
 
     /** An int that no other push of this history carries. */
-    int nextValue() {
+    public int nextValue() {
         return values.incrementAndGet();
     }
 

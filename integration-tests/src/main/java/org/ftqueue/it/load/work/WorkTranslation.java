@@ -13,6 +13,7 @@ import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueCommand.GiveBack.How;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.it.check.Result;
+import org.ftqueue.it.check.work.JobOperation;
 import org.ftqueue.it.check.work.WorkOperation;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -38,7 +39,12 @@ final class WorkTranslation {
                     take.queues().stream().map(QueueRef::of).toList(), take.count(), take.leaseMillis());
             return take.forIds() ? new QueueCommand.TakeItems(plain, WORKER) : plain;
         } else if (operation instanceof WorkOperation.Acknowledge acknowledge) {
-            return new QueueCommand.Acknowledge(acknowledge.lease());
+            return acknowledge.result().isPresent()
+                    ? new QueueCommand.AcknowledgeWith(
+                            acknowledge.lease(), Item.of(acknowledge.result().get()))
+                    : new QueueCommand.Acknowledge(acknowledge.lease());
+        } else if (operation instanceof JobOperation job) {
+            return JobTranslation.command(job);
         } else if (operation instanceof WorkOperation.Release release) {
             return switch (release.form()) {
                 case PLAIN -> new QueueCommand.Release(release.lease(), release.delayMillis());
@@ -68,7 +74,10 @@ final class WorkTranslation {
         return new QueueCommand.Purge(QueueRef.of(((WorkOperation.Purge) operation).queue()));
     }
 
-    static QueueCommand.Query query(WorkOperation.ListItems list) {
+    static QueueCommand.Query query(WorkOperation.Read read) {
+        if (!(read instanceof WorkOperation.ListItems list)) {
+            return JobTranslation.query((JobOperation.Show) read);
+        }
         ItemFilter filter = list.state().map(ItemFilter.ALL::in).orElse(ItemFilter.ALL);
         return new QueueCommand.Query.Items(
                 QueueRef.of(list.queue()), filter, Optional.empty(), list.count(), Item.MAX_BYTES);
@@ -84,7 +93,7 @@ final class WorkTranslation {
         if (push.group().isPresent()) {
             options = options.inGroup(Label.of(push.group().get()));
         }
-        return new QueueCommand.Push(QueueRef.of(push.queue()), items, options);
+        return new QueueCommand.Push(QueueRef.of(push.queue()), items, JobTranslation.options(push.job(), options));
     }
 
     /** What the reply to an applied operation says: the number 0 where it says nothing. */
@@ -93,11 +102,12 @@ final class WorkTranslation {
             return new Result.Given(deliveries(take, reply));
         } else if (operation instanceof WorkOperation.Push push && push.forIds()) {
             Pushed pushed = QueueOps.PUSH_FOR_IDS.decodeReply(reply);
-            return pushed.ready() == QueueCommand.STORED_BEFORE
+            return pushed.ids().isEmpty()
                     ? new Result.Number(pushed.ready())
                     : new Result.Stored(pushed.ready(), pushed.ids());
         } else if (operation instanceof WorkOperation.Push
                 || operation instanceof WorkOperation.Purge
+                || operation instanceof JobOperation.MoveBack
                 || operation instanceof WorkOperation.SetPaused) {
             return new Result.Number(QueueReplies.decodeNumber(reply));
         } else if (operation instanceof WorkOperation.ById) {
@@ -106,8 +116,10 @@ final class WorkTranslation {
             return new Result.Listed(QueueOps.ITEMS.decodeReply(reply).items().stream()
                     .map(item -> new Result.Row(item.id(), value(item.body()), item.state()))
                     .toList());
+        } else if (operation instanceof JobOperation.Show show) {
+            return JobTranslation.result(show, reply);
         }
-        return new Result.Number(0);
+        return new Result.Number(JobTranslation.keptResults(operation, reply));
     }
 
     private static List<Result.Delivery> deliveries(WorkOperation.Take take, byte[] reply) {
@@ -116,16 +128,18 @@ final class WorkTranslation {
                     .map(taken -> new Result.Delivery(
                             taken.lease(),
                             value(taken.item().body()),
-                            Optional.of(taken.item().id())))
+                            Optional.of(taken.item().id()),
+                            JobTranslation.fields(taken.item())))
                     .toList();
         }
         return QueueReplies.decodeLeasedItems(reply).stream()
-                .map(item -> new Result.Delivery(item.lease(), value(item.item()), Optional.empty()))
+                .map(item ->
+                        new Result.Delivery(item.lease(), value(item.item()), Optional.empty(), Result.Fields.NONE))
                 .toList();
     }
 
     /** A damaged body gets a value that nobody pushes, so the history keeps the answer and the checks report it. */
-    private static int value(byte[] body) {
+    static int value(byte[] body) {
         return Item.asInt(body).orElse(0);
     }
 }

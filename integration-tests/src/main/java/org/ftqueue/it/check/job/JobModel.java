@@ -1,0 +1,239 @@
+package org.ftqueue.it.check.job;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.ftqueue.api.BatchInfo;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Lease;
+import org.ftqueue.it.check.Result;
+import org.ftqueue.it.check.job.Job.State;
+import org.ftqueue.it.check.work.JobOperation.CloseBatch;
+import org.ftqueue.it.check.work.JobOperation.KeepDone;
+import org.ftqueue.it.check.work.JobOperation.MakeFair;
+import org.ftqueue.it.check.work.JobOperation.MoveBack;
+import org.ftqueue.it.check.work.JobOperation.OpenBatch;
+import org.ftqueue.it.check.work.JobOperation.RemoveBatch;
+import org.ftqueue.it.check.work.JobOperation.SetGroup;
+import org.ftqueue.it.check.work.JobOperation.UnsetGroup;
+import org.ftqueue.it.check.work.WorkEvent;
+import org.ftqueue.it.check.work.WorkOperation;
+import org.ftqueue.it.check.work.WorkOperation.Acknowledge;
+import org.ftqueue.it.check.work.WorkOperation.ById;
+import org.ftqueue.it.check.work.WorkOperation.Delete;
+import org.ftqueue.it.check.work.WorkOperation.Extend;
+import org.ftqueue.it.check.work.WorkOperation.Purge;
+import org.ftqueue.it.check.work.WorkOperation.Push;
+import org.ftqueue.it.check.work.WorkOperation.Read;
+import org.ftqueue.it.check.work.WorkOperation.Release;
+import org.ftqueue.it.check.work.WorkOperation.Retry;
+import org.ftqueue.it.check.work.WorkOperation.Settlement;
+import org.ftqueue.it.check.work.WorkOperation.Take;
+
+/**
+ * The state that follows from the answers of a history so far. It judges nothing, and gets only events that each {@link Claim} has
+ * accepted. Queues have no limit on deliveries, and batches no time limit, so time alone ends no job and no batch.
+ */
+final class JobModel {
+    private final Map<Integer, JobQueue> queues = new HashMap<>();
+    private final Map<Integer, Job> byValue = new HashMap<>();
+    private final Map<ItemId, Job> byId = new HashMap<>();
+    private final Map<Lease, Job> byLease = new HashMap<>();
+    private final Map<String, Batch> batches = new HashMap<>();
+    private final Set<Batch> closed = new LinkedHashSet<>();
+    private long step;
+
+    JobQueue queue(int id) {
+        return queues.computeIfAbsent(id, JobQueue::new);
+    }
+
+    /** Returns the job that was pushed with this value, or into which that push was merged. */
+    Optional<Job> job(int value) {
+        return Optional.ofNullable(byValue.get(value));
+    }
+
+    Optional<Job> job(ItemId id) {
+        return Optional.ofNullable(byId.get(id));
+    }
+
+    Optional<Job> job(Lease lease) {
+        return Optional.ofNullable(byLease.get(lease));
+    }
+
+    /** Returns whether a settlement with this lease must succeed. */
+    boolean isValid(Lease lease) {
+        return job(lease).filter(job -> job.isHeldBy(lease)).isPresent();
+    }
+
+    /** Returns empty if the batch was never opened, or was removed. */
+    Optional<Batch> batch(String name) {
+        return Optional.ofNullable(batches.get(name));
+    }
+
+    /** Returns the job that waits with the unique key of a push. */
+    Optional<Job> waitingFor(Push push) {
+        return push.job().unique().map(queue(push.queue()).waiting::get);
+    }
+
+    /** Applies one delivery of a take. */
+    void deliver(WorkEvent take, Result.Delivery delivery, Job job) {
+        long leaseMillis = ((Take) take.operation()).leaseMillis();
+        delivery.id().ifPresent(id -> byId.put(id, job));
+        byLease.put(delivery.lease(), job);
+        job.lease = Optional.of(delivery.lease());
+        job.leasedUntilNanos = take.invoked() + TimeUnit.MILLISECONDS.toNanos(leaseMillis);
+        change(job, leaseMillis == 0 ? State.POPPED : State.LEASED);
+        job.tenant.servedAt = ++step;
+        job.tenant.waitingSince = step;
+    }
+
+    /** Applies all else that an applied event did. Batches end after it, never between the steps of a transaction. */
+    void apply(WorkEvent event) {
+        event.operation().steps().forEach(operation -> apply(event, operation));
+        for (Batch batch : List.copyOf(closed)) {
+            if (batch.counts().pending() == 0) {
+                closed.remove(batch);
+                batch.finish();
+                change(batch.followUp, State.READY);
+            }
+        }
+    }
+
+    private void apply(WorkEvent event, WorkOperation operation) {
+        if (operation instanceof Push push) {
+            waitingFor(push).ifPresentOrElse(job -> merge(push, job), () -> store(event, push));
+        } else if (operation instanceof Settlement settlement) {
+            settle(event, settlement, job(settlement.lease()).orElseThrow());
+        } else if (operation instanceof Delete delete) {
+            named(delete).filter(job -> job.state.isStored()).forEach(job -> change(job, State.DELETED));
+        } else if (operation instanceof Retry retry) {
+            named(retry)
+                    .filter(job -> job.state == State.DEAD || job.state == State.DELAYED)
+                    .forEach(job -> change(job, State.READY));
+        } else if (operation instanceof MoveBack move) {
+            List.copyOf(queue(move.queue()).deadLetters)
+                    .subList(0, (int) event.number())
+                    .forEach(job -> change(job, State.READY));
+        } else if (operation instanceof OpenBatch open) {
+            open(open);
+        } else if (operation instanceof CloseBatch close) {
+            batch(close.name()).ifPresent(this::close);
+        } else if (operation instanceof RemoveBatch remove) {
+            batch(remove.name()).ifPresent(this::remove);
+        } else if (operation instanceof KeepDone keep) {
+            queue(keep.queue()).keepDoneMillis = keep.millis();
+        } else if (operation instanceof MakeFair fair) {
+            queue(fair.queue()).fairness = Optional.of(fair);
+        } else if (operation instanceof SetGroup set) {
+            queue(set.queue()).tenant(Optional.of(set.group())).overrides = Optional.of(set);
+        } else if (operation instanceof UnsetGroup unset) {
+            queue(unset.queue()).tenant(Optional.of(unset.group())).overrides = Optional.empty();
+        } else if (!(operation instanceof Take || operation instanceof Purge || operation instanceof Read)) {
+            throw new IllegalArgumentException("the model of jobs has no rule for '" + operation + "'");
+        }
+    }
+
+    private Stream<Job> named(ById operation) {
+        return operation.ids().stream().flatMap(id -> job(id).stream());
+    }
+
+    private void store(WorkEvent event, Push push) {
+        JobQueue queue = queue(push.queue());
+        for (int i = 0; i < push.values().size(); i++) {
+            Job job = new Job(queue.tenant(push.group()), push.values().get(i));
+            byValue.put(job.value, job);
+            if (event.answer().result() instanceof Result.Stored stored) {
+                byId.put(stored.ids().get(i), job);
+            }
+            join(job, push.job().batch());
+            change(job, push.delayMillis() > 0 ? State.DELAYED : State.READY);
+            job.uniqueKey = push.job().unique();
+            job.uniqueKey.ifPresent(key -> queue.waiting.put(key, job));
+        }
+    }
+
+    private void merge(Push push, Job waiting) {
+        byValue.put(push.values().get(0), waiting);
+        if (push.job().replace()) {
+            waiting.value = push.values().get(0);
+        }
+        join(waiting, push.job().batch());
+    }
+
+    private void settle(WorkEvent event, Settlement settlement, Job job) {
+        if (settlement instanceof Acknowledge acknowledge) {
+            job.result = acknowledge.result().filter(result -> event.number() == 1);
+            job.keptUntilNanos = event.invoked() + TimeUnit.MILLISECONDS.toNanos(job.tenant.queue.keepDoneMillis - 1);
+            job.tenant.queue.acknowledged++;
+            change(job, State.ACKNOWLEDGED);
+        } else if (settlement instanceof Release release) {
+            change(job, release.delayMillis() > 0 ? State.DELAYED : State.READY);
+        } else if (settlement instanceof Extend extend) {
+            job.leasedUntilNanos = event.invoked() + TimeUnit.MILLISECONDS.toNanos(extend.leaseMillis());
+        } else {
+            change(job, State.DEAD);
+        }
+    }
+
+    private void change(Job job, State state) {
+        Tenant tenant = job.tenant;
+        if (state == State.READY && tenant.firstReady().isEmpty()) {
+            tenant.waitingSince = ++step;
+        }
+        if (state != State.READY && state != State.DELAYED) {
+            job.uniqueKey.ifPresent(key -> tenant.queue.waiting.remove(key, job));
+        }
+        job.state = state;
+        keepIn(tenant.jobs, job, state.isInQueue());
+        keepIn(tenant.queue.deadLetters, job, state == State.DEAD);
+    }
+
+    private static void keepIn(Set<Job> jobs, Job job, boolean belongs) {
+        if (belongs) {
+            jobs.add(job);
+        } else {
+            jobs.remove(job);
+        }
+    }
+
+    // ---- batches
+
+    private void open(OpenBatch open) {
+        if (batches.containsKey(open.name())) {
+            return;
+        }
+        Job followUp = new Job(queue(open.queue()).tenant(Optional.empty()), open.value());
+        Batch batch = new Batch(open.name(), followUp);
+        followUp.followUpOf = Optional.of(batch);
+        join(followUp, open.parent());
+        byValue.put(followUp.value, followUp);
+        batches.put(batch.name, batch);
+    }
+
+    private void join(Job job, Optional<String> name) {
+        name.flatMap(this::batch).ifPresent(batch -> {
+            job.memberOf = Optional.of(batch);
+            batch.members.add(job);
+        });
+    }
+
+    private void close(Batch batch) {
+        if (batch.state == BatchInfo.State.OPEN) {
+            batch.state = BatchInfo.State.CLOSED;
+            closed.add(batch);
+        }
+    }
+
+    private void remove(Batch batch) {
+        batches.remove(batch.name);
+        closed.remove(batch);
+        if (batch.followUp.state == State.PLANNED) {
+            change(batch.followUp, State.DELETED);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package org.ftqueue.it.load.job;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Lease;
+import org.ftqueue.it.check.Result;
+import org.ftqueue.it.check.work.JobOperation.CloseBatch;
+import org.ftqueue.it.check.work.JobOperation.OpenBatch;
+import org.ftqueue.it.check.work.JobOptions;
+import org.ftqueue.it.check.work.WorkOperation;
+import org.ftqueue.it.check.work.WorkOperation.Acknowledge;
+import org.ftqueue.it.check.work.WorkOperation.Extend;
+import org.ftqueue.it.check.work.WorkOperation.Form;
+import org.ftqueue.it.check.work.WorkOperation.Push;
+import org.ftqueue.it.check.work.WorkOperation.Reject;
+import org.ftqueue.it.check.work.WorkOperation.Release;
+import org.ftqueue.it.check.work.WorkOperation.Take;
+import org.ftqueue.it.check.work.WorkOperation.Transaction;
+import org.ftqueue.it.load.UserThreads;
+
+/** Finishes most jobs with a result. It fails some, splits some into further members of their batch, and keeps some beyond their lease. */
+final class JobWorker implements UserThreads.User {
+    private static final int SHORTEST_LEASE_MILLIS = 300;
+    private static final int LONGEST_LEASE_MILLIS = 1_000;
+
+    private final JobClient client;
+    private final JobQueues queues;
+    private final Seen<ItemId> ids;
+    private final Duration wait;
+    private final PriorityQueue<Slow> slow = new PriorityQueue<>(Comparator.comparingLong(Slow::untilNanos));
+
+    private record Slow(Result.Delivery job, long untilNanos) {}
+
+    /** @param wait the longest time that a take waits for a job */
+    JobWorker(JobClient client, JobQueues queues, Seen<ItemId> ids, Duration wait) {
+        this.client = client;
+        this.queues = queues;
+        this.ids = ids;
+        this.wait = wait;
+    }
+
+    @Override
+    public void step(SplittableRandom random) {
+        while (!slow.isEmpty() && slow.element().untilNanos() < client.now()) {
+            settle(slow.remove().job(), random);
+        }
+        int leaseMillis = random.nextInt(SHORTEST_LEASE_MILLIS, LONGEST_LEASE_MILLIS);
+        Take take = new Take(
+                List.of(queues.followUps(), queues.anySource(random).id()), 1 + random.nextInt(3), leaseMillis, true);
+        for (Result.Delivery job : client.work().take(take, wait)) {
+            if (random.nextInt(8) == 0) {
+                slow.add(new Slow(job, client.now() + TimeUnit.MILLISECONDS.toNanos(random.nextInt(3 * leaseMillis))));
+            } else {
+                settle(job, random);
+            }
+        }
+    }
+
+    private void settle(Result.Delivery job, SplittableRandom random) {
+        Lease lease = job.lease();
+        boolean followUp = lease.queueId() == queues.followUps();
+        WorkOperation settlement = switch (random.nextInt(16)) {
+            case 0 -> new Release(lease, 0, random.nextBoolean() ? Form.UNCOUNTED : Form.PLAIN);
+            case 1 -> new Release(lease, random.nextInt(SHORTEST_LEASE_MILLIS), Form.WITH_REASON);
+            case 2 -> new Extend(lease, SHORTEST_LEASE_MILLIS);
+            case 3, 4 -> followUp ? new Acknowledge(lease) : new Reject(lease, Form.WITH_REASON);
+            case 5, 6 -> split(job, random);
+            default -> client.newResult(lease);
+        };
+        if (client.attempt(settlement).isEmpty()) {
+            client.attempt(client.newResult(lease));
+        }
+        job.id().ifPresent(ids::add);
+    }
+
+    /** Acknowledges a job, and adds another to its batch or to a new child of that batch. */
+    private Transaction split(Result.Delivery job, SplittableRandom random) {
+        Acknowledge done = client.newResult(job.lease());
+        Optional<String> batch = job.fields().get("in");
+        if (batch.isPresent() && random.nextBoolean()) {
+            return new Transaction(List.of(done, member(batch.get(), random)));
+        }
+        OpenBatch child = queues.newBatch(client.nextValue(), batch);
+        return new Transaction(List.of(child, member(child.name(), random), new CloseBatch(child.name()), done));
+    }
+
+    private Push member(String batch, SplittableRandom random) {
+        int queue = queues.anySource(random).id();
+        return client.newJobs(queue, 1, 0, queues.anyGroup(queue, random), JobOptions.NONE.inBatch(batch));
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}
