@@ -19,6 +19,18 @@ class HelpTest {
         return commands;
     }
 
+    /** The launcher leaves out picocli's converters for these packages. */
+    @Test
+    void durationIsTheOnlyTypeOfJavaTimeOrSqlAmongTheArguments() {
+        assertThat(all(TREE).stream()
+                        .flatMap(command -> command.getCommandSpec().args().stream())
+                        .filter(argument -> argument.converters().length == 0)
+                        .flatMap(argument -> Stream.of(argument.auxiliaryTypes()))
+                        .map(Class::getName)
+                        .filter(name -> name.startsWith("java.time") || name.startsWith("java.sql")))
+                .containsOnly("java.time.Duration");
+    }
+
     @Test
     void everyCommandShowsAnExampleOfItself() {
         List<String> without = all(TREE).stream()

@@ -44,7 +44,7 @@ public final class RowOptions implements OptionRow.Values {
             case BYTES -> option.paramLabel("SIZE").type(Long.class).converters(new NumberOrNone.BytesOfQueue());
             case MILLIS -> {
                 option.paramLabel("DURATION").type(Duration.class);
-                yield SettingTable.rows().contains(row) ? option.converters(RowOptions::durationOrNone) : option;
+                yield isSetting(row) ? option.converters(RowOptions::durationOrNone) : option;
             }
             case KEY ->
                 option.paramLabel(row.name().equals("batch") ? "BATCH" : "KEY").type(String.class);
@@ -53,8 +53,13 @@ public final class RowOptions implements OptionRow.Values {
         };
     }
 
+    /** Compares names, since the first call of a record's {@code equals} generates dozens of classes. */
+    private static boolean isSetting(OptionRow row) {
+        return SettingTable.rows().stream().anyMatch(setting -> setting.name().equals(row.name()));
+    }
+
     private static boolean takesOnOrOff(OptionRow row) {
-        return row.flags().size() == 1 && SettingTable.rows().contains(row);
+        return row.flags().size() == 1 && isSetting(row);
     }
 
     private static boolean isOn(String flag, String word) {
