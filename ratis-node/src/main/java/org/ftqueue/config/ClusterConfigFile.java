@@ -6,6 +6,8 @@ import static org.ftqueue.config.ConfigText.line;
 import static org.ftqueue.config.ConfigText.quoted;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 
 /** Reads and writes the YAML file of a cluster. */
 public final class ClusterConfigFile {
@@ -38,6 +40,17 @@ public final class ClusterConfigFile {
      */
     public static boolean describesCluster(Path file) {
         return ConfigKeys.FILE.isOf(file.toString(), ConfigText.read(file));
+    }
+
+    /**
+     * Returns the configuration with other values. Relative paths stay relative.
+     *
+     * @param flags each {@code path=value}
+     * @throws ConfigException with every mistake in them
+     */
+    public static ClusterConfig changed(ClusterConfig config, List<String> flags) {
+        return parse("cluster.yaml", write(config), Path.of(""), new Overrides(flags, Map.of()))
+                .config();
     }
 
     static EffectiveConfig parse(String file, String yaml, Path directory, Overrides overrides) {

@@ -1,5 +1,7 @@
 package org.ftqueue.config;
 
+import org.ftqueue.api.RaftTransport;
+
 /**
  * How Raft is driven.
  *
@@ -75,5 +77,10 @@ public record RaftConfig(
                 keepFreeMebibytes,
                 throughGrpc,
                 kibibytes);
+    }
+
+    /** Returns the transport that {@code throughGrpc} selects. */
+    public RaftTransport transport() {
+        return RaftTransport.of(throughGrpc);
     }
 }

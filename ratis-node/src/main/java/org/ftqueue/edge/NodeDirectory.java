@@ -9,6 +9,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
+import org.ftqueue.api.RaftTransport;
 import org.ftqueue.wire.NodeFrame;
 
 /** What the servers tell about their node. Any thread; answers at once. */
@@ -31,6 +32,11 @@ public interface NodeDirectory {
     /** Returns how full heap and disk are. */
     default NodeSpace space() {
         return NodeSpace.NONE;
+    }
+
+    /** Returns how the node exchanges Raft's messages. */
+    default RaftTransport transport() {
+        return RaftTransport.FRAMES;
     }
 
     /** Returns how fast the disk is. */

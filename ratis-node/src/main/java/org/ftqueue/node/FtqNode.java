@@ -308,7 +308,11 @@ public final class FtqNode implements AutoCloseable {
         view.portsAreOpen();
         queues.begin();
         schedules.start(this::halt);
-        events.started(config.name(), self.endpoints(), self.sqsAddress());
+        events.started(
+                config.name(),
+                self.endpoints(),
+                self.sqsAddress(),
+                config.raft().transport());
         new MembershipMonitor(
                         config,
                         sockets,

@@ -20,6 +20,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
+import org.ftqueue.api.RaftTransport;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.TlsConfig;
@@ -244,6 +245,11 @@ final class NodeView implements NodeDirectory {
     @Override
     public NodeSpace space() {
         return engine.space();
+    }
+
+    @Override
+    public RaftTransport transport() {
+        return config.raft().transport();
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.Leadership;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.api.RaftTransport;
 import org.ftqueue.text.ShellWord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,9 +26,9 @@ public final class EventLog {
         this.self = self;
     }
 
-    public void started(String cluster, Endpoints endpoints, Optional<String> sqs) {
+    public void started(String cluster, Endpoints endpoints, Optional<String> sqs, RaftTransport transport) {
         LOG.info(
-                "node {} of cluster {} started: raft {} binary {}{}{}{}{}",
+                "node {} of cluster {} started: raft {} binary {}{}{}{}{} transport {}",
                 self,
                 cluster,
                 endpoints.raft(),
@@ -35,7 +36,8 @@ public final class EventLog {
                 endpoints.grpc().map(address -> " grpc " + address).orElse(""),
                 endpoints.line().map(address -> " line " + address).orElse(""),
                 endpoints.http().map(address -> " http " + address).orElse(""),
-                sqs.map(address -> " sqs " + address).orElse(""));
+                sqs.map(address -> " sqs " + address).orElse(""),
+                transport);
     }
 
     /** One line for each change of the role of this node or of the leader. */

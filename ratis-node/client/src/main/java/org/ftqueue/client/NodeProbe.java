@@ -17,6 +17,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.RaftTransport;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RevokedCertificate;
@@ -29,6 +30,7 @@ import org.ftqueue.wire.DiskCodec;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.SpaceCodec;
 import org.ftqueue.wire.StatusCodec;
+import org.ftqueue.wire.TransportCodec;
 
 /**
  * Asks one certain node something, on a connection of its own. Fails with {@link RejectedException} if there is no trust between
@@ -138,6 +140,16 @@ public final class NodeProbe {
                 timeout,
                 welcome -> new ClientFrame.AskDisk(CORRELATION),
                 (welcome, answer) -> DiskCodec.decode(answer.reply()));
+    }
+
+    /** Asks which transport a node uses for Raft. It needs a node of FTQueue 0.6.0 or later. */
+    public static CompletableFuture<RaftTransport> transport(NodeAddress node, Duration timeout) {
+        return ask(
+                ClientThreads.SOCKETS,
+                node,
+                timeout,
+                welcome -> new ClientFrame.AskTransport(CORRELATION),
+                (welcome, answer) -> TransportCodec.decode(answer.reply()));
     }
 
     private static boolean knowsSqs(NodeFrame.Welcome welcome) {

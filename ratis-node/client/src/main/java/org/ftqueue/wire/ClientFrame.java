@@ -97,6 +97,9 @@ public sealed interface ClientFrame {
     /** Asks how fast the disk is. Only for a node whose newest level is at least 5. */
     record AskDisk(long correlation) implements ClientFrame {}
 
+    /** Asks which transport the node uses for Raft. Nodes know it from 0.6.0 on. */
+    record AskTransport(long correlation) implements ClientFrame {}
+
     /** Asks the node to change something about the cluster. */
     record Change(long correlation, ClusterChange change) implements ClientFrame {}
 

@@ -29,6 +29,7 @@ import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.SpaceCodec;
 import org.ftqueue.wire.StatusCodec;
+import org.ftqueue.wire.TransportCodec;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
@@ -251,6 +252,8 @@ final class BinaryConnection implements Connection.Handler {
             }
         } else if (frame instanceof ClientFrame.AskDisk ask) {
             reply(ask.correlation(), new Outcome.Applied(Position.NONE, DiskCodec.encode(node.disk())));
+        } else if (frame instanceof ClientFrame.AskTransport ask) {
+            reply(ask.correlation(), new Outcome.Applied(Position.NONE, TransportCodec.encode(node.transport())));
         } else if (frame instanceof ClientFrame.AskSpace ask) {
             if (isAdmin(ask.correlation(), "space")) {
                 reply(ask.correlation(), new Outcome.Applied(Position.NONE, SpaceCodec.encode(node.space())));

@@ -26,6 +26,11 @@ public final class SetOption {
                     + "nodes.n1.host=10.0.0.5. Repeatable.")
     private List<String> flags = new ArrayList<>();
 
+    /** Returns each {@code KEY=VALUE}, in the order given. */
+    public List<String> flags() {
+        return List.copyOf(flags);
+    }
+
     public boolean isGiven() {
         return !flags.isEmpty();
     }

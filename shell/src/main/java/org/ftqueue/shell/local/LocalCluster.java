@@ -175,6 +175,24 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
         return rewritten(config.nodes(), Optional.of(new TlsConfig(directory.certificates(), TlsConfig.Mode.REQUIRED)));
     }
 
+    /**
+     * Returns the same cluster with these values in its file.
+     *
+     * @throws Failure if a value changes while a node runs
+     */
+    public LocalCluster with(LocalSettings settings) throws IOException {
+        ClusterConfig changed = directory.founded() ? settings.applyToFounded(config) : settings.applyTo(config);
+        if (changed.equals(config)) {
+            return this;
+        }
+        if (!running().isEmpty()) {
+            throw Failure.configuration(
+                    "the nodes in " + root() + " run with other settings; first 'ftq local stop --dir "
+                            + ShellWord.of(root()) + "', or choose another --dir for another cluster");
+        }
+        return new LocalCluster(directory, changed).rewritten(changed.nodes(), changed.tls());
+    }
+
     /** As its file has it. */
     public String name() {
         return config.name();

@@ -22,12 +22,17 @@ import org.ftqueue.offline.Restore;
  *
  * @param nodes how many
  */
-public record NewCluster(String name, int nodes) {
+public record NewCluster(String name, int nodes, LocalSettings settings) {
     private static final String HOST = "127.0.0.1";
     /** Raft, binary, gRPC, line, http, SQS. */
     private static final int PORTS_A_NODE = 6;
     /** From here on several JVMs are too many for a small machine to be punctual. */
     private static final int MANY_NODES = 5;
+
+    /** With the default settings. */
+    public NewCluster(String name, int nodes) {
+        this(name, nodes, LocalSettings.NONE);
+    }
 
     /** Chooses ports and writes the cluster's file; starts nothing. */
     public LocalCluster writeTo(LocalDirectory directory) throws IOException {
@@ -56,7 +61,8 @@ public record NewCluster(String name, int nodes) {
             members.add(node(id, ports.subList(PORTS_A_NODE * i, PORTS_A_NODE * (i + 1)), true));
         }
         RaftConfig raft = nodes < MANY_NODES ? RaftConfig.DEFAULT : RaftConfig.PATIENT;
-        return new ClusterConfig(name, directory.relativeData(), members, raft, QueueLimits.OF_NEW_CLUSTER);
+        return settings.applyTo(
+                new ClusterConfig(name, directory.relativeData(), members, raft, QueueLimits.OF_NEW_CLUSTER));
     }
 
     /** For so many nodes. */

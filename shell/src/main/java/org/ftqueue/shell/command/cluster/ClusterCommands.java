@@ -46,6 +46,7 @@ public final class ClusterCommands extends CommandGroup {
             shell.raftCluster("'cluster status'");
             ClusterView view = shell.view();
             shell.print(NodeTable.of(view));
+            ReportedTransport.remark(view, shell);
             return view.answering().isEmpty() ? ExitCode.UNAVAILABLE : ExitCode.APPLIED;
         }
     }

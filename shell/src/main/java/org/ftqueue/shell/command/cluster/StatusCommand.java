@@ -50,7 +50,8 @@ public final class StatusCommand extends ShellCommand {
                 Field.everywhere("nodes", view.members().size()),
                 Field.everywhere("queues", best.map(NodeStatus::queues)),
                 Field.everywhere("items", best.map(NodeStatus::items)),
-                Field.notPlain("silent", new Cell.Names(silent))));
+                Field.notPlain("silent", new Cell.Names(silent)),
+                Field.notPlain("transport", ReportedTransport.of(view, shell))));
         return view.leader().isPresent() ? ExitCode.APPLIED : ExitCode.UNAVAILABLE;
     }
 }

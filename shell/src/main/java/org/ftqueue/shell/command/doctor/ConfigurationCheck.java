@@ -24,7 +24,8 @@ record ConfigurationCheck(Path file) implements Check {
         try {
             ClusterConfig config = ClusterConfigFile.read(file);
             return List.of(ok("cluster " + config.name() + " of "
-                    + Words.count(config.nodes().size(), "node")));
+                    + Words.count(config.nodes().size(), "node") + ", transport "
+                    + config.raft().transport()));
         } catch (ConfigException e) {
             return e.mistakes().stream()
                     .map(mistake -> failed(mistake, "correct the file on every node"))

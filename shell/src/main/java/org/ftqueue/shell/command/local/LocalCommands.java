@@ -9,6 +9,8 @@ import org.ftqueue.api.NodeStatus;
 import org.ftqueue.env.LinkFault;
 import org.ftqueue.shell.command.cluster.ClusterSwitch;
 import org.ftqueue.shell.command.cluster.NodeTable;
+import org.ftqueue.shell.command.cluster.ReportedTransport;
+import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.CommandGroup;
@@ -61,7 +63,10 @@ public final class LocalCommands extends CommandGroup {
         @Override
         protected ExitCode run(Invocation shell) throws IOException {
             LocalCluster cluster = shell.localCluster();
-            return shell.print(NodeTable.of(cluster, cluster.view()));
+            ClusterView view = cluster.view();
+            shell.print(NodeTable.of(cluster, view));
+            ReportedTransport.remark(view, shell);
+            return ExitCode.APPLIED;
         }
     }
 

@@ -2,26 +2,35 @@ package org.ftqueue.shell.command.local;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
+import org.ftqueue.api.RaftTransport;
+import org.ftqueue.config.Overrides;
 import org.ftqueue.node.backup.OpenBackup;
 import org.ftqueue.shell.command.cert.LocalCertificates;
 import org.ftqueue.shell.command.cluster.ClusterSwitch;
 import org.ftqueue.shell.command.cluster.NodeTable;
+import org.ftqueue.shell.command.cluster.ReportedTransport;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.SetOption;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalDirectory;
 import org.ftqueue.shell.local.LocalLinks;
+import org.ftqueue.shell.local.LocalSettings;
 import org.ftqueue.shell.local.NewCluster;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -31,6 +40,7 @@ import picocli.CommandLine.Option;
             "Returns when a leader serves and the started nodes follow it. The cluster becomes the current one:",
             "later commands use it by default, except in other shells that are already open.",
             "Without --dir, it reuses the cluster in your state directory.",
+            "--transport and --set are saved in DIR/cluster.yaml; to change them, stop the nodes first.",
             "Prints the addresses of the web console and of the SQS endpoint on standard error."
         },
         footer = {
@@ -38,6 +48,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  ftq local start",
             "  ftq local start --nodes 5 --dir /tmp/five",
+            "  ftq local start --transport grpc --set raft.snapshotEveryEntries=1000",
             "  ftq local start --tls --dir /tmp/secured",
             "  ftq local start --dir /tmp/restored --from monday.ftqb"
         })
@@ -57,6 +68,15 @@ final class LocalStart extends ShellCommand {
                     + "DIR/certs/admin.pem.")
     private boolean tls;
 
+    @Option(
+            names = "--transport",
+            paramLabel = "frames|grpc",
+            description = "Transport between the nodes: FTQueue's own frames, or Ratis' gRPC (default: frames).")
+    private String transport;
+
+    @Mixin
+    private SetOption set;
+
     @Override
     protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
         Path path = shell.options()
@@ -67,6 +87,11 @@ final class LocalStart extends ShellCommand {
         if (tls && !cluster.hasTls()) {
             cluster = cluster.withTls();
         }
+        cluster = cluster.with(settings(flag -> true));
+        shell.environment().variables().keySet().stream()
+                .filter(Overrides::isVariable)
+                .sorted()
+                .forEach(name -> shell.output().remark("ftq: local nodes ignore " + name + "; use --set KEY=VALUE"));
         LocalCertificates.complete(cluster);
         Map<NodeId, Process> started = cluster.startDead(cluster.ids(), shell.environment());
         // One that is cut off follows nobody, however long it is waited for.
@@ -77,6 +102,7 @@ final class LocalStart extends ShellCommand {
             shell.output().remark("it is running already");
         }
         shell.print(NodeTable.of(cluster, view));
+        ReportedTransport.remark(view, shell);
         new ClusterSwitch(shell).started(cluster.root());
         if (!shell.output().format().isData()) {
             console(cluster, view).ifPresent(shell.output()::remark);
@@ -86,6 +112,18 @@ final class LocalStart extends ShellCommand {
                     .ifPresent(shell.output()::remark);
         }
         return ExitCode.APPLIED;
+    }
+
+    private LocalSettings settings(Predicate<String> wanted) {
+        List<String> flags = new ArrayList<>(set.flags());
+        if (transport != null) {
+            boolean grpc = transport.equalsIgnoreCase(RaftTransport.GRPC.name());
+            if (!grpc && !transport.equalsIgnoreCase(RaftTransport.FRAMES.name())) {
+                throw Failure.usage("--transport is frames or grpc, not '" + transport + "'");
+            }
+            flags.add("raft.throughGrpc=" + grpc);
+        }
+        return new LocalSettings(flags.stream().filter(wanted).toList());
     }
 
     /** Without the token, since this output often ends in a log. */
@@ -115,7 +153,9 @@ final class LocalStart extends ShellCommand {
     private LocalCluster openOrCreate(Path path, Optional<OpenBackup> state) throws IOException {
         LocalDirectory directory = LocalDirectory.create(path);
         if (!LocalCluster.existsIn(directory)) {
-            NewCluster cluster = new NewCluster("local", nodes == null ? DEFAULT_NODES : nodes);
+            // The keys of TLS follow when --tls has named the certificates.
+            LocalSettings first = settings(flag -> !tls || !flag.startsWith("tls."));
+            NewCluster cluster = new NewCluster("local", nodes == null ? DEFAULT_NODES : nodes, first);
             return state.isPresent() ? cluster.writeTo(directory, state.get()) : cluster.writeTo(directory);
         }
         if (state.isPresent()) {
