@@ -184,6 +184,9 @@ class LoadBalancerIT {
             Map.entry("completion", "prints a script"),
             Map.entry("timing", "a setting of the shell"),
             Map.entry("version", "prints text"),
+            Map.entry("echo", "prints text"),
+            Map.entry("sleep", "only waits"),
+            Map.entry("source", "runs other commands"),
             Map.entry("help", "prints text"));
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -188,7 +188,7 @@ final class OutputContract {
                         "status",
                         "",
                         "local\tn[123]\t[0-9]+\t3\t3\t[0-9]+\t[0-9]+\n",
-                        "cluster leader term answering nodes queues items silent"),
+                        "cluster leader term answering nodes queues items silent transport"),
                 answering(
                         "top",
                         "--count 1",
@@ -363,6 +363,9 @@ final class OutputContract {
                 answering("watch", "--count 1 qId 7", NUMBER, "id position").after("qCreate 7"),
                 answering("version", "", "0\\.[0-9.]+\n", "ftqueue java home"),
                 telling("timing", "on", ""),
+                telling("echo", "two words", "two words\n"),
+                telling("sleep", "1ms", ""),
+                telling("source", "/dev/null", ""),
                 telling("help", "queue pop", "(?s).*Usage: ftq queue pop.*--wait.*"));
     }
 }

@@ -11,7 +11,7 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.UserName;
 
 /** What a line asks for. */
-sealed interface LineCommand {
+public sealed interface LineCommand {
     String ALL =
             "0|REGEX lists, 1|NAME creates, 2|NAME logs in, 3| logs out, 4| deletes your account, 5|NAME|TEXT sends,"
                     + " 6| delivers what waits, quit leaves";

@@ -11,37 +11,44 @@ import org.ftqueue.shell.interactive.TerminalShell;
 import org.ftqueue.shell.interactive.Terminals;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Invocation.InputUse;
-import org.ftqueue.shell.repl.BatchReader;
 import org.ftqueue.shell.repl.LineRunner;
 import org.ftqueue.shell.repl.LineSource;
 import org.ftqueue.shell.repl.PromptLoop;
-import org.ftqueue.shell.repl.ScriptFile;
 import org.jline.terminal.Terminal;
 import picocli.CommandLine;
 
 /** {@code ftq} without a command: where its commands come from. */
-record CommandInput(Invocation shell, List<String> expressions, Optional<Path> file, boolean keepGoing, boolean echo) {
+record CommandInput(FtqRoot root, List<String> expressions, Optional<Path> file, ScriptContext context, long fromLine) {
 
     int run() throws IOException {
         if (!expressions.isEmpty() && file.isPresent()) {
             throw Failure.usage("-e and -f cannot be given together");
         }
+        Invocation shell = root.invocation();
         Environment environment = shell.environment();
-        LineRunner script = FtqRoot.lines(shell, InputUse.SCRIPT);
-        BatchReader batch =
-                new BatchReader(script, new BatchReader.Rules(keepGoing, echo), environment.out(), environment.err());
         if (!expressions.isEmpty()) {
-            return batch.runAll("-e", expressions);
+            return context.reader(root, shell.inputUse().inScript(), fromLine).runExpressions(expressions);
         }
         boolean fromInput = file.isPresent() && file.get().toString().equals("-");
         if (file.isPresent() && !fromInput) {
-            return batch.runAll(file.get().toString(), ScriptFile.read(file.get()));
+            return context.runFile(root, file.get(), fromLine);
         }
         if (fromInput || !environment.terminal().input()) {
-            return batch.runStream("standard input", environment.lines());
+            return context.reader(root, InputUse.SCRIPT, fromLine).runStream("standard input", environment.lines());
+        }
+        if (context.check() || fromLine != 1) {
+            throw withoutScript();
+        }
+        if (environment.terminal().output()) {
+            shell.output().tell(ShortHelp.greeting());
         }
         prompt(shell);
         return 0;
+    }
+
+    /** Returns the failure for options of scripts that were given without one. */
+    static Failure withoutScript() {
+        return Failure.usage("--check and --from-line need a script and no command, as in 'ftq --check -f FILE'");
     }
 
     /** Reads from a person until they leave. */
@@ -65,6 +72,6 @@ record CommandInput(Invocation shell, List<String> expressions, Optional<Path> f
                 environment.terminal().output() ? () -> Prompt.look(shell).prompt() : () -> "";
         LineRunner runner = FtqRoot.lines(shell, InputUse.PROMPT);
         LineSource source = PromptLoop.plain(prompt, environment.lines(), environment.out());
-        new PromptLoop(runner, source, environment.err()).run();
+        new PromptLoop(runner, CommandTree.names(), source, environment.err()).run();
     }
 }

@@ -5,8 +5,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.ftqueue.shell.command.chat.OpCode;
 import org.ftqueue.shell.command.cluster.NoQuorum;
 import org.ftqueue.shell.command.queue.QueueHint;
 import org.ftqueue.shell.environment.Clients;
@@ -25,6 +27,7 @@ import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.ErrorLines;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.repl.LineRunner;
+import org.ftqueue.shell.repl.OpCodeLine;
 import org.ftqueue.text.TextLines;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -52,24 +55,25 @@ import picocli.CommandLine.UnmatchedArgumentException;
         footer = {
             "",
             "Examples:",
-            "  ftq demo                                   see a cluster survive a leader crash",
-            "  ftq local start                            three nodes on this machine",
-            "  ftq sequencer local start                  three members over UDP instead",
-            "  ftq causal demo                            see a reply wait for the message that it answers",
+            "  ftq demo                        see a cluster survive a leader crash",
+            "  ftq local start                 three nodes on this machine",
+            "  ftq sequencer local start       three members over UDP instead",
+            "  ftq causal demo                 see a reply wait for its question",
             "  ftq queue create jobs",
             "  ftq queue push jobs hello 'two words'",
             "  ftq queue pop jobs --wait 10s",
-            "  ftq work jobs --parallel 4 -- ./job.sh     run a program for each item, with retries",
+            "  ftq work jobs -- ./job.sh       run a program for each item, with retries",
             "  ftq -e 'qCreate 7; qPush 1 42; qPop 1'",
             "",
-            "In the shell: Tab completes commands, labels and nodes. Ctrl-C cancels a command; a second Ctrl-C",
-            "  stops waiting for it. An open quote or a trailing backslash continues on the next line.",
-            "  To exit, type quit, exit or Ctrl-D.",
-            "Which cluster: --connect, then --dir, then FTQ_CONNECT, then the current cluster, which you started",
-            "  or chose last ('ftq use'). An open shell keeps its cluster until you change it in that shell.",
-            "Exit codes: 0 applied, 1 rejected, 2 usage, 3 empty or timed out, 4 no quorum or unreachable,",
-            "  5 authentication, 6 outcome unknown, 7 configuration, 70 bug, 74 node halted by its log,",
-            "  130 interrupted."
+            "In the shell: Tab completes commands, labels and nodes. Ctrl-C cancels a",
+            "  command; a second Ctrl-C stops waiting for it. An open quote or a trailing",
+            "  backslash continues on the next line. To exit, type quit, exit or Ctrl-D.",
+            "Which cluster: --connect, then --dir, then FTQ_CONNECT, then the current",
+            "  cluster, which you started or chose last ('ftq use'). An open shell keeps",
+            "  its cluster until you change it in that shell.",
+            "Exit codes: 0 applied, 1 rejected, 2 usage, 3 empty or timed out,",
+            "  4 no quorum or unreachable, 5 authentication, 6 outcome unknown,",
+            "  7 configuration, 70 bug, 74 node halted by its log, 130 interrupted."
         })
 public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
     @Mixin
@@ -99,6 +103,12 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
     @Option(names = "--echo", description = "Print each command with its result.")
     private boolean echo;
 
+    @Option(names = "--check", description = "Check the syntax, commands and options of a script, and run nothing.")
+    private boolean check;
+
+    @Option(names = "--from-line", paramLabel = "N", description = "Skip the lines of a script before line N.")
+    private long fromLine = 1;
+
     private final Environment environment;
     private final Clients clients;
     private final InputUse inputUse;
@@ -106,6 +116,8 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
     private CommandLine tree;
     private FailureReport current;
     private boolean timing;
+    private ScriptContext context = ScriptContext.NONE;
+    private Map<String, String> variablesOfLine = Map.of();
 
     private FtqRoot(Environment environment, Clients clients, InputUse inputUse, Optional<GlobalOptions> outer) {
         this.environment = environment;
@@ -146,8 +158,41 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
      * @param use whether a person types the lines
      */
     static LineRunner lines(Invocation reader, InputUse use) {
+        return inside(reader, use)::runLine;
+    }
+
+    /** Returns what runs the lines of a script that the current command has opened. */
+    LineRunner script(Environment world, InputUse use, ScriptContext ofScript) {
+        FtqRoot inner = inside(invocation().in(world), use);
+        inner.context = ofScript;
+        inner.timing = timing;
+        return inner::runLine;
+    }
+
+    private static FtqRoot inside(Invocation reader, InputUse use) {
         reader.environment().state().settle();
-        return new FtqRoot(reader.environment(), reader.clients(), use, Optional.of(reader.options()))::execute;
+        return new FtqRoot(reader.environment(), reader.clients(), use, Optional.of(reader.options()));
+    }
+
+    /** Returns the script that the current command stands in. */
+    ScriptContext context() {
+        return context;
+    }
+
+    private int runLine(List<String> words) {
+        if (words.size() > 1 || !OpCodeLine.beginsAt(words.get(0), 0)) {
+            return execute(words);
+        }
+        try {
+            OpCode code = OpCode.of(words.get(0));
+            variablesOfLine = code.variables();
+            return execute(code.words());
+        } catch (Failure malformed) {
+            new ErrorLines(environment.err()).failure(malformed.getMessage());
+            return malformed.code().code();
+        } finally {
+            variablesOfLine = Map.of();
+        }
     }
 
     private int execute(List<String> arguments) {
@@ -188,6 +233,13 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
             DashAsFile.refuse(parsed);
         } catch (Failure dash) {
             return failed(dash, report);
+        }
+        if (parsed.hasSubcommand() && (check || parsed.hasMatchedOption("--from-line"))) {
+            return failed(CommandInput.withoutScript(), report);
+        }
+        Object command = last.commandSpec().userObject();
+        if (context.check() && command instanceof ShellCommand && !(command instanceof SourceCommand)) {
+            return ExitCode.APPLIED.code();
         }
         return new RunLast().execute(parsed);
     }
@@ -242,7 +294,8 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
     @Override
     public Invocation invocation() {
         outer.ifPresent(options::inherit);
-        return new Invocation(environment, clients, options, outer, inputUse, current);
+        Environment world = variablesOfLine.isEmpty() ? environment : environment.withVariables(variablesOfLine);
+        return new Invocation(world, clients, options, outer, inputUse, current);
     }
 
     @Override
@@ -253,6 +306,7 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
         if (version) {
             return new VersionCommand().run(invocation()).code();
         }
-        return new CommandInput(invocation(), expressions, Optional.ofNullable(file), keepGoing, echo).run();
+        ScriptContext script = new ScriptContext(keepGoing, echo, check, List.of());
+        return new CommandInput(this, expressions, Optional.ofNullable(file), script, fromLine).run();
     }
 }

@@ -26,7 +26,7 @@ final class HelpCommand extends ShellCommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "COMMAND",
-            description = "The command to explain (default: list all commands).")
+            description = "The command to explain, or 'all' (default: all, or a summary in the shell).")
     private List<String> words = List.of();
 
     @Override
@@ -35,8 +35,12 @@ final class HelpCommand extends ShellCommand {
             shell.output().tell("'quit', 'exit' or Ctrl-D leave the shell.");
             return ExitCode.APPLIED;
         }
+        if (words.isEmpty() && shell.inputUse() == Invocation.InputUse.PROMPT) {
+            shell.output().tell(ShortHelp.SCREEN);
+            return ExitCode.APPLIED;
+        }
         CommandLine command = own.root().commandLine();
-        for (String word : words) {
+        for (String word : words.equals(List.of("all")) ? List.<String>of() : words) {
             CommandLine next = command.getSubcommands().get(word);
             if (next == null) {
                 throw Failure.usage(unknown(command, word));

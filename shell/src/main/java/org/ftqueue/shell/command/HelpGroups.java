@@ -43,7 +43,8 @@ final class HelpGroups {
             new Group("Secure a cluster", List.of("cert", "access", "session")),
             new Group("Back up and restore", List.of("backup", "recover")),
             new Group("Demos and benchmarks", List.of("demo", "bench", "clocks")),
-            new Group("Other commands", List.of("timing", "completion", "version", "help")));
+            new Group("Write scripts", List.of("source", "sleep", "echo", "timing")),
+            new Group("Other commands", List.of("completion", "version", "help")));
 
     private HelpGroups() {}
 

@@ -41,7 +41,7 @@ public record Environment(
     /** A file of variables that was saved with the line ends of Windows leaves half of one behind each value. */
     private static Map<String, String> withoutLineEnds(Map<String, String> variables) {
         Map<String, String> clean = new HashMap<>(variables);
-        clean.replaceAll((name, value) -> name.startsWith("FTQ_") ? value.replaceFirst("\r+$", "") : value);
+        clean.replaceAll((name, value) -> name.startsWith("FTQ_") ? value.replaceFirst("(?<!\r)\r++$", "") : value);
         return clean;
     }
 
@@ -85,6 +85,13 @@ public record Environment(
     /** The same world, with another way to ask. */
     public Environment withQuestions(Questions other) {
         return new Environment(in, lines, out, err, terminal, variables, home, other, screen, state);
+    }
+
+    /** Returns the same with these variables added or replaced. */
+    public Environment withVariables(Map<String, String> more) {
+        Map<String, String> all = new HashMap<>(variables);
+        all.putAll(more);
+        return new Environment(in, lines, out, err, terminal, all, home, questions, screen, state);
     }
 
     /** The same world, seen elsewhere. */

@@ -1,16 +1,17 @@
 package org.ftqueue.shell.interactive;
 
-import java.util.regex.Pattern;
+import com.google.re2j.Pattern;
+import org.ftqueue.shell.repl.OpCodeLine;
 import org.ftqueue.tls.AccessKey;
 
-/** Tells lines that must not be written down. Rather keeps one line too few than a password. */
+/** Tells lines that must not be written down. Rather keeps one line too few than a password. RE2 takes linear time. */
 final class Secrets {
     private static final String WORD = "[\\w.-]*(?:password|passwd|passphrase|secret|token|credential)[\\w.-]*";
 
     /** {@code --password x}, {@code PASSWORD=x}, {@code auth.token: x}, {@code user:x@host}. */
     private static final Pattern SECRET = Pattern.compile(
             "(?:^|[\\s;'\"])--?" + WORD + "|" + WORD + "\\s*[=:]|(?:^|[\\s;'\"/,=])[^\\s:/@'\"]+:[^\\s@'\"]+@",
-            Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+            Pattern.CASE_INSENSITIVE);
 
     /** Where a statement begins. */
     private static final String BEGINNING = "(?:^|[;\\n])\\s*(?:-\\s*)?(?:ftq\\s+)?";
@@ -29,6 +30,7 @@ final class Secrets {
 
     static boolean in(String line) {
         return line.contains(AccessKey.PREFIX)
+                || !OpCodeLine.withoutPassword(line).equals(line)
                 || SECRET.matcher(line).find()
                 || COMMAND.matcher(line).find()
                 || SECOND_WORD.matcher(line).find();

@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.ftqueue.shell.environment.ClusterChoice;
@@ -50,6 +51,7 @@ public final class TerminalShell {
     private final Terminal terminal;
     private final Environment environment;
     private final Completions completions;
+    private final Set<String> commands;
     private final boolean colour;
     private final LiveGlance live;
     private final LineReaderImpl reader;
@@ -68,6 +70,7 @@ public final class TerminalShell {
             ClusterSnapshot first) {
         this.terminal = terminal;
         this.environment = environment;
+        this.commands = tree.getSubcommands().keySet();
         this.colour = Terminals.colour(environment);
         this.live = new LiveGlance(cluster, first, this::redraw);
         this.completions = new Completions(tree, live::latest, ItemLookup.in(cluster));
@@ -119,6 +122,7 @@ public final class TerminalShell {
                                 live.lookSoon();
                                 return code;
                             },
+                            commands,
                             source,
                             environment.err())
                     .run();

@@ -118,6 +118,8 @@ public final class GlobalOptions {
     @Option(names = "--debug", scope = ScopeType.INHERIT, description = "Show the stack trace of a failure.")
     private boolean debug;
 
+    private Optional<GlobalOptions> inherited = Optional.empty();
+
     /** A duration in which something can be done. */
     public static final class Positive implements ITypeConverter<Duration> {
         @Override
@@ -132,6 +134,7 @@ public final class GlobalOptions {
 
     /** Takes over what was not said here: lines of a script inherit from the command line that runs the script. */
     public void inherit(GlobalOptions outer) {
+        inherited = Optional.of(outer);
         if (connect == null && directory == null) {
             connect = outer.connect;
             directory = outer.directory;
@@ -152,6 +155,7 @@ public final class GlobalOptions {
 
     /** Commands that inherit these options go to the current cluster. */
     public void forgetCluster() {
+        inherited.ifPresent(GlobalOptions::forgetCluster);
         connect = null;
         directory = null;
         certificate = null;

@@ -57,7 +57,19 @@ public record Invocation(
         /** A person types commands, who can be asked. */
         PROMPT,
         /** A script is read from it, or runs from elsewhere without a person watching. */
-        SCRIPT
+        SCRIPT,
+        /** A script runs from a file or from {@code -e}, so a command may read data from it, but not ask. */
+        SCRIPT_DATA;
+
+        /** Returns whether commands run without a person. */
+        public boolean isScript() {
+            return this == SCRIPT || this == SCRIPT_DATA;
+        }
+
+        /** Returns the use inside a script that such a command runs from a file or from {@code -e}. */
+        public InputUse inScript() {
+            return this == COMMAND || this == SCRIPT_DATA ? SCRIPT_DATA : SCRIPT;
+        }
     }
 
     /** The same, but meaning this local cluster. */
@@ -235,7 +247,7 @@ public record Invocation(
 
     /** Standard input, for {@code --file -}. */
     public InputStream dataInput() {
-        if (inputUse != InputUse.COMMAND) {
+        if (inputUse == InputUse.PROMPT || inputUse == InputUse.SCRIPT) {
             throw Failure.usage("--file - reads standard input, which is where the commands come from; name a file");
         }
         return environment.in();
@@ -243,7 +255,7 @@ public record Invocation(
 
     /** Whether a person is there to answer. */
     public boolean canAsk() {
-        return environment.terminal().interactive() && inputUse != InputUse.SCRIPT;
+        return environment.terminal().interactive() && !inputUse.isScript();
     }
 
     /** Makes a value from what was typed; what its constructor refuses is a mistake of the one who typed. */

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.List;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.render.ErrorLines;
 
 /**
@@ -17,20 +18,35 @@ public final class BatchReader {
     /**
      * @param keepGoing run everything; the exit code is that of the first failure
      * @param echo      print every line before its answer, comments included
+     * @param fromLine  the number of the first line to run, from 1
      */
-    public record Rules(boolean keepGoing, boolean echo) {}
+    public record Rules(boolean keepGoing, boolean echo, long fromLine) {
+        /** Runs all lines. */
+        public Rules(boolean keepGoing, boolean echo) {
+            this(keepGoing, echo, 1);
+        }
+    }
 
     private final LineRunner runner;
     private final Rules rules;
     private final PrintStream out;
+    private final ScriptErrors err;
     private final ErrorLines errors;
     private int firstFailure;
+    private long commands;
 
-    public BatchReader(LineRunner runner, Rules rules, PrintStream out, PrintStream err) {
+    /** @param err where the commands of {@code runner} print their messages too */
+    public BatchReader(LineRunner runner, Rules rules, PrintStream out, ScriptErrors err) {
         this.runner = runner;
         this.rules = rules;
         this.out = out;
+        this.err = err;
         this.errors = new ErrorLines(err);
+    }
+
+    /** Runs the values of {@code -e}, as {@link #runAll} does. None continues in the next. */
+    public int runExpressions(List<String> expressions) {
+        return runAll("-e", expressions, false);
     }
 
     /**
@@ -39,16 +55,19 @@ public final class BatchReader {
      * @param lines gone through twice, rather than kept as lines and as words
      */
     public int runAll(String source, Iterable<String> lines) {
-        int number = 0;
-        for (String line : lines) {
-            number++;
-            try {
-                LineParser.parse(line);
-            } catch (LineSyntaxException e) {
-                return syntaxError(source, number, e);
+        return runAll(source, lines, true);
+    }
+
+    private int runAll(String source, Iterable<String> lines, boolean isFile) {
+        ScriptLines script = new ScriptLines(lines.iterator(), isFile);
+        try {
+            while (script.hasNext()) {
+                script.next();
             }
+        } catch (LineSyntaxException e) {
+            return syntaxError(source, script.number(), e);
         }
-        return run(source, lines.iterator());
+        return run(source, lines.iterator(), isFile);
     }
 
     /**
@@ -57,44 +76,85 @@ public final class BatchReader {
      * @throws UncheckedIOException if one cannot be read
      */
     public int runStream(String source, BufferedReader reader) {
-        return run(source, reader.lines().iterator());
+        return run(source, reader.lines().iterator(), true);
     }
 
-    private int run(String source, Iterator<String> lines) {
-        for (int number = 1; lines.hasNext(); number++) {
-            String line = lines.next();
-            try {
-                if (!runLine(line, LineParser.parse(line))) {
+    private int run(String source, Iterator<String> lines, boolean isFile) {
+        ScriptLines script = new ScriptLines(lines, isFile);
+        try (ScriptPosition position = new ScriptPosition(source, isFile, err)) {
+            long last = 0;
+            while (script.hasNext()) {
+                ScriptLines.Line line = script.next();
+                last = line.last();
+                if (line.first() < rules.fromLine()) {
+                    skip(source, line);
+                } else if (!runLine(line, position)) {
                     break;
                 }
-            } catch (LineSyntaxException e) {
-                return syntaxError(source, number, e);
             }
+            if (rules.fromLine() > last + 1) {
+                throw Failure.usage("--from-line " + rules.fromLine() + ": " + source + " ends with line " + last);
+            }
+        } catch (LineSyntaxException e) {
+            return syntaxError(source, script.number(), e);
         }
         return firstFailure;
     }
 
+    private void skip(String source, ScriptLines.Line line) {
+        if (line.last() >= rules.fromLine()) {
+            throw Failure.usage("--from-line " + rules.fromLine() + " is inside the command that begins in line "
+                    + line.first() + " of " + source);
+        }
+        if (line.statements().stream()
+                .anyMatch(statement -> statement.words().get(0).equals("use"))) {
+            err.moveTo(source + ", line " + line.first());
+            errors.failure("'use' is skipped too, so the commands go to the cluster that is chosen now");
+        }
+    }
+
     /** Returns false when nothing more is to be run. */
-    private boolean runLine(String line, List<Statement> statements) {
+    private boolean runLine(ScriptLines.Line line, ScriptPosition position) {
+        List<Statement> statements = line.statements();
         if (rules.echo()) {
-            out.print(statements.isEmpty() ? line + "\n" : "ftq> " + line.strip() + "\n");
+            String text = OpCodeLine.withoutPassword(line.text());
+            out.print(statements.isEmpty() ? text + "\n" : "ftq> " + text.strip() + "\n");
             if (nobodyReads()) {
                 return false;
             }
         }
-        for (Statement statement : statements) {
+        for (int index = 0; index < statements.size(); index++) {
+            Statement statement = statements.get(index);
             if (statement.leaves()) {
                 return false;
             }
-            statement.warning().ifPresent(warning -> errors.remark("ftq: " + warning));
-            int code = runner.run(statement.words());
-            boolean failed = code != 0 && !statement.ignoreFailure();
-            firstFailure = failed && firstFailure == 0 ? code : firstFailure;
-            if (failed && !rules.keepGoing() || nobodyReads()) {
+            int code = position.run(line, index, () -> run(statement));
+            if (code == ExitCode.INTERRUPTED.code() || position.isInterrupted()) {
+                firstFailure = ExitCode.INTERRUPTED.code();
+                position.reportStop();
+                return false;
+            }
+            if (code != 0 && !statement.ignoreFailure() && !goesOnAfter(code, position) || nobodyReads()) {
                 return false;
             }
         }
         return true;
+    }
+
+    private int run(Statement statement) {
+        commands++;
+        statement.warning().ifPresent(errors::failure);
+        return runner.run(statement.words());
+    }
+
+    private boolean goesOnAfter(int code, ScriptPosition position) {
+        firstFailure = firstFailure == 0 ? code : firstFailure;
+        if (!rules.keepGoing() && commands > 1) {
+            position.reportStop();
+        } else if (err.isUnreported()) {
+            errors.failure("the command exited with code " + code);
+        }
+        return rules.keepGoing();
     }
 
     /** Whoever read the answers has gone, and with them the reason to go on. */
@@ -102,8 +162,9 @@ public final class BatchReader {
         return out.checkError();
     }
 
-    private int syntaxError(String source, int number, LineSyntaxException e) {
-        errors.failure(source + ", line " + number + ": " + e.getMessage());
+    private int syntaxError(String source, long number, LineSyntaxException e) {
+        err.moveTo(source + ", line " + number);
+        errors.failure(e.getMessage());
         return ExitCode.USAGE.code();
     }
 }

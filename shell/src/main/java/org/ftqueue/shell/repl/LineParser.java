@@ -1,8 +1,11 @@
 package org.ftqueue.shell.repl;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Splits a line into statements and words. {@code ;} and a line feed separate statements, {@code #} at the start of a
@@ -14,7 +17,13 @@ import java.util.Optional;
  * it means nothing here, and whoever pasted the line cannot see that.
  */
 public final class LineParser {
-    private final String line;
+    /** In characters: several times what one command can carry. */
+    private static final int LONGEST_CONTINUED = 16 << 20;
+
+    private final StringBuilder line;
+    private final Iterator<String> following;
+    private final List<Misreading.Word> typed = new ArrayList<>();
+    private OptionalInt dropped = OptionalInt.empty();
     private final List<Statement> statements = new ArrayList<>();
     private List<String> words = new ArrayList<>();
     private StringBuilder word;
@@ -22,19 +31,25 @@ public final class LineParser {
     private int wordStart;
     private Optional<String> warning = Optional.empty();
 
-    private LineParser(String line) {
+    private LineParser(StringBuilder line, Iterator<String> following) {
         this.line = line;
+        this.following = following;
     }
 
     public static List<Statement> parse(String line) throws LineSyntaxException {
-        LineParser parser = new LineParser(line);
+        return parse(new StringBuilder(line), Collections.emptyIterator());
+    }
+
+    /** Parses a line, and appends following lines to it while a quote is open or a backslash ends it. */
+    static List<Statement> parse(StringBuilder line, Iterator<String> following) throws LineSyntaxException {
+        LineParser parser = new LineParser(line, following);
         parser.run();
         return parser.statements;
     }
 
     /** Reads only up to the end of what has been typed, where a quote may still be open. */
     public static UnfinishedStatement unfinished(String typed) {
-        LineParser parser = new LineParser(typed);
+        LineParser parser = new LineParser(new StringBuilder(typed), Collections.emptyIterator());
         try {
             parser.readWords();
         } catch (LineSyntaxException open) {
@@ -47,28 +62,66 @@ public final class LineParser {
 
     private void run() throws LineSyntaxException {
         readWords();
-        endStatement();
+        endStatement(at);
     }
 
     private void readWords() throws LineSyntaxException {
         while (at < line.length()) {
             char c = line.charAt(at++);
-            if (c == '\'' || c == '"') {
+            if (isAtCommand() && OpCodeLine.beginsAt(line, at - 1)) {
+                readOpCode();
+            } else if (c == '\'' || c == '"') {
                 quoted(c);
-            } else if (c == '\\' && at < line.length() && line.charAt(at) == '\n') {
+            } else if (c == '\\' && hasMore() && line.charAt(at) == '\n') {
                 at++;
             } else if (c == '\\') {
+                suspectIf(isLetterOrDigit(at));
                 word().append(escaped());
             } else if (c == ';' || c == '\n') {
-                endStatement();
+                endStatement(at - 1);
             } else if (Character.isWhitespace(c)) {
-                endWord();
+                endWord(at - 1);
             } else if (c == '#' && word == null) {
-                skipComment();
+                skipRestOfLine();
             } else {
                 refuseLookalike(c);
                 word().append(c);
             }
+        }
+    }
+
+    private boolean isAtCommand() {
+        return word == null
+                ? words.isEmpty() || words.equals(List.of("-"))
+                : words.isEmpty() && "-".contentEquals(word);
+    }
+
+    /** The rest of the line is one word. */
+    private void readOpCode() {
+        int start = at - 1;
+        skipRestOfLine();
+        statements.add(new Statement(List.of(line.substring(start, at)), word != null || !words.isEmpty()));
+        word = null;
+        words.clear();
+        typed.clear();
+    }
+
+    /** Takes the following line if this one is used up. */
+    private boolean hasMore() {
+        if (at == line.length() && at < LONGEST_CONTINUED && following.hasNext()) {
+            line.append('\n').append(following.next());
+        }
+        return at < line.length();
+    }
+
+    private boolean isLetterOrDigit(int index) {
+        return index >= 0 && index < line.length() && Character.isLetterOrDigit(line.charAt(index));
+    }
+
+    /** Notes that the quote or backslash just read was probably meant as text. */
+    private void suspectIf(boolean looksLikeText) {
+        if (looksLikeText && dropped.isEmpty()) {
+            dropped = OptionalInt.of(at - 1);
         }
     }
 
@@ -79,7 +132,7 @@ public final class LineParser {
                             + " space, or put the text in quotes",
                     at, (int) c));
         }
-        if (isTypographicQuote(c) && (word == null || word.toString().endsWith("="))) {
+        if (isTypographicQuote(c) && (word == null || !word.isEmpty() && word.charAt(word.length() - 1) == '=')) {
             throw new LineSyntaxException("the " + c + " in column " + at + " quotes nothing here; use ' or \", or \\"
                     + c + " if it belongs to the text");
         }
@@ -93,8 +146,8 @@ public final class LineParser {
     }
 
     /** Up to the end of its line, which ends the statement too. */
-    private void skipComment() {
-        int end = line.indexOf('\n', at);
+    private void skipRestOfLine() {
+        int end = line.indexOf("\n", at);
         at = end < 0 ? line.length() : end;
     }
 
@@ -104,22 +157,37 @@ public final class LineParser {
             warning = Optional.of("the \" in column " + column
                     + " is removed, as in a shell; put JSON in single quotes: '{\"a\": 1}'");
         }
+        // An apostrophe, or a quote that was left open, must not swallow the commands below it.
+        boolean apostrophe = isLetterOrDigit(at - 2);
+        int endOfLine = line.length();
+        String open = "the " + quote + " in column " + column + " is not closed";
+        suspectIf(apostrophe);
         StringBuilder text = word();
-        while (at < line.length()) {
+        while (apostrophe ? at < line.length() : hasMore()) {
             char c = line.charAt(at++);
             if (c == quote) {
+                if (at > endOfLine && at < line.length() && " \t;\\".indexOf(line.charAt(at)) < 0) {
+                    throw new LineSyntaxException(open);
+                }
+                suspectIf(isLetterOrDigit(at));
                 return;
             }
-            if (c == '\\' && quote == '"' && at < line.length() && line.charAt(at) == '\n') {
+            if (c == '\\' && quote == '"' && hasMore() && line.charAt(at) == '\n') {
                 at++;
             } else if (c == '\\' && quote == '"') {
+                suspectIf(isLetterOrDigit(at) && "nt".indexOf(line.charAt(at)) < 0);
                 char next = escaped();
                 text.append(next == 'n' ? '\n' : next == 't' ? '\t' : next);
             } else {
                 text.append(c);
             }
         }
-        throw LineSyntaxException.unfinished("the " + quote + " in column " + column + " is not closed");
+        if (apostrophe) {
+            Misreading.Word rest = new Misreading.Word(text.toString(), wordStart, at, dropped);
+            typed.add(rest);
+            throw new LineSyntaxException(open + "; " + new Misreading(line, typed, at).remedy(rest));
+        }
+        throw LineSyntaxException.unfinished(open);
     }
 
     private boolean followsBracket() {
@@ -145,15 +213,18 @@ public final class LineParser {
         return word;
     }
 
-    private void endWord() {
+    private void endWord(int end) {
         if (word != null) {
-            words.add(word.toString());
+            String text = word.toString();
+            words.add(text);
+            typed.add(new Misreading.Word(text, wordStart, end, dropped));
+            dropped = OptionalInt.empty();
             word = null;
         }
     }
 
-    private void endStatement() throws LineSyntaxException {
-        endWord();
+    private void endStatement(int end) throws LineSyntaxException {
+        endWord(end);
         if (words.isEmpty()) {
             return;
         }
@@ -176,7 +247,8 @@ public final class LineParser {
         if (words.size() > 1 && words.get(0).equals("ftq")) {
             words.remove(0);
         }
-        statements.add(new Statement(words, ignoreFailure, warning));
+        statements.add(new Statement(words, ignoreFailure, warning.or(new Misreading(line, typed, end)::find)));
+        typed.clear();
         warning = Optional.empty();
         words = new ArrayList<>();
     }

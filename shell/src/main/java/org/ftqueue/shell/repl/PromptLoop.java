@@ -3,6 +3,7 @@ package org.ftqueue.shell.repl;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -14,10 +15,13 @@ import org.ftqueue.text.TextException;
 /** Reads lines from a person: a prompt, a line, its answer. A failure is told by its command and ends nothing. */
 public final class PromptLoop {
     private final LineRunner runner;
+    private final Collection<String> commands;
     private final LineSource source;
     private final ErrorLines errors;
 
-    public PromptLoop(LineRunner runner, LineSource source, PrintStream err) {
+    /** @param commands the words that a command can begin with */
+    public PromptLoop(LineRunner runner, Collection<String> commands, LineSource source, PrintStream err) {
+        this.commands = commands;
         this.runner = runner;
         this.source = source;
         this.errors = new ErrorLines(err);
@@ -56,6 +60,18 @@ public final class PromptLoop {
         }
     }
 
+    /** The first half of a message must not be sent before its second half fails as a command. */
+    private Optional<String> textAfterSemicolon(List<Statement> statements) {
+        return statements.stream()
+                .skip(1)
+                .filter(statement -> !statement.leaves())
+                .map(statement -> statement.words().get(0))
+                .filter(word -> !commands.contains(word) && !word.startsWith("-") && !OpCodeLine.beginsAt(word, 0))
+                .findFirst()
+                .map(word -> Misreading.quoted(word)
+                        + " is no command; if it belongs to the text before it, put that in quotes: 'one; two'");
+    }
+
     private boolean runLine(String line) {
         List<Statement> statements;
         try {
@@ -64,8 +80,10 @@ public final class PromptLoop {
             errors.failure(e.getMessage());
             return true;
         }
-        Optional<String> mistake =
-                statements.stream().flatMap(one -> one.warning().stream()).findFirst();
+        Optional<String> mistake = statements.stream()
+                .flatMap(one -> one.warning().stream())
+                .findFirst()
+                .or(() -> textAfterSemicolon(statements));
         if (mistake.isPresent()) {
             errors.failure("the line was not run: " + mistake.get());
             return true;

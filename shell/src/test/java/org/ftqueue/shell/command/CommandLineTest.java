@@ -97,7 +97,8 @@ class CommandLineTest {
     void aTerminalGetsAPromptThatSaysThereIsNoCluster() {
         world.terminal(new Terminal(true, true, true)).input("version -o plain\nexit\n");
         assertThat(world.run()).isZero();
-        assertThat(world.out()).isEqualTo("ftq:(no cluster)> " + VERSION + "\nftq:(no cluster)> ");
+        assertThat(world.out())
+                .isEqualTo(ShortHelp.greeting() + "\nftq:(no cluster)> " + VERSION + "\nftq:(no cluster)> ");
     }
 
     @Test

@@ -33,7 +33,7 @@ class BatchReaderTest {
             run.add(String.join(" ", words));
             return words.get(0).equals("fail") ? Integer.parseInt(words.get(1)) : 0;
         };
-        return new BatchReader(runner, new Rules(keepGoing, echo), stream(out), stream(err));
+        return new BatchReader(runner, new Rules(keepGoing, echo), stream(out), new ScriptErrors(stream(err)));
     }
 
     @Test
@@ -118,10 +118,12 @@ class BatchReaderTest {
             return 7;
         };
 
-        assertThat(new BatchReader(runner, new Rules(true, false), broken, stream(err)).runAll("f", List.of("a", "b")))
+        assertThat(new BatchReader(runner, new Rules(true, false), broken, new ScriptErrors(stream(err)))
+                        .runAll("f", List.of("a", "b")))
                 .isEqualTo(7);
         assertThat(run).containsExactly("a");
-        assertThat(new BatchReader(runner, new Rules(true, true), broken, stream(err)).runAll("f", List.of("c")))
+        assertThat(new BatchReader(runner, new Rules(true, true), broken, new ScriptErrors(stream(err)))
+                        .runAll("f", List.of("c")))
                 .isZero();
         assertThat(run).containsExactly("a");
     }

@@ -25,7 +25,7 @@ class PromptLoopTest {
             run.add(String.join(" ", words));
             return 0;
         };
-        return new PromptLoop(runner, source, new PrintStream(err, true, UTF_8));
+        return new PromptLoop(runner, List.of("a", "b", "push"), source, new PrintStream(err, true, UTF_8));
     }
 
     /** A terminal with another encoding; the person can go on. */
@@ -45,6 +45,14 @@ class PromptLoopTest {
         loop(() -> Optional.ofNullable(lines.poll())).run();
         assertThat(run).containsExactly("b");
         assertThat(err.toString(UTF_8)).startsWith("ftq: the line was not run").contains("put JSON in single quotes");
+    }
+
+    @Test
+    void textThatASemicolonWouldCutIsRefusedWhole() throws IOException {
+        Deque<String> lines = new ArrayDeque<>(List.of("push wait; I come", "a; b"));
+        loop(() -> Optional.ofNullable(lines.poll())).run();
+        assertThat(run).containsExactly("a", "b");
+        assertThat(err.toString(UTF_8)).startsWith("ftq: the line was not run: 'I' is no command");
     }
 
     @Test

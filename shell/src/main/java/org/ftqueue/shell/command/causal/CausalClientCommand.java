@@ -108,7 +108,7 @@ final class CausalClientCommand extends ShellCommand {
         String dataCentre = home == null ? homeOf(client, config, shell) : home;
         DataCentreConfig where = RunOption.dataCentre(config, dataCentre);
         boolean reads = commands.isEmpty() && !readsFile();
-        if (reads && shell.inputUse() == Invocation.InputUse.SCRIPT) {
+        if (reads && shell.inputUse().isScript()) {
             throw Failure.usage("'causal client' reads lines from a person or a pipe; in a script, put its commands"
                     + " after the name, or in a file: -f FILE");
         }

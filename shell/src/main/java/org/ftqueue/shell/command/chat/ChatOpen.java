@@ -21,6 +21,7 @@ import picocli.CommandLine.Mixin;
             "  /to NAME       send all following lines to NAME; /to alone turns this off",
             "  /list PATTERN  list accounts",
             "  /quit          log out and exit; same as Ctrl-D and Ctrl-C",
+            "  5|NAME|TEXT    the op codes 0| to 6| and quit work too, except after /to NAME",
             "A message is removed from the inbox after it is shown. If the node fails, the chat fails over to",
             "another node. Exit code 5 if the account logs in elsewhere, which ends this login.",
             "Without a terminal, lines are read from standard input, and messages are printed as by 'chat read'.",
@@ -39,12 +40,12 @@ final class ChatOpen extends ShellCommand {
     protected ExitCode run(Invocation shell) throws IOException {
         password.check();
         UserName name = argument.name();
-        if (shell.inputUse() == Invocation.InputUse.SCRIPT) {
+        if (shell.inputUse().isScript()) {
             throw Failure.usage(
                     "'chat open' reads lines from a person or a pipe; in a script, 'chat login', 'chat send'"
                             + " and 'chat read' do the same");
         }
-        try (ChatUser user = ChatUser.logIn(name, password, shell).untilClosed()) {
+        try (OpenChat user = new OpenChat(ChatUser.logIn(name, password, shell).untilClosed(), shell)) {
             Optional<InputLine> screen = screen(user, shell);
             if (screen.isEmpty()) {
                 StreamLines lines = new StreamLines(shell.environment().lines());
@@ -60,7 +61,7 @@ final class ChatOpen extends ShellCommand {
         ExitCode run(Conversation conversation) throws IOException;
     }
 
-    private static ExitCode converse(ChatUser user, ChatView view, Talking talking) throws IOException {
+    private static ExitCode converse(OpenChat user, ChatView view, Talking talking) throws IOException {
         try (Conversation conversation = new Conversation(user, view)) {
             user.listen(conversation.listener(), conversation.thread());
             return talking.run(conversation);
@@ -68,7 +69,7 @@ final class ChatOpen extends ShellCommand {
     }
 
     /** A format that was chosen means that somebody wants to keep what is printed. */
-    private static Optional<InputLine> screen(ChatUser user, Invocation shell) {
+    private static Optional<InputLine> screen(OpenChat user, Invocation shell) {
         if (shell.options().chosenFormat().isPresent()) {
             return Optional.empty();
         }

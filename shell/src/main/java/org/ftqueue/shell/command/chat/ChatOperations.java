@@ -50,10 +50,7 @@ final class ChatOperations {
 
     /** All pages: each is linearizable, not all of them together. */
     List<AccountSummary> accounts(NamePattern pattern) {
-        return accounts(new ChatClient(client), pattern);
-    }
-
-    static List<AccountSummary> accounts(ChatClient chat, NamePattern pattern) {
+        ChatClient chat = new ChatClient(client);
         List<AccountSummary> accounts = new ArrayList<>();
         Optional<UserKey> after = Optional.empty();
         AccountPage page;

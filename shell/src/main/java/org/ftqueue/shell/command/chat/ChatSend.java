@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Examples:",
-            "  chat send bob hello there",
+            "  chat send bob 'see you in room #5'",
             "  ftq chat send bob 'hello there' --as alice",
             "  git log -1 | ftq chat send bob --file - --as alice      all of it is one message"
         })

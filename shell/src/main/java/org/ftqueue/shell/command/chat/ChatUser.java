@@ -20,7 +20,7 @@ import org.ftqueue.shell.environment.Logins;
 import org.ftqueue.shell.invocation.Invocation;
 
 /** Somebody who is logged in, for the time of one command. Closing logs out only who was logged in for that time. */
-final class ChatUser implements Correspondent, AutoCloseable {
+final class ChatUser implements AutoCloseable {
     private final ChatLogin login;
     private final ChatClient chat;
     private final Logins logins;
@@ -90,6 +90,13 @@ final class ChatUser implements Correspondent, AutoCloseable {
         return new ChatUser(ChatOperations.await(chat.logIn(name, secret)), chat, logins, temporary);
     }
 
+    /** Logs in until closed, and asks for no password. */
+    static ChatUser withPassword(UserName name, Optional<char[]> password, Invocation shell) {
+        Logins logins = shell.clients().logins();
+        ChatClient chat = logins.client(ChatOperations.requireRaft(shell).nodes(), shell.deadline());
+        return new ChatUser(ChatOperations.await(chat.logIn(name, password)), chat, logins, true);
+    }
+
     /** The same, logged out when closed. */
     ChatUser untilClosed() {
         return new ChatUser(login, chat, logins, true);
@@ -104,13 +111,11 @@ final class ChatUser implements Correspondent, AutoCloseable {
         return login.waiting();
     }
 
-    @Override
-    public String name() {
+    String name() {
         return login.name().text();
     }
 
-    @Override
-    public Sent send(UserName recipient, String text) {
+    Sent send(UserName recipient, String text) {
         try {
             return ChatOperations.await(login.send(recipient, text));
         } catch (Failure failure) {
@@ -125,14 +130,7 @@ final class ChatUser implements Correspondent, AutoCloseable {
         }
     }
 
-    @Override
-    public List<AccountSummary> accounts(String pattern) {
-        NamePattern names = Invocation.checked(() -> new NamePattern(NamePattern.Syntax.WILDCARD, pattern));
-        return ChatOperations.accounts(chat, names);
-    }
-
-    @Override
-    public InboxPage unread(long after) {
+    InboxPage unread(long after) {
         return ChatOperations.await(login.unread(after, Query.MAX_ROWS));
     }
 

@@ -6,11 +6,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.ftqueue.api.InboxPage;
+import org.ftqueue.api.NamePattern;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.UserName;
 import org.ftqueue.client.InboxListener;
+import org.ftqueue.edge.line.LineCommand;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
@@ -36,7 +39,10 @@ final class Conversation implements AutoCloseable {
 
     private final Correspondent user;
     private final ChatView view;
-    private final Incoming incoming;
+    private Incoming incoming;
+    /** Set while the user ends the login on purpose, which does not end the conversation. One for each login. */
+    private AtomicBoolean leaving;
+
     private Optional<UserName> recipient = Optional.empty();
     private Optional<Thread> reader = Optional.empty();
     private Optional<RuntimeException> ended = Optional.empty();
@@ -44,7 +50,20 @@ final class Conversation implements AutoCloseable {
     Conversation(Correspondent user, ChatView view) {
         this.user = user;
         this.view = view;
-        this.incoming = new Incoming(view, why -> end(ending(why)), this::end);
+        beginLogin();
+    }
+
+    private void beginLogin() {
+        AtomicBoolean intended = new AtomicBoolean();
+        leaving = intended;
+        incoming = new Incoming(
+                view,
+                why -> {
+                    if (!intended.get()) {
+                        end(ending(why));
+                    }
+                },
+                this::end);
     }
 
     /** How a line may begin, to complete from. */
@@ -155,11 +174,13 @@ final class Conversation implements AutoCloseable {
     }
 
     /** False if it means to leave. */
-    private boolean obey(String typed) {
+    private boolean obey(String typed) throws InterruptedException {
         try {
             return obeyOrFail(TypedLine.parse(LineSource.requireText(typed), recipient.isPresent()));
         } catch (Failure failure) {
-            if (failure.code() == ExitCode.AUTHENTICATION || failure.code() == ExitCode.INTERRUPTED) {
+            boolean otherLogin =
+                    failure.isRejected(Reason.WRONG_PASSWORD) || failure.isRejected(Reason.TOO_MANY_ATTEMPTS);
+            if (failure.code() == ExitCode.AUTHENTICATION && !otherLogin || failure.code() == ExitCode.INTERRUPTED) {
                 throw failure;
             }
             view.warning(failure.getMessage());
@@ -167,7 +188,7 @@ final class Conversation implements AutoCloseable {
         }
     }
 
-    private boolean obeyOrFail(TypedLine line) {
+    private boolean obeyOrFail(TypedLine line) throws InterruptedException {
         if (line instanceof TypedLine.Text text) {
             send(recipient.orElseThrow(), text.text());
         } else if (line instanceof TypedLine.Message message) {
@@ -175,13 +196,60 @@ final class Conversation implements AutoCloseable {
         } else if (line instanceof TypedLine.Recipient chosen) {
             recipient = chosen.name().isEmpty() ? Optional.empty() : Optional.of(named(chosen.name()));
         } else if (line instanceof TypedLine.Accounts accounts) {
-            ChatLines.accounts(user.accounts(accounts.pattern())).forEach(view::remark);
+            list(Invocation.checked(() -> new NamePattern(NamePattern.Syntax.WILDCARD, accounts.pattern())));
+        } else if (line instanceof TypedLine.Coded coded) {
+            obeyOpCode(coded.command());
         } else if (line instanceof TypedLine.Help) {
             TypedLine.HELP.forEach(view::remark);
         } else if (line instanceof TypedLine.Mistake mistake) {
             throw Failure.usage(mistake.hint());
         }
         return !(line instanceof TypedLine.Quit);
+    }
+
+    private void obeyOpCode(LineCommand command) throws InterruptedException {
+        if (command instanceof LineCommand.ListAccounts accounts) {
+            list(accounts.pattern());
+        } else if (command instanceof LineCommand.Create create) {
+            user.create(create.name(), create.password());
+            view.remark("created the account " + Cell.visible(create.name().text()));
+        } else if (command instanceof LineCommand.LogIn login) {
+            changeLogin(() -> user.logIn(login.name(), login.password()));
+        } else if (command instanceof LineCommand.LogOut) {
+            changeLogin(user::logOut);
+        } else if (command instanceof LineCommand.Delete delete) {
+            changeLogin(() -> user.delete(delete.forced()));
+        } else if (command instanceof LineCommand.Send send) {
+            send(send.recipient(), send.text());
+        } else {
+            showTheRest();
+            view.remark(user.name().isEmpty() ? whoAmI() : "no further message waits");
+        }
+    }
+
+    private void changeLogin(Runnable change) throws InterruptedException {
+        showTheRest();
+        leaving.set(true);
+        try {
+            change.run();
+        } catch (Failure failure) {
+            leaving.set(false);
+            throw failure;
+        }
+        incoming.close();
+        beginLogin();
+        view.remark(whoAmI());
+        user.listen(incoming, incoming);
+    }
+
+    private String whoAmI() {
+        return user.name().isEmpty()
+                ? "You are logged out. 2|NAME logs in; quit leaves."
+                : "You are " + Cell.visible(user.name()) + ".";
+    }
+
+    private void list(NamePattern pattern) {
+        ChatLines.accounts(user.accounts(pattern)).forEach(view::remark);
     }
 
     private void send(UserName to, String text) {

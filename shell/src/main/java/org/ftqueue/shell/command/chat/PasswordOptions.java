@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 
 /** Where a password comes from. Never from a word of the command line: others can see those, and a history keeps them. */
 final class PasswordOptions {
-    private static final String VARIABLE = "FTQ_PASSWORD";
+    static final String VARIABLE = "FTQ_PASSWORD";
     /** Enough for any password; whether it is one is known when it is hashed. */
     private static final int LONGEST_LINE = 1 << 16;
 

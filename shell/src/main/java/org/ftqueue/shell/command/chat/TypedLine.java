@@ -1,6 +1,8 @@
 package org.ftqueue.shell.command.chat;
 
 import java.util.List;
+import org.ftqueue.edge.line.LineCommand;
+import org.ftqueue.shell.repl.OpCodeLine;
 
 /**
  * What a line of a conversation means. Without a recipient a message is {@code NAME: TEXT}. Once {@code /to NAME} has
@@ -16,6 +18,9 @@ sealed interface TypedLine {
     record Recipient(String name) implements TypedLine {}
 
     record Accounts(String pattern) implements TypedLine {}
+
+    /** A line of the line protocol, such as {@code 5|Ben|hi}. */
+    record Coded(LineCommand command) implements TypedLine {}
 
     record Help() implements TypedLine {}
 
@@ -34,7 +39,9 @@ sealed interface TypedLine {
             "/to NAME       send all following lines to NAME; /to alone turns this off",
             "/list PATTERN  list accounts: * matches any text, ? one character",
             "/quit          log out and leave; so do Ctrl-D and Ctrl-C",
-            "//TEXT         text that begins with a slash");
+            "//TEXT         text that begins with a slash",
+            "Without /to:   0|REGEX lists, 1|NAME creates, 2|NAME logs in, 3| logs out,",
+            "               4| deletes your account, 5|NAME|TEXT sends, 6| reads");
 
     /** @param toOne whether a recipient was chosen */
     static TypedLine parse(String line, boolean toOne) {
@@ -48,7 +55,10 @@ sealed interface TypedLine {
         if (text.startsWith("/")) {
             return command(text);
         }
-        return message(text, toOne);
+        if (!toOne && OpCodeLine.beginsAt(text, 0)) {
+            return new Coded(OpCode.parse(line.stripLeading()));
+        }
+        return !toOne && List.of("quit", "exit").contains(text) ? new Quit() : message(text, toOne);
     }
 
     private static TypedLine command(String text) {

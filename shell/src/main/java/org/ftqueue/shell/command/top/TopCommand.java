@@ -110,7 +110,7 @@ public final class TopCommand extends ShellCommand {
     private Optional<FullScreen> screen(Invocation shell) {
         if (count != null
                 || shell.options().chosenFormat().isPresent()
-                || shell.inputUse() == Invocation.InputUse.SCRIPT) {
+                || shell.inputUse().isScript()) {
             return Optional.empty();
         }
         return Terminals.openScreen(shell.environment());

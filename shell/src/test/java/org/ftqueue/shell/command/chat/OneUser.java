@@ -2,12 +2,16 @@ package org.ftqueue.shell.command.chat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import org.ftqueue.api.AccountPage.AccountSummary;
 import org.ftqueue.api.InboxPage;
 import org.ftqueue.api.InboxPage.Message;
+import org.ftqueue.api.NamePattern;
 import org.ftqueue.api.Sent;
 import org.ftqueue.api.UserName;
+import org.ftqueue.client.InboxListener;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 
@@ -40,7 +44,32 @@ final class OneUser implements Correspondent, ChatView {
     }
 
     @Override
-    public List<AccountSummary> accounts(String pattern) {
+    public void create(UserName name, Optional<char[]> password) {
+        sent.add("create " + name);
+    }
+
+    @Override
+    public void logIn(UserName name, Optional<char[]> password) {
+        sent.add("log in " + name);
+    }
+
+    @Override
+    public void logOut() {
+        sent.add("log out");
+    }
+
+    @Override
+    public void delete(boolean forced) {
+        sent.add("delete");
+    }
+
+    @Override
+    public void listen(InboxListener listener, Executor executor) {
+        sent.add("listen");
+    }
+
+    @Override
+    public List<AccountSummary> accounts(NamePattern pattern) {
         return new ArrayList<>(List.of(new AccountSummary(2, "bob", true)));
     }
 

@@ -1,0 +1,162 @@
+package org.ftqueue.shell.repl;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.ftqueue.tls.Secrets;
+
+/**
+ * Finds where the syntax would read a statement otherwise than its author probably meant, and shows the right form.
+ *
+ * @param line the text that holds the statement
+ * @param words the words of the statement, at least one
+ * @param end the index after the statement and its comment
+ */
+record Misreading(CharSequence line, List<Word> words, int end) {
+    private static final int LONGEST_EXAMPLE = 200;
+    private static final Set<String> FLAGS = Set.of("-y", "--yes", "--debug");
+
+    /** Matches the beginning of a word. A word such as {@code <b>bold</b>} is markup. */
+    private static final Pattern OPERATOR = Pattern.compile("&&|&$|\\|\\|?|[12&]?>>?|<<?+(?![^>]*+>)|\\$\\(|`");
+
+    /**
+     * A word and its place in the line.
+     *
+     * @param text without quotes and escapes
+     * @param dropped the index of its first quote or backslash that looks like a part of the text
+     */
+    record Word(String text, int start, int end, OptionalInt dropped) {
+        boolean isBare() {
+            return text.length() == end - start;
+        }
+    }
+
+    /** Returns the cause and the remedy of the first likely mistake. */
+    Optional<String> find() {
+        List<Word> message = message();
+        return dropped().or(() -> comment(message)).or(() -> operator(message)).or(() -> innerQuotes(message));
+    }
+
+    /** Returns the text as one word of this shell, or a placeholder if it is long. */
+    static String quoted(String text) {
+        if (text.length() > LONGEST_EXAMPLE) {
+            return text.contains("'") ? "\"TEXT\"" : "'TEXT'";
+        }
+        String shown = Secrets.hide(text);
+        return shown.contains("'") ? '"' + shown.replace("\\", "\\\\").replace("\"", "\\\"") + '"' : "'" + shown + "'";
+    }
+
+    /** Returns the remedy for a word that has lost a character: the word in quotes, or the whole message if it is part of one. */
+    String remedy(Word word) {
+        List<Word> message = message();
+        return message.contains(word)
+                ? write(message.get(0).start(), last(message).end())
+                : write(word.start(), word.end());
+    }
+
+    private Optional<String> dropped() {
+        return words.stream()
+                .filter(word -> word.dropped().isPresent())
+                .findFirst()
+                .map(word -> {
+                    int index = word.dropped().orElseThrow();
+                    return character(index) + " is removed, as in a shell; " + remedy(word);
+                });
+    }
+
+    /** A comment is taken as meant if a space follows its sign, except after a message without quotes. */
+    private Optional<String> comment(List<Word> message) {
+        Word last = last(words);
+        String rest = typed(last.end(), end).stripLeading();
+        if (!rest.startsWith("#")) {
+            return Optional.empty();
+        }
+        int index = end - rest.length();
+        boolean inMessage = message.contains(last) && last.isBare();
+        boolean attached = rest.length() > 1 && rest.charAt(1) != '#' && !Character.isWhitespace(rest.charAt(1));
+        return inMessage || attached
+                ? Optional.of(character(index) + " begins a comment; "
+                        + write(inMessage ? message.get(0).start() : index, end))
+                : Optional.empty();
+    }
+
+    private Optional<String> operator(List<Word> message) {
+        for (Word word : words) {
+            Matcher found = OPERATOR.matcher(line).region(word.start(), word.end());
+            // In a message, most of these signs are prose, and arrive as typed.
+            if (found.lookingAt()
+                    && (message.isEmpty()
+                            || word.text().equals("&&")
+                            || (word.text().equals("<") && word.equals(message.get(0))))) {
+                return Optional.of("the " + found.group() + " in column " + (word.start() + 1)
+                        + " is an argument here, not an operator; " + instead(found.group()) + "; " + remedy(word));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String instead(String operator) {
+        return switch (operator) {
+            case "<", "<<" -> "--file FILE reads a file";
+            case "&&" -> "a semicolon separates commands";
+            case "||" -> "a - in front of a command ignores its failure";
+            default -> "it works when your system's shell runs ftq";
+        };
+    }
+
+    private Optional<String> innerQuotes(List<Word> message) {
+        return message.stream()
+                .filter(word -> message.size() > 1 && isQuote(line.charAt(word.start())))
+                .findFirst()
+                .map(word -> character(word.start()) + " is removed, as in a shell; " + remedy(word));
+    }
+
+    /** Returns the words that {@code chat send} joins to a message; none for another command. */
+    private List<Word> message() {
+        List<Word> arguments = new ArrayList<>();
+        boolean options = true;
+        boolean isValue = false;
+        for (Word word : words) {
+            String text = word.text();
+            if (isValue) {
+                isValue = false;
+            } else if (options && text.equals("--")) {
+                options = false;
+            } else if (options && (text.startsWith("--") || text.equals("-o") || FLAGS.contains(text))) {
+                isValue = !FLAGS.contains(text) && !text.contains("=");
+            } else if (!arguments.isEmpty() || !List.of("-", "ftq", "-ftq").contains(text)) {
+                arguments.add(word);
+            }
+        }
+        boolean sends = arguments.size() > 3
+                && List.of("chat", "-chat").contains(arguments.get(0).text())
+                && arguments.get(1).text().equals("send");
+        return sends ? arguments.subList(3, arguments.size()) : List.of();
+    }
+
+    private String write(int from, int to) {
+        String text = typed(from, to).strip();
+        boolean enclosed = text.length() > 1 && isQuote(text.charAt(0)) && text.endsWith(text.substring(0, 1));
+        return "as text, write " + quoted(enclosed ? text.substring(1, text.length() - 1) : text);
+    }
+
+    private String character(int index) {
+        return "the " + line.charAt(index) + " in column " + (index + 1);
+    }
+
+    private String typed(int from, int to) {
+        return line.subSequence(from, to).toString();
+    }
+
+    private static boolean isQuote(char c) {
+        return c == '\'' || c == '"';
+    }
+
+    private static Word last(List<Word> some) {
+        return some.get(some.size() - 1);
+    }
+}

@@ -1,0 +1,116 @@
+package org.ftqueue.shell.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.ftqueue.shell.environment.TestEnvironment;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Scripts through the real tree of commands, without a cluster. */
+class ScriptsTest {
+    private final Path directory;
+    private final TestEnvironment world;
+
+    ScriptsTest(@TempDir Path directory) {
+        this.directory = directory;
+        this.world = new TestEnvironment(directory);
+    }
+
+    @Test
+    void aFailureNamesItsLineAndTheScriptCanGoOnFromThere() throws IOException {
+        assertThat(world.run("-f", script("a", "echo 'one", "two'", "ehco three", "echo --- four")))
+                .isEqualTo(2);
+        assertThat(errors())
+                .containsExactly(
+                        "ftq: a, line 3: 'ftq' has no command 'ehco'; did you mean 'echo'?",
+                        "ftq: a, line 3: the script stopped in this command; --from-line 3 repeats the whole line, and --from-line 4 continues after it");
+
+        String corrected = script("a", "echo 'one", "two'", "echo \\", " three", "echo --- four");
+        assertThat(world.run("-f", corrected, "--from-line", "2")).isEqualTo(2);
+        assertThat(world.run("-f", corrected, "--from-line", "7")).isEqualTo(2);
+        assertThat(world.run("-f", corrected, "--from-line", "3")).isZero();
+        assertThat(world.out()).isEqualTo("one\ntwo\nthree\n--- four\n");
+    }
+
+    @Test
+    void aFailureInAnIncludedScriptNamesBothPlaces() throws IOException {
+        String inner = script("inner", "sleep 1ms; queue size jobs");
+        assertThat(world.run("-f", script("outer", "# first", "source " + inner, "echo never")))
+                .isEqualTo(7);
+        assertThat(errors().get(0)).startsWith("ftq: inner, line 1, command 2: no cluster is chosen");
+        assertThat(errors()).last().asString().startsWith("ftq: outer, line 2: ");
+        assertThat(world.out()).isEmpty();
+    }
+
+    @Test
+    void aScriptCannotIncludeItself() throws IOException {
+        assertThat(world.run("-f", script("a", "echo once", "source " + directory.resolve("a"))))
+                .isEqualTo(2);
+        assertThat(world.out()).isEqualTo("once\n");
+        assertThat(world.err()).contains("cannot include itself");
+    }
+
+    @Test
+    void aCheckReportsEveryMistakeAndRunsNothing() throws IOException {
+        String inner = script("inner", "echo no", "sleep soon");
+        String outer =
+                script("a", "queue size jobs", "queue psuh", "source " + inner, "queue push q x --dely 1", "5|Ben");
+        assertThat(world.run("--check", "-f", outer)).isEqualTo(2);
+        assertThat(errors())
+                .map(line -> line.split(": ", 3)[1])
+                .containsExactly("a, line 2", "inner, line 2", "a, line 3", "a, line 4", "a, line 5");
+        assertThat(world.run("--check", "echo", "no")).isEqualTo(2);
+        assertThat(world.out()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"walkthrough", "chat"})
+    void theShippedScriptsPassTheCheck(String name) {
+        assertThat(world.run("--check", "-f", "../conf/scripts/" + name + ".ftq"))
+                .isZero();
+        assertThat(world.err()).isEmpty();
+    }
+
+    @Test
+    void aScriptKeepsItsMeaningAndWarns() {
+        assertThat(world.input("echo room #5\necho I'm late, don't wait\n").run())
+                .isZero();
+        assertThat(world.out()).isEqualTo("room\nIm late, dont wait\n");
+        assertThat(errors()).hasSize(2).allMatch(line -> line.startsWith("ftq: standard input, line "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"echo I'm late", "echo 'open", "echo '{}"})
+    void twoOpenQuotesDoNotJoinTheirCommands(String line) throws IOException {
+        assertThat(world.run("-f", script("a", line, line))).isEqualTo(2);
+        assertThat(world.out()).isEmpty();
+    }
+
+    @Test
+    void theEchoOfAnOpCodeHasNoPassword() {
+        assertThat(world.input("2|Ann|hunter2\n").run("--echo", "--check")).isZero();
+        assertThat(world.out()).isEqualTo("ftq> 2|Ann|(password)\n");
+    }
+
+    @Test
+    void theShortHelpFitsOneScreenAndNamesEveryCommand() {
+        assertThat(ShortHelp.SCREEN.lines()).hasSizeLessThan(22).allMatch(line -> line.length() < 80);
+        assertThat(CommandTree.names())
+                .filteredOn(name -> !ShortHelp.SCREEN.contains(name))
+                .containsExactly("complete-words");
+    }
+
+    private String script(String name, String... lines) throws IOException {
+        return Files.write(directory.resolve(name), List.of(lines)).toString();
+    }
+
+    private List<String> errors() {
+        return world.err().replace(directory + "/", "").lines().toList();
+    }
+}
