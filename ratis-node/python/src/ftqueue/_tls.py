@@ -12,7 +12,7 @@ from datetime import datetime
 from pathlib import Path
 
 ACCESS_KEY = re.compile(r"ftqkey_[0-9a-f]{8}_[0-9a-f]{64}")
-_PEM_BLOCK = re.compile(r"-----BEGIN ([A-Z ]+)-----(.*?)-----END \1-----", re.DOTALL)
+_PEM_BLOCK = re.compile(r"-----BEGIN ([A-Z ]+)-----((?:(?!-----BEGIN).)*?)-----END \1-----", re.DOTALL)
 _ORGANIZATION, _UNIT = b"\x55\x04\x0a", b"\x55\x04\x0b"
 _MAX_FILE_BYTES = 1 << 20
 

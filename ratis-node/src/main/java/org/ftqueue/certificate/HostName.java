@@ -17,7 +17,7 @@ public record HostName(String text) {
     private static final int LONGEST = 253;
 
     private static final Pattern IPV4 = Pattern.compile("((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!$)|$)){4}");
-    private static final Pattern IPV6 = Pattern.compile("[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
+    private static final Pattern IPV6 = Pattern.compile("[0-9a-fA-F.]*:[0-9a-fA-F:.]*");
     private static final Pattern NUMBERS = Pattern.compile("[0-9.]+");
     /** With underscores, which names of containers have. A star may stand for the first part. */
     private static final Pattern NAME = Pattern.compile("(\\*\\.)?[\\w]([\\w-]*\\w)?(\\.[\\w]([\\w-]*\\w)?)*");

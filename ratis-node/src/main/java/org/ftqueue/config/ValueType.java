@@ -22,7 +22,7 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
     private static final Pattern IPV6 = Pattern.compile("(?=.*:.*:)[0-9A-Fa-f:.]{2,45}(%[A-Za-z0-9._-]+)?");
     private static final Pattern MULTICAST = Pattern.compile(
             "(22[4-9]|23[0-9])(\\.(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])){3}|(?i)ff[0-9a-f]{2}:[0-9a-f:]{2,40}");
-    private static final Pattern WILDCARD = Pattern.compile("0+(\\.0+){3}|[0:]*::[0:]*");
+    private static final Pattern WILDCARD = Pattern.compile("0+(\\.0+){3}|(?=.*::)[0:]*");
 
     /** Returns the end of the message for a wrong value that may have been typed in another unit; empty for others. */
     String unitHint(String wrong) {

@@ -12,9 +12,10 @@ public final class Secrets {
 
     private static final Pattern ACCESS_KEY = Pattern.compile("(" + AccessKey.PREFIX + "[0-9a-f]{8}_)[0-9a-f]+");
 
-    /** To the end of the line or of its quotes, since a password may have any character. */
-    private static final Pattern DATABASE_URL = Pattern.compile("(?i)((?:postgres(?:ql)?|mysql|mariadb)[+\\w]{0,20}:/)"
-            + "(?=\\S*(?:@|password)|/[^\\s/:\\[]*:(?!\\d+[/,]).*@)(?:.*(?=')|.*)");
+    /** To the end of the line or of its quotes, since a password may have any character. A long URL is hidden unread. */
+    private static final Pattern DATABASE_URL = Pattern.compile(
+            "(?i)((?:postgres(?:ql)?|postgis|pg?sql|timescale|mysql(?:-connector)?|trilogy|mariadb)[+\\w]{0,20}:/)"
+                    + "(?=\\S{300}|\\S*(?:@|password)|/[^\\s/:\\[]*:(?!\\d+[/,])(?:.{300}|.*@))(?:.*(?=')|.*)");
 
     private Secrets() {}
 

@@ -79,7 +79,7 @@ public final class SqsServer implements Listener {
     public void listen(Optional<Tls> tls, String host, int port) throws IOException {
         ServerSockets sockets = ServerSockets.forNode(1, "sqs").with(tls);
         ClientPool clients = new ClientPool(callers, sockets.nextThread());
-        List<String> ownHosts = List.of(host, config.url().orElse(host).replaceFirst(".*//", ""));
+        List<String> ownHosts = List.of(host, config.url().orElse(host).replaceFirst("^.*//", ""));
         SqsPort shared = new SqsPort(
                 config,
                 actions,

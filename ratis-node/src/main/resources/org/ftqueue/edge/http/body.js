@@ -78,5 +78,5 @@ export const preview = item => {
   const bytes = bytesOf(item);
   const isCut = bytes.length < item.length;
   const text = decoded(bytes, isCut);
-  return (text === null ? hex(bytes) : visibleLine(text.replace(/\s*\n\s*/g, ' '))) + (isCut ? '…' : '');
+  return (text === null ? hex(bytes) : visibleLine(text.replace(/\s+/g, blanks => blanks.includes('\n') ? ' ' : blanks))) + (isCut ? '…' : '');
 };

@@ -60,7 +60,7 @@ export const bodyCell = (item, ...below) => cell('text', '', make('code', { clas
  * last line often has the message.
  */
 const shortReason = reason => {
-  const lines = reason.trim().split(/\s*\n\s*/);
+  const lines = reason.trim().split(/\n\s*/).map(line => line.trimEnd());
   const line = (className, text) => make('div', { className: `clamped ${className}` }, visibleLine(text));
   const frame = lines.slice(1).find(each => FRAME.test(each));
   if (frame && FRAME.test(lines.at(-1))) return [line('reason', lines.slice(0, lines.indexOf(frame, 1)).join(' ')), line('frame', frame)];

@@ -119,7 +119,7 @@ public final class Nearest {
     static List<String> nearest(String word, Collection<String> candidates) {
         int most = Math.max(1, (word.length() + 1) / LETTERS_A_MISTAKE);
         List<String> near = candidates.stream()
-                .filter(candidate -> distance(word, candidate) <= most)
+                .filter(candidate -> word.length() - candidate.length() <= most && distance(word, candidate) <= most)
                 .sorted(Comparator.comparingInt(candidate -> distance(word, candidate)))
                 .toList();
         return near.stream()

@@ -19,7 +19,7 @@ import picocli.CommandLine.ParseResult;
  * @param next an argument of the command, as the parser sees it
  */
 record SplitValue(OptionSpec option, String value, String next) {
-    private static final Pattern ENDS_IN_BARE_NUMBER = Pattern.compile("(.*\\.\\.)?[0-9.,]+");
+    private static final Pattern ENDS_IN_BARE_NUMBER = Pattern.compile("(.*\\.\\.(?=.))?+[0-9.,]+");
     private static final Pattern UNSUPPORTED_UNIT = Pattern.compile("M|(?i:months?|years?)");
     private static final Pattern ASSIGNMENT = Pattern.compile("\\w[\\w.-]*=.*", Pattern.DOTALL);
 

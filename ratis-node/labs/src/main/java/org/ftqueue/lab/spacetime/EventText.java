@@ -86,6 +86,6 @@ final class EventText {
 
     /** Without zeros at the end. */
     static String decimal(double number, int mostDigits) {
-        return String.format(Locale.ROOT, "%." + mostDigits + "f", number).replaceFirst("\\.?0+$", "");
+        return String.format(Locale.ROOT, "%." + mostDigits + "f", number).replaceFirst("\\.?(?<!0)0+$", "");
     }
 }

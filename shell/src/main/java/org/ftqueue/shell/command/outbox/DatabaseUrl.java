@@ -1,5 +1,6 @@
 package org.ftqueue.shell.command.outbox;
 
+import java.net.URL;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -66,7 +67,7 @@ record DatabaseUrl(String scheme, String hosts, String name, List<UrlKey> keys) 
                 .toList();
         String hosts = named.isEmpty() ? decode(part(url, "hosts")) : String.join(",", named);
         String ports = keys.takeValue("port")
-                .orElse(named.isEmpty() ? "" : part(url, "hosts").replaceFirst(".*?(?::(\\d+))?$", "$1"));
+                .orElse(named.isEmpty() ? "" : part(url, "hosts").replaceFirst("^.*?(?::(\\d+))?$", "$1"));
         if (postgres && hosts.isEmpty()) {
             hosts = variables.getOrDefault("PGHOST", "");
             ports = ports.isEmpty() ? variables.getOrDefault("PGPORT", "") : ports;

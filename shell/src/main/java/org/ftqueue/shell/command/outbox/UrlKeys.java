@@ -24,7 +24,7 @@ final class UrlKeys {
         }
 
         boolean isPassword() {
-            return plain(name).matches(".*passw(or)?d.*");
+            return plain(name).matches("(?s).*passw(or)?d.*");
         }
 
         Failure refused(String causeAndRemedy) {

@@ -70,7 +70,7 @@ public final class FaultOptions {
         @Override
         public Double convert(String text) {
             Matcher form = FORM.matcher(text);
-            if (form.matches() && form.group(1).matches(".*[0-9].*")) {
+            if (form.matches() && form.group(1).matches("[^0-9]*[0-9].*")) {
                 double share =
                         Double.parseDouble(form.group(1)) / (form.group(2).isEmpty() ? 1 : 100);
                 if (share <= 1) {
