@@ -51,7 +51,7 @@ class HeapAdmissionTest extends HeapAdmissionRig {
         begin(level);
         List<Outcome> outcomes = deadWorkers(200);
 
-        assertThat(outcomes).anyMatch(outcome -> is(outcome, Reason.BUSY));
+        assertThat(outcomes).anyMatch(outcome -> is(outcome, Reason.NO_SPACE));
         assertThat(new Client().send(new QueueCommand.Purge(JOBS))).isInstanceOf(Outcome.Applied.class);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LargeItemConsumersTest extends HeapAdmissionRig {
     private static final QueueCommand POP = new QueueCommand.Pop(JOBS, 1, false);
     private static final int ITEMS = 22;
+
+    private PushOptions options = PushOptions.NONE;
 
     /** The heap stays full for 20 s, since each delivered item is replaced. */
     @ParameterizedTest
@@ -60,6 +63,21 @@ class LargeItemConsumersTest extends HeapAdmissionRig {
         assertThat(waiting.send(POP)).matches(outcome -> is(outcome, Reason.BUSY));
     }
 
+    /** After BUSY, a client repeats the request before any later one. */
+    @Test
+    void aTakeDoesNotHoldUpTheExtensionsOfItsWorker() {
+        // A full heap leases only items that have a record already.
+        options = PushOptions.NONE.expiringAfter(MINUTE_MILLIS);
+        List<Client> consumers = consumersOfAFullHeap(3);
+        consumers.forEach(consumer -> consumer.send(POP));
+
+        assertThat(consumers.get(consumers.size() - 1).send(new QueueCommand.Take(List.of(JOBS), 1, 30_000)))
+                .isInstanceOfSatisfying(Outcome.Rejected.class, refusal -> {
+                    assertThat(refusal.reason()).isEqualTo(Reason.NO_SPACE);
+                    assertThat(refusal.hint()).contains("ftq session list");
+                });
+    }
+
     @Test
     void aRefusalOfLongAgoDoesNotCount() {
         List<Client> consumers = consumersOfAFullHeap(3);
@@ -81,6 +99,6 @@ class LargeItemConsumersTest extends HeapAdmissionRig {
     }
 
     private void push(Client producer) {
-        bypass(producer.next(new QueueCommand.Push(JOBS, List.of(new byte[1 << 20])), true));
+        bypass(producer.next(new QueueCommand.Push(JOBS, List.of(new byte[1 << 20]), options), true));
     }
 }

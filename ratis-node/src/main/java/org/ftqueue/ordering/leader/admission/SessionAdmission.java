@@ -67,7 +67,7 @@ record SessionAdmission(NodeId self, StateMemory state, AnswerShortage shortage)
         if (answers.isEmpty()
                 ? demand.kind() == Demand.Kind.LARGE_ANSWER
                 : !answers.stream().allMatch(ofHeap::fitsWholeQueue)) {
-            return largeAnswer(pressure, command);
+            return largeAnswer(pressure, command, demand);
         }
         return pressure.usage().sessionBytes() < heap.part(Threshold.SMALL_ANSWERS) || acknowledgesAll(command)
                 ? new Admit(command)
@@ -75,14 +75,15 @@ record SessionAdmission(NodeId self, StateMemory state, AnswerShortage shortage)
     }
 
     /** A refused request would not free what it acknowledges, and live consumers would block each other for good. */
-    private Decision largeAnswer(Pressure pressure, Envelope command) {
+    private Decision largeAnswer(Pressure pressure, Envelope command, Demand demand) {
         long acknowledged = state.acknowledgedBytes(command);
         if (pressure.usage().sessionBytes() - acknowledged < pressure.heap().part(Threshold.ITEM_ANSWERS)) {
             shortage.end();
             return new Admit(command);
         } else if (acknowledged > 0) {
             return new EntryAdmission.Instead(SessionCodec.acknowledgementOf(command), TOO_MANY_ANSWERS.outcome());
-        } else if (!shortage.lastsAfterRefusal()) {
+        } else if (demand.kind() == Demand.Kind.LARGE_ANSWER && !shortage.lastsAfterRefusal()) {
+            // Not for a take: it would keep its number, and the extensions of its worker would wait behind it.
             return TOO_MANY_ANSWERS;
         }
         String remedy = pressure.usage().sessionsEvictable()
