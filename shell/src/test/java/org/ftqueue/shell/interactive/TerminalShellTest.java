@@ -136,7 +136,7 @@ class TerminalShellTest {
 
     @Test
     void controlCEndsTheCommandAndTheRestOfItsLine() throws Exception {
-        type("-wait; version\r");
+        type("-wait; status\r");
         waiting.await();
         type(CONTROL_C);
         type("version\r");
