@@ -12,7 +12,7 @@
 
   <artifactId>ftqueue-outbox</artifactId>
   <name>FTQueue outbox</name>
-  <description>Pushes that commit with a JDBC transaction.</description>
+  <description>Pushes that commit with a JDBC transaction, and database effects that commit once.</description>
 
   <properties>
     <test.jvms>1</test.jvms>
@@ -45,6 +45,12 @@
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
       <version>${h2.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <version>3.53.4.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

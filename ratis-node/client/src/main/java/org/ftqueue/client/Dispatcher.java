@@ -76,7 +76,7 @@ final class Dispatcher {
     private boolean retrying;
     private boolean ticking;
     private boolean overdue;
-    private boolean closed;
+    private volatile boolean closed;
 
     private record Incoming(Operation operation, boolean numbered) {}
 

@@ -24,6 +24,7 @@ import org.ftqueue.api.TakenItem;
 public final class WorkItem {
     private final LeasedItem leased;
     private final QueueRef queue;
+    private final JobRun run;
 
     /** Empty below level 3. */
     private final Optional<QueuedItem> record;
@@ -40,13 +41,15 @@ public final class WorkItem {
     private volatile Executor resultGate = Runnable::run;
     private volatile boolean interrupted;
 
-    WorkItem(LeasedItem leased, QueueRef queue) {
+    WorkItem(LeasedItem leased, QueueRef queue, Requests client) {
+        this.run = new JobRun(this, client);
         this.leased = leased;
         this.queue = queue;
         this.record = Optional.empty();
     }
 
-    WorkItem(TakenItem taken) {
+    WorkItem(TakenItem taken, Requests client) {
+        this.run = new JobRun(this, client);
         this.leased = new LeasedItem(taken.lease(), taken.item().body());
         this.queue = QueueRef.of(taken.item().queue());
         this.record = Optional.of(taken.item());
@@ -62,7 +65,12 @@ public final class WorkItem {
 
     /** Returns the {@link QueuedItem#idempotencyKey}. Below level 3 it is no better than the {@link #id}. */
     public String idempotencyKey() {
-        return id().idempotencyKey(record.flatMap(QueuedItem::pushedAt));
+        return id().idempotencyKey(pushedAt());
+    }
+
+    /** Returns when it was first pushed, up to a second early; empty if that was below level 3. */
+    public Optional<Instant> pushedAt() {
+        return record.flatMap(QueuedItem::pushedAt);
     }
 
     /** Returns the queue that it came from, by label. Below level 3 that is by id, unless the worker has one queue and knows its label. */
@@ -216,7 +224,8 @@ public final class WorkItem {
     private void whileHandling(String verb, Runnable change) {
         // A caller that is too late hears of it, also if the gate would postpone the change.
         changeNow(verb, () -> {});
-        resultGate.execute(() -> changeNow(verb, change));
+        Executor gate = run.bypassesGate() ? Runnable::run : resultGate;
+        gate.execute(() -> changeNow(verb, change));
     }
 
     private void changeNow(String verb, Runnable change) {
@@ -231,6 +240,31 @@ public final class WorkItem {
         // The task's future is rarely read.
         ClientLog.warn(line);
         throw new IllegalStateException(line);
+    }
+
+    JobRun run() {
+        return run;
+    }
+
+    JobRun.Output output() {
+        synchronized (results) {
+            return new JobRun.Output(List.copyOf(results), result);
+        }
+    }
+
+    void addOutput(JobRun.Output output) {
+        changeNow("pushed", () -> {
+            results.addAll(output.commands());
+            result = output.result().or(() -> result);
+        });
+    }
+
+    void setOutput(JobRun.Output output) {
+        synchronized (results) {
+            results.clear();
+            results.addAll(output.commands());
+            result = output.result();
+        }
     }
 
     /** Refuses further results. */

@@ -94,11 +94,11 @@ final class WorkRequests {
     CompletableFuture<List<WorkItem>> items(QueueCommand take, byte[] reply) {
         if (take instanceof TakeItems) {
             return CompletableFuture.completedFuture(noted(QueueOps.TAKE_ITEMS.decodeReply(reply).stream()
-                    .map(WorkItem::new)
+                    .map(taken -> new WorkItem(taken, client))
                     .toList()));
         }
         List<WorkItem> items = QueueOps.TAKE.decodeReply(reply).stream()
-                .map(leased -> new WorkItem(leased, queueOf(leased.lease())))
+                .map(leased -> new WorkItem(leased, queueOf(leased.lease()), client))
                 .toList();
         if (items.isEmpty()) {
             return CompletableFuture.completedFuture(items);

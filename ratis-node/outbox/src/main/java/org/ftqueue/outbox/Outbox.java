@@ -21,9 +21,19 @@ public final class Outbox {
 
     private Outbox() {}
 
-    /** Creates the tables, unless they exist. Several instances may do so at once. Tables of 0.4.0 stay as they are, and keep working. */
+    /**
+     * Creates the tables, unless they exist; also that of {@link Once}, if the user may. Several instances may do so at once. Tables of 0.4.0
+     * stay as they are, and keep working.
+     */
     public static void createTables(DataSource database) throws SQLException {
         new Schema(database).create();
+        try {
+            Once.createTable(database);
+        } catch (SQLException e) {
+            // An application of 0.5.0 that may not create tables must still start.
+            OutboxRelay.LOG.log(
+                    System.Logger.Level.INFO, "ftq_once, which only once needs, was not created: " + e.getMessage());
+        }
     }
 
     /**
@@ -37,19 +47,19 @@ public final class Outbox {
     /**
      * Returns the SQL of {@link #createTables} and {@link #addReadableColumns}, for a migration tool. It can run more than once.
      *
-     * @param database {@code postgresql}, {@code mysql}, {@code mariadb} or {@code h2}
+     * @param database {@code postgresql}, {@code mysql}, {@code mariadb} or {@code h2}; or {@code sqlite}, which has only the table of {@link Once}
      * @throws IllegalArgumentException for any other name
      */
     public static String schema(String database) {
-        return Schema.script(
-                switch (database) {
-                    case "postgresql" -> Dialect.POSTGRESQL;
-                    case "mysql", "mariadb" -> Dialect.MYSQL;
-                    case "h2" -> Dialect.H2;
-                    default ->
-                        throw new IllegalArgumentException("the outbox has no tables for '" + database
-                                + "'; name postgresql, mysql, mariadb or h2");
-                });
+        return switch (database) {
+            case "postgresql" -> Schema.script(Dialect.POSTGRESQL) + "\n" + OnceDialect.POSTGRESQL.script();
+            case "mysql", "mariadb" -> Schema.script(Dialect.MYSQL) + "\n" + OnceDialect.MYSQL.script();
+            case "h2" -> Schema.script(Dialect.H2) + "\n" + OnceDialect.H2.script();
+            case "sqlite" -> OnceDialect.SQLITE.script();
+            default ->
+                throw new IllegalArgumentException("the outbox has no tables for '" + database
+                        + "'; name postgresql, mysql, mariadb or h2, or sqlite for ftq_once alone");
+        };
     }
 
     /** As {@link #push(Connection, Label, byte[], PushOptions)}, for a text without options. */

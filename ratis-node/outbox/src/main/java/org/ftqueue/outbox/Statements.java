@@ -21,7 +21,7 @@ final class Statements {
     static final int TIMEOUT_SECONDS = 30;
 
     /** The states of PostgreSQL, of MySQL, and of H2 with and without other tables. */
-    private static final Set<String> NO_SUCH_TABLE = Set.of("42P01", "42S02", "42S04");
+    static final Set<String> NO_SUCH_TABLE = Set.of("42P01", "42S02", "42S04");
 
     /** Tells one run of a PostgreSQL server from any other. */
     private static final String SERVER = "CAST(EXTRACT(EPOCH FROM pg_postmaster_start_time()) AS TEXT)";
@@ -40,7 +40,7 @@ final class Statements {
     }
 
     @FunctionalInterface
-    private interface Work<T> {
+    interface Work<T> {
         T on(Connection connection) throws SQLException;
     }
 
@@ -169,7 +169,7 @@ final class Statements {
         return statement.getMoreResults();
     }
 
-    private static <T> List<T> rows(Statement statement, Reader<T> reader) throws SQLException {
+    static <T> List<T> rows(Statement statement, Reader<T> reader) throws SQLException {
         List<T> found = new ArrayList<>();
         try (ResultSet rows = statement.getResultSet()) {
             while (rows.next()) {
@@ -198,13 +198,20 @@ final class Statements {
 
     private <T> T connected(Work<T> work) throws SQLException {
         Dialect known = dialect();
+        try {
+            return autoCommitted(database, work);
+        } catch (SQLException e) {
+            throw explained(known, e);
+        }
+    }
+
+    /** Lends a connection on which each statement commits by itself. */
+    static <T> T autoCommitted(DataSource database, Work<T> work) throws SQLException {
         try (Connection connection = database.getConnection()) {
             boolean autoCommit = connection.getAutoCommit();
             connection.setAutoCommit(true);
             try {
                 return work.on(connection);
-            } catch (SQLException e) {
-                throw explained(known, e);
             } finally {
                 if (!autoCommit && !connection.isClosed()) {
                     connection.setAutoCommit(false);

@@ -21,6 +21,8 @@ public final class SteppedWorkers {
             0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DaemonThreads.named("ftq-test-events"));
 
     private final FtqClient client;
+    private final String kit = Long.toHexString(Randomness.system().bits64());
+    private volatile boolean twice;
 
     /**
      * Wraps a client.
@@ -37,7 +39,13 @@ public final class SteppedWorkers {
         return client;
     }
 
-    private WorkLoop newLoop(Requests owner, WorkOptions options, WorkHandler handler, WorkListener listener) {
+    private WorkLoop newLoop(Requests owner, WorkOptions options, WorkHandler given, WorkListener listener) {
+        WorkHandler handler = item -> {
+            for (int runs = twice ? 2 : 1; runs > 0; runs--) {
+                item.run().beginIn(kit);
+                given.handle(item);
+            }
+        };
         if (options.untilEmpty()) {
             // Its caller waits for its end.
             return WorkLoop.onOwnThreads(owner, options, handler, listener);
@@ -46,6 +54,11 @@ public final class SteppedWorkers {
         owner.dispatcher().thread().execute(() -> loop.setPaused(true));
         loops.add(loop);
         return loop;
+    }
+
+    /** Sets whether a handler that returns is called again, as if its worker had died before the acknowledgement. */
+    public void setTwice(boolean again) {
+        twice = again;
     }
 
     /** Stops or resumes the takes of all workers. Returns at once. */

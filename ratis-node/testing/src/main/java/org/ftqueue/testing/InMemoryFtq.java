@@ -142,6 +142,21 @@ public final class InMemoryFtq implements AutoCloseable {
         return runDueJobs(MAX_JOBS);
     }
 
+    /**
+     * As {@link #runDueJobs}, but each handler that returns is called again with its item, as if the worker had died before the
+     * acknowledgement. The pushes and the result of the first call are dropped.
+     *
+     * @return the number of deliveries
+     */
+    public int runDueJobsTwice() {
+        workers.setTwice(true);
+        try {
+            return runDueJobs();
+        } finally {
+            workers.setTwice(false);
+        }
+    }
+
     int runDueJobs(int most) {
         workers.setPaused(false);
         int calls = run(most);

@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.outbox;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import org.ftqueue.outbox.Once;
 import org.ftqueue.outbox.Outbox;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "create-tables",
         description = {
-            "Create the tables ftq_outbox and ftq_outbox_identity, unless they exist.",
+            "Create the tables ftq_outbox, ftq_outbox_identity and ftq_once, unless they exist.",
             "Tables of 0.4.0 get the columns for a plain INSERT, and keep their rows. It needs no cluster."
         },
         footer = {
@@ -32,6 +33,7 @@ final class CreateTablesCommand extends ShellCommand {
     protected ExitCode run(Invocation shell) throws IOException {
         DatabaseUrl url = options.url(shell.environment().variables());
         try (Database database = Database.of(url, shell)) {
+            Once.createTable(database);
             Outbox.createTables(database);
             Outbox.addReadableColumns(database);
         } catch (SQLException e) {

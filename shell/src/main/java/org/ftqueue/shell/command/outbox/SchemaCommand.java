@@ -15,7 +15,9 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"", "Examples:", "  ftq outbox schema postgresql", "  ftq outbox schema mysql"})
 final class SchemaCommand extends ShellCommand {
-    @Parameters(paramLabel = "DATABASE", description = "Kind of database: postgresql, mysql, mariadb or h2.")
+    @Parameters(
+            paramLabel = "DATABASE",
+            description = "Kind of database: postgresql, mysql, mariadb, h2, or sqlite (only ftq_once).")
     private String database = "";
 
     @Override

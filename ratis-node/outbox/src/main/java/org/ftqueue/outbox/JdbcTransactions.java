@@ -1,0 +1,84 @@
+package org.ftqueue.outbox;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import javax.sql.DataSource;
+
+/** Runs each transaction on a connection of its own. Thread-safe. */
+record JdbcTransactions(DataSource database) implements OnceTransactions {
+    @Override
+    public void commit(Steps steps) throws Exception {
+        try (Connection connection = database.getConnection()) {
+            boolean postgres = OnceDialect.of(connection) == OnceDialect.POSTGRESQL;
+            boolean autoCommit = connection.getAutoCommit();
+            connection.setAutoCommit(false);
+            try {
+                steps.work(guarded(connection));
+                steps.beforeCommit(connection);
+                if (postgres) {
+                    endOnPostgres(connection, "COMMIT");
+                } else {
+                    connection.commit();
+                }
+            } catch (Exception | Error failure) {
+                try {
+                    if (postgres) {
+                        endOnPostgres(connection, "ROLLBACK");
+                    } else {
+                        connection.rollback();
+                    }
+                    // Only after a rollback, since this commits.
+                    connection.setAutoCommit(autoCommit);
+                } catch (SQLException broken) {
+                    failure.addSuppressed(broken);
+                }
+                throw failure;
+            }
+            connection.setAutoCommit(autoCommit);
+            steps.afterCommit(connection);
+        }
+    }
+
+    @Override
+    public boolean gatesResults() {
+        return false;
+    }
+
+    /** The driver's own commit is a named statement, which fails behind PgBouncer. */
+    private static void endOnPostgres(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+            PgJdbc.requireReplicated(statement.getWarnings());
+        }
+    }
+
+    /** Returns a connection with which an effect cannot end its transaction. */
+    private static Connection guarded(Connection connection) {
+        return (Connection) Proxy.newProxyInstance(
+                JdbcTransactions.class.getClassLoader(),
+                new Class<?>[] {Connection.class},
+                (proxy, method, arguments) -> {
+                    boolean ends = switch (method.getName()) {
+                        case "commit", "rollback" -> arguments == null;
+                        case "setAutoCommit" -> (Boolean) arguments[0];
+                        default -> false;
+                    };
+                    if (ends) {
+                        throw new SQLException("an effect must not call " + method.getName()
+                                + "; once commits its transaction when it returns, and rolls back when it throws");
+                    }
+                    try {
+                        return switch (method.getName()) {
+                            case "close" -> null;
+                            case "equals" -> proxy == arguments[0];
+                            default -> method.invoke(connection, arguments);
+                        };
+                    } catch (InvocationTargetException e) {
+                        throw e.getTargetException();
+                    }
+                });
+    }
+}

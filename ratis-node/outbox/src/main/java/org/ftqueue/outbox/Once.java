@@ -1,0 +1,140 @@
+package org.ftqueue.outbox;
+
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.sql.DataSource;
+import org.ftqueue.api.Label;
+import org.ftqueue.client.JobRun;
+import org.ftqueue.client.WorkItem;
+import org.ftqueue.client.WorkerFaultException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Commits a job's writes to a database once, however often the job runs. They commit with a row of the table {@code ftq_once}, in
+ * PostgreSQL, MySQL, MariaDB, SQLite or H2. Immutable.
+ */
+public final class Once {
+    private static final Duration DEFAULT_KEEP = Duration.ofDays(7);
+    private static final Duration SHORTEST_KEEP = Duration.ofSeconds(1);
+    private static final Duration LONGEST_KEEP = Duration.ofDays(3_650);
+
+    private final DataSource database;
+    private final OnceTransactions transactions;
+    private final @Nullable String key;
+    private final Duration keep;
+
+    /** The writes of a job. */
+    @FunctionalInterface
+    public interface Effect {
+        /**
+         * Writes through this connection, and neither commits nor rolls back. An exception rolls back.
+         *
+         * @return JSON text of at most 1 MiB; null stands for {@code "null"}
+         */
+        @Nullable
+        String apply(Connection transaction) throws Exception;
+    }
+
+    private Once(DataSource database, OnceTransactions transactions, @Nullable String key, Duration keep) {
+        this.database = database;
+        this.transactions = transactions;
+        this.key = key;
+        this.keep = keep;
+    }
+
+    /** Returns the default settings for a database. Does not block. */
+    public static Once in(DataSource database) {
+        return new Once(database, new JdbcTransactions(database), null, DEFAULT_KEEP);
+    }
+
+    /** Returns these settings with a key of 1 to 255 bytes in place of the item's idempotency key. All jobs with it share one effect. */
+    public Once withKey(String ownKey) {
+        return new Once(database, transactions, checked("key", ownKey), keep);
+    }
+
+    /** Returns these settings with the time for which a row stays after its job has ended, from 1 second to 3,650 days (default: 7 days). */
+    public Once withKeep(Duration time) {
+        if (time.compareTo(SHORTEST_KEEP) < 0 || time.compareTo(LONGEST_KEEP) > 0) {
+            throw new IllegalArgumentException("once keeps its rows for 1s to 3650d, not for " + time);
+        }
+        return new Once(database, transactions, key, time);
+    }
+
+    /** Returns these settings with the transactions of a framework. For FTQueue's own libraries, not for applications. */
+    public Once through(OnceTransactions framework) {
+        return new Once(database, framework, key, keep);
+    }
+
+    /** As {@link #run(WorkItem, String, Effect)}, with the default settings. */
+    public static String run(DataSource database, @Nullable WorkItem item, String name, Effect effect)
+            throws Exception {
+        return in(database).run(item, name, effect);
+    }
+
+    /**
+     * Calls the effect in a new transaction and commits, unless a run of this job has done so. Then the item gets the pushes and the result
+     * that the effect added in that run. Blocks, also while another run has its transaction open.
+     *
+     * @param item null outside a worker: the effect is always called, and needs no table
+     * @param name tells the effects of a job apart; 1 to 255 bytes
+     * @return the JSON text of the effect that has committed
+     * @throws org.ftqueue.client.WorkerFaultException if the table is missing, or the connection cannot hold a transaction
+     * @throws IllegalArgumentException if the value is not JSON, or the value or the pushes are too large; nothing is committed
+     * @throws IllegalStateException inside another effect, or if this run has used the name before
+     * @throws Exception what the effect or the database throws; the job must fail then, and its next run finds out whether it has committed
+     */
+    public String run(@Nullable WorkItem item, String name, Effect effect) throws Exception {
+        checked("name", name);
+        if (item == null) {
+            AtomicReference<String> value = new AtomicReference<>();
+            transactions.commit(connection -> value.set(OnceOutcome.json(effect.apply(connection))));
+            return Objects.requireNonNull(value.get());
+        }
+        JobRun run = JobRun.of(item);
+        OnceTable.Id row = new OnceTable.Id(key == null ? keyOf(item) : key, name);
+        try (JobRun.Part part = run.record(row, transactions.gatesResults())
+                .orElseThrow(() -> new IllegalStateException("once '" + name
+                        + "' is called inside or beside another once of its job; call one after the other"))) {
+            if (part.isRepeated() && key == null) {
+                throw new IllegalStateException(
+                        "once '" + name + "' is called twice in one run; give each effect its own name");
+            }
+            String value = new OnceCall(item, part, row, keep, effect).commitIn(transactions);
+            if (run.testKit().isEmpty()) {
+                CleanupThread.watch(database, run.states(), keep);
+            }
+            return value;
+        }
+    }
+
+    /** Creates {@code ftq_once}, unless it exists. Several instances may do so at once. Blocks. */
+    public static void createTable(DataSource database) throws SQLException {
+        OnceTable.autoCommitted(database, OnceTable::create);
+    }
+
+    private static String keyOf(WorkItem item) {
+        JobRun run = JobRun.of(item);
+        if (!run.hasReliableKey()) {
+            throw new WorkerFaultException(
+                    "once needs a Raft cluster at level 3 or higher; run 'ftq cluster upgrade', or give a key of your own");
+        }
+        // Two test kits that start at the same time give the same keys.
+        return item.idempotencyKey() + run.testKit().map(kit -> "/" + kit).orElse("");
+    }
+
+    private static String checked(String what, String text) {
+        int bytes = text.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes == 0 || bytes > Label.MAX_BYTES) {
+            throw new IllegalArgumentException(
+                    "the " + what + " of once has 1 to " + Label.MAX_BYTES + " bytes, not " + bytes);
+        } else if (text.indexOf('\0') >= 0
+                || !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+            throw new IllegalArgumentException("the " + what + " of once must be valid Unicode without NUL");
+        }
+        return text;
+    }
+}

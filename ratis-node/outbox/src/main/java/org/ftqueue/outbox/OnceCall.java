@@ -1,0 +1,145 @@
+package org.ftqueue.outbox;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.ftqueue.client.JobRun;
+import org.ftqueue.client.WorkItem;
+import org.ftqueue.client.WorkerFaultException;
+import org.ftqueue.wire.WireException;
+
+/** One call of {@link Once} in a worker. Confined to the caller's thread. */
+final class OnceCall implements OnceTransactions.Steps {
+    private static final System.Logger LOG = System.getLogger(Once.class.getName());
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private final WorkItem item;
+    private final JobRun.Part part;
+    private final OnceTable.Id row;
+    private final Duration keep;
+    private final Once.Effect effect;
+    private boolean first;
+    private String value = "null";
+
+    /** Another transaction has the row. The effect was not called, so the call can begin again. */
+    private static final class Contended extends Exception {
+        private static final long serialVersionUID = 1;
+
+        Contended(SQLException cause) {
+            super(cause);
+        }
+    }
+
+    OnceCall(WorkItem item, JobRun.Part part, OnceTable.Id row, Duration keep, Once.Effect effect) {
+        this.item = item;
+        this.part = part;
+        this.row = row;
+        this.keep = keep;
+        this.effect = effect;
+    }
+
+    /** Returns the value when its transaction is durable. */
+    String commitIn(OnceTransactions transactions) throws Exception {
+        for (long attempt = 1; ; attempt++) {
+            try {
+                transactions.commit(this);
+                return value;
+            } catch (Contended e) {
+                if (attempt == 2) {
+                    LOG.log(
+                            System.Logger.Level.WARNING,
+                            this
+                                    + " waits for another transaction; if a frozen worker has it, end that worker or its database session");
+                }
+                LockSupport.parkNanos(PAUSE_NANOS);
+                if (Thread.interrupted() || item.wasInterrupted()) {
+                    throw new InterruptedException(this + " was interrupted while it waited for another transaction");
+                }
+            }
+        }
+    }
+
+    @Override
+    public void work(Connection connection) throws Exception {
+        if (connection.getAutoCommit() || !connection.getMetaData().supportsTransactions()) {
+            throw new WorkerFaultException(
+                    "the connection cannot hold a transaction, which once needs; use a DataSource that can turn auto-commit off");
+        }
+        Optional<OnceOutcome> stored = claim(new OnceTable(connection));
+        first = stored.isEmpty();
+        if (stored.isEmpty()) {
+            value = OnceOutcome.json(effect.apply(connection));
+            return;
+        }
+        value = stored.get().value();
+        if (!part.isRepeated()) {
+            part.replay(stored.get().outputFor(item.batch()));
+        }
+    }
+
+    /** Locks the row until the transaction ends. Returns empty if it is new. */
+    private Optional<OnceOutcome> claim(OnceTable table) throws SQLException, Contended {
+        try {
+            while (!table.insert(row, RowJobs.of(item), keep)) {
+                Optional<byte[]> stored = table.reuse(row, RowJobs.of(item), keep);
+                if (stored.isPresent()) {
+                    return Optional.of(decode(stored.get()));
+                }
+            }
+            return Optional.empty();
+        } catch (SQLException e) {
+            if (table.dialect().isContention(e)) {
+                throw new Contended(e);
+            } else if (table.dialect().isMissingTable(e)) {
+                throw new WorkerFaultException("the database lacks the table ftq_once; create it with Once.createTable,"
+                        + " 'ftq outbox create-tables' or the SQL of 'ftq outbox schema'");
+            }
+            throw e;
+        }
+    }
+
+    private OnceOutcome decode(byte[] stored) {
+        if (stored.length == 0) {
+            throw new IllegalStateException(
+                    this + " is incomplete: an earlier run has committed in the middle of it; undo its writes, then"
+                            + " delete the row of ftq_once with the job_key '" + row.key() + "'");
+        }
+        try {
+            return OnceOutcome.decode(stored);
+        } catch (WireException | IllegalArgumentException e) {
+            throw new IllegalStateException(
+                    "the stored outcome of " + this + " is damaged, or needs a newer worker: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void beforeCommit(Connection connection) throws SQLException {
+        if (item.wasInterrupted() && Thread.currentThread().isInterrupted()) {
+            throw new CancellationException("the job was interrupted, so its transaction is rolled back");
+        }
+        if (first
+                && !new OnceTable(connection)
+                        .complete(row, new OnceOutcome(value, item.batch(), part.output()).encode())) {
+            throw new SQLException("the transaction of " + this
+                    + " was rolled back before its end; an effect must not hide an error of the database");
+        }
+        connection.clearWarnings();
+    }
+
+    @Override
+    public void afterCommit(Connection connection) throws SQLException {
+        if (OnceDialect.of(connection) == OnceDialect.POSTGRESQL) {
+            PgJdbc.requireReplicated(connection.getWarnings());
+        }
+        part.keep();
+    }
+
+    @Override
+    public String toString() {
+        return "once '" + row.name() + "' of job " + item.id();
+    }
+}

@@ -1,0 +1,240 @@
+package org.ftqueue.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.client.JobRun;
+import org.ftqueue.client.JobStates;
+import org.ftqueue.client.PermanentFailureException;
+import org.ftqueue.client.WorkItem;
+import org.ftqueue.client.WorkListener;
+import org.ftqueue.client.WorkOptions;
+import org.ftqueue.testing.InMemoryFtq;
+
+/** Runs one scenario of {@code once-scenarios.txt} on the test kit. */
+public final class OnceScenario {
+    private static final String QUEUE = "jobs é+%";
+    private static final QueueRef JOBS = QueueRef.of(Label.of(QUEUE));
+    private static final Pattern CALL = Pattern.compile("crash|(\\?)?(\\w+)(?::([^(]*))?\\(([^)]*)\\)");
+
+    private final List<String> lines;
+    private final Map<String, ItemId> ids = new HashMap<>();
+    private final Map<String, String> lastRun = new HashMap<>();
+    private InMemoryFtq ftq;
+    private DataSource database;
+    private Implementation once;
+    private JobStates states;
+    private String script;
+    private int calls;
+
+    /** The once under test. {@code key} is null for the idempotency key. */
+    public interface Implementation {
+        String run(WorkItem item, String name, String key, Once.Effect effect) throws Exception;
+    }
+
+    private OnceScenario(String text) {
+        this.lines = text.lines().map(String::strip).toList();
+    }
+
+    public static Stream<OnceScenario> all() {
+        return Stream.of(Schema.resource("once-scenarios.txt").split("\n\n"))
+                .skip(1)
+                .map(OnceScenario::new);
+    }
+
+    /** Makes an empty {@code ftq_once}, and an account with a balance of 0. */
+    public static void prepare(DataSource database) throws SQLException {
+        Sql.run(database, "DROP TABLE IF EXISTS ftq_once");
+        Sql.run(database, "DROP TABLE IF EXISTS account");
+        Sql.run(database, "CREATE TABLE account (balance BIGINT)");
+        Sql.run(database, "INSERT INTO account VALUES (0)");
+        Once.createTable(database);
+    }
+
+    /** Adds to the balance, and returns the amount as JSON. */
+    public static String book(Connection connection, long cents) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("UPDATE account SET balance = balance + " + cents);
+        }
+        return Long.toString(cents);
+    }
+
+    public static long balance(DataSource database) throws SQLException {
+        return Long.parseLong(Sql.run(database, "SELECT balance FROM account").get(0));
+    }
+
+    public void run(DataSource source, Implementation implementation) throws SQLException {
+        database = source;
+        once = implementation;
+        prepare(database);
+        try (InMemoryFtq kit = new InMemoryFtq()) {
+            ftq = kit;
+            ftq.create("next", "follow-ups");
+            ftq.keepDone(QUEUE, Duration.ofDays(1));
+            ftq.client().work(WorkOptions.of(QUEUE), this::handle, new WorkListener() {
+                @Override
+                public void dead(WorkItem item, Throwable why, Optional<Label> deadLetters) {
+                    // Not logged, since most scenarios have one.
+                }
+            });
+            for (String line : lines.subList(1, lines.size())) {
+                step(line.split(" ", 2)[0], line.split(" ", 2)[1]);
+            }
+        }
+    }
+
+    private void step(String verb, String rest) throws SQLException {
+        String[] words = rest.split(" ");
+        switch (verb) {
+            case "run" -> deliver(words[0], rest);
+            case "member" -> {
+                Label batch = Label.of("batch");
+                ftq.client()
+                        .batches()
+                        .open(new BatchDefinition(batch, Label.of("follow-ups"), Item.of("f")))
+                        .join();
+                ids.put(rest, push(PushOptions.NONE.inBatch(batch)));
+                ftq.client().batches().close(batch).join();
+            }
+            case "delete" ->
+                assertThat(ftq.client().delete(JOBS, List.of(ids.get(rest))).join())
+                        .containsExactly(Optional.of(ItemState.DEAD));
+            case "age" -> {
+                Sql.run(
+                        database,
+                        "UPDATE ftq_once SET check_at_ms = check_at_ms - "
+                                + TimeUnit.DAYS.toMillis(Long.parseLong(rest)));
+                new OnceCleanup(database, states, problem -> assertThat(problem).isNull()).round();
+            }
+            case "sql" -> Sql.run(database, rest);
+            case "store" ->
+                Sql.run(
+                        database,
+                        "UPDATE ftq_once SET outcome = ? WHERE jobs LIKE ? AND name = ?",
+                        HexFormat.of().parseHex(words[2]),
+                        ids.get(words[0]) + "@%",
+                        words[1]);
+            case "expect" -> {
+                for (String fact : words) {
+                    expect((fact.contains("=") ? fact : "state=" + fact).split("=", 2));
+                }
+            }
+            default -> throw new AssertionError("unknown step " + verb);
+        }
+    }
+
+    private ItemId push(PushOptions options) {
+        return ftq.client()
+                .pushForIds(JOBS, List.of(Item.of("job")), options)
+                .join()
+                .ids()
+                .get(0);
+    }
+
+    private void deliver(String job, String text) {
+        ItemId id = ids.computeIfAbsent(job, absent -> push(PushOptions.NONE));
+        ftq.client().retry(JOBS, List.of(id)).join();
+        script = text;
+        lastRun.clear();
+        assertThat(ftq.runDueJobs()).isOne();
+        QueuedItem status = ftq.client().status(JOBS, id).join();
+        lastRun.put("state", status.state().word());
+        lastRun.put("result", status.result().map(Item::text).orElse(""));
+    }
+
+    private void handle(WorkItem item) {
+        states = JobRun.of(item).states();
+        for (Matcher call = CALL.matcher(script); call.find(); ) {
+            String actions = call.group(4);
+            if (actions == null) {
+                throw new PermanentFailureException("crash");
+            }
+            try {
+                lastRun.put(
+                        "value",
+                        once.run(item, call.group(2), call.group(3), connection -> act(item, connection, actions)));
+            } catch (Exception e) {
+                lastRun.put("error", e.getMessage());
+                if (call.group(1) == null) {
+                    throw new PermanentFailureException("failed", e);
+                }
+            }
+        }
+    }
+
+    private String act(WorkItem item, Connection connection, String actions) throws Exception {
+        calls++;
+        String value = null;
+        for (String action : actions.split(" ")) {
+            String[] words = action.split("=", 2);
+            switch (words[0]) {
+                case "book" -> book(connection, Long.parseLong(words[1]));
+                case "push" -> item.push("next", words[1]);
+                case "member" -> item.pushToBatch("next", words[1]);
+                case "result" -> item.result(words[1]);
+                case "value" -> value = words[1];
+                case "not-json" -> value = "booked";
+                case "raise" -> throw new IOException("raised");
+                case "huge" -> Stream.of("a", "b").forEach(letter -> item.push("next", letter.repeat(600_000)));
+                case "nest" -> once.run(item, "inner", null, inner -> null);
+                case "commit", "rollback" -> Sql.run(connection, action);
+                default -> throw new AssertionError("unknown action " + action);
+            }
+        }
+        return value;
+    }
+
+    private void expect(String[] fact) throws SQLException {
+        Object found = switch (fact[0]) {
+            case "balance" -> balance(database);
+            case "calls" -> calls;
+            case "rows" -> Sql.run(database, "SELECT count(*) FROM ftq_once").get(0);
+            case "next" -> String.join(",", ftq.texts("next"));
+            case "outcome" -> outcome();
+            default -> lastRun.get(fact[0]);
+        };
+        if (fact[0].equals("error")) {
+            assertThat((String) found).contains(fact[1]).hasLineCount(1);
+        } else {
+            assertThat(found).as("%s after %s", fact[0], lastRun).hasToString(fact[1]);
+        }
+    }
+
+    private String outcome() throws SQLException {
+        try (Connection connection = database.getConnection();
+                PreparedStatement query = connection.prepareStatement("SELECT outcome FROM ftq_once");
+                ResultSet row = query.executeQuery()) {
+            row.next();
+            return HexFormat.of().formatHex(row.getBytes(1));
+        }
+    }
+
+    @Override
+    public String toString() {
+        return lines.get(0);
+    }
+}
