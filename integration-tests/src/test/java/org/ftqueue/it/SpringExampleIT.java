@@ -94,7 +94,10 @@ class SpringExampleIT {
                         .pushed())
                 .isEqualTo(paid);
         for (ShopProcess shop : shops) {
-            shop.awaitPage("/report", paid + " orders, " + paid + " receipts, " + paid + " orders with a receipt");
+            shop.awaitPage(
+                    "/report",
+                    paid + " orders, " + paid + " receipts, " + paid + " orders with a receipt, " + 250 * paid
+                            + " cents");
             shop.awaitPage(HEALTH, "UP");
             shop.terminate();
             assertThat(shop.log()).doesNotContain(partOfSecret(key));
@@ -115,7 +118,7 @@ class SpringExampleIT {
         String wrong = key.substring(0, 48) + "0".repeat(32);
         String reason = "access key " + AccessKey.parse(key).id() + " has another secret";
         try (ShopProcess shop = new ShopProcess(jar, properties(wrong, "--spring.main.lazy-initialization=true"))) {
-            shop.awaitPage(HEALTH, "DOWN", "cluster", "worker shop.send", "outbox", reason);
+            shop.awaitPage(HEALTH, "DOWN", "cluster", "worker shop.book", "outbox", reason);
             assertThat(shop.send("GET", HEALTH).body()).doesNotContain(partOfSecret(key));
             assertThat(shop.log()).contains(reason).doesNotContain(partOfSecret(key));
         }

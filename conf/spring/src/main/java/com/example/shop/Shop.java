@@ -1,6 +1,5 @@
 package com.example.shop;
 
-import org.ftqueue.client.WorkItem;
 import org.ftqueue.spring.FtqTemplate;
 import org.ftqueue.spring.FtqWorker;
 import org.springframework.boot.SpringApplication;
@@ -20,7 +19,7 @@ public class Shop {
     private final JdbcTemplate database;
     private final FtqTemplate jobs;
 
-    record Receipt(long orderId) {}
+    record Receipt(long orderId, long cents) {}
 
     Shop(JdbcTemplate database, FtqTemplate jobs) {
         this.database = database;
@@ -36,7 +35,7 @@ public class Shop {
     public void place(@PathVariable long id) {
         if (database.update("INSERT INTO orders SELECT ? WHERE NOT EXISTS (SELECT 1 FROM orders WHERE id = ?)", id, id)
                 == 1) {
-            jobs.push("receipts", new Receipt(id));
+            jobs.push("receipts", new Receipt(id, 250));
         }
         if (id % 10 == 0) {
             // Rolls back the order and its job.
@@ -44,20 +43,19 @@ public class Shop {
         }
     }
 
-    @FtqWorker(value = "receipts", parallel = 8, lease = "5s")
-    void send(Receipt receipt, WorkItem job) {
-        // A job runs again if the application dies between this insert and the acknowledgement.
-        database.update(
-                "INSERT INTO receipts VALUES (?, ?) ON CONFLICT DO NOTHING",
-                job.id().toString(),
-                receipt.orderId());
+    // A job runs again if the application dies before the acknowledgement. With once, it is still booked once.
+    @Transactional
+    @FtqWorker(value = "receipts", once = true, parallel = 8, lease = "5s")
+    void book(Receipt receipt) {
+        database.update("INSERT INTO receipts VALUES (?)", receipt.orderId());
+        database.update("UPDATE account SET balance = balance + ?", receipt.cents());
     }
 
     @GetMapping("/report")
     public String report() {
         return database.queryForObject("""
-                SELECT (SELECT count(*) FROM orders) || ' orders, ' || count(*) || ' receipts, '
-                    || count(DISTINCT id) || ' orders with a receipt'
+                SELECT CONCAT((SELECT count(*) FROM orders), ' orders, ', count(*), ' receipts, ',
+                    count(DISTINCT id), ' orders with a receipt, ', (SELECT balance FROM account), ' cents')
                 FROM receipts LEFT JOIN orders ON id = order_id
                 """, String.class) + "\n";
     }

@@ -22,9 +22,9 @@ class ShopTest {
     void onlyAPaidOrderGetsAReceipt(@Autowired Shop shop, @Autowired InMemoryFtq ftq) {
         shop.place(9);
         assertThatThrownBy(() -> shop.place(10)).hasMessageContaining("402");
-        assertThat(ftq.texts("receipts")).containsExactly("{\"orderId\":9}");
+        assertThat(ftq.texts("receipts")).containsExactly("{\"orderId\":9,\"cents\":250}");
 
-        ftq.runDueJobs();
+        ftq.runDueJobsTwice();
         assertThat(shop.report()).startsWith("1 orders, 1 receipts");
     }
 

@@ -38,6 +38,16 @@ final class AfterCommit implements TransactionSynchronization {
         TransactionSynchronizationManager.registerSynchronization(new AfterCommit(subject, effect));
     }
 
+    /** Runs the effects of this thread's transaction now, for a caller that undoes them if the commit fails. */
+    static void runEarly() {
+        for (TransactionSynchronization each : TransactionSynchronizationManager.getSynchronizations()) {
+            if (each instanceof AfterCommit waiting) {
+                waiting.afterCompletion(STATUS_COMMITTED);
+                waiting.undone = true;
+            }
+        }
+    }
+
     /** Runs before the application's listeners, which may close a job's batch. */
     @Override
     public int getOrder() {

@@ -166,6 +166,16 @@ public final class FtqAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(ConnectionHolder.class)
+    static class WithOnce {
+        @Bean
+        @DependsOnDatabaseInitialization
+        SpringOnce ftqOnce(BeanFactory beans, FtqProperties properties) {
+            return new SpringOnce(beans, properties);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(HealthIndicator.class)
     @ConditionalOnBooleanProperty(name = "management.health.ftqueue.enabled", matchIfMissing = true)
     static class HealthOfBoot3 {

@@ -1,6 +1,7 @@
 package org.ftqueue.spring;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -9,6 +10,7 @@ import org.ftqueue.client.ClientOptions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.convert.DurationUnit;
 
 /** The properties below {@code ftqueue}; {@code spring-configuration-metadata.json} describes each. */
 @ConfigurationProperties("ftqueue")
@@ -18,7 +20,8 @@ record FtqProperties(
         @DefaultValue("false") boolean inMemory,
         @DefaultValue Tls tls,
         @DefaultValue Workers workers,
-        @DefaultValue Outbox outbox) {
+        @DefaultValue Outbox outbox,
+        @DefaultValue Once once) {
     record Tls(
             @Nullable String certificate,
             @Nullable String privateKey,
@@ -39,6 +42,10 @@ record FtqProperties(
     record Outbox(
             @DefaultValue("true") boolean enabled,
             @DefaultValue("true") boolean createTables) {}
+
+    record Once(
+            @DefaultValue("7d") @DurationUnit(ChronoUnit.DAYS)
+            Duration keep) {}
 
     FtqProperties {
         if (timeout.toMillis() < 1 || timeout.compareTo(Duration.ofDays(1)) > 0) {

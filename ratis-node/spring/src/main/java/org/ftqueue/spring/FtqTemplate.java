@@ -76,7 +76,9 @@ public class FtqTemplate {
                 outbox.write(transaction ->
                         Outbox.push(transaction, label, push.items().get(0), traced));
             } else {
-                afterCommit.register(label, push);
+                // A run that once skips would not repeat a push that a crash has lost.
+                OnceCommit.itemOfThisTransaction()
+                        .ifPresentOrElse(item -> item.push(push), () -> afterCommit.register(label, push));
             }
         });
     }

@@ -33,4 +33,16 @@ public @interface FtqWorker {
 
     /** The longest delay after a failure. */
     String maxBackoff() default "10m";
+
+    /**
+     * Whether the method runs in a transaction of the primary DataSource that commits once for each job. A later run of the job skips the
+     * method, and gets the pushes and the result of the first. Every exception rolls back.
+     */
+    boolean once() default false;
+
+    /**
+     * With {@link #once}: a SpEL expression on the body, such as {@code orderId}, in which {@code #item} is the WorkItem. Jobs of this queue
+     * with the same value share one effect. The value is a text, a number or a UUID. By default it is the job's idempotency key.
+     */
+    String onceKey() default "";
 }

@@ -1,15 +1,24 @@
 package org.ftqueue.spring;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The database transactions that Spring has bound to this thread. Each stays bound until its last callback has run. */
 final class OpenTransactions {
     private OpenTransactions() {}
+
+    /** Returns the DataSource under which Spring binds the transactions of this bean. */
+    static DataSource target(DataSource bean) {
+        return bean instanceof TransactionAwareDataSourceProxy proxy
+                ? Objects.requireNonNull(proxy.getTargetDataSource())
+                : bean;
+    }
 
     /** Returns that of a database. Spring also binds a connection that is only used during another transaction, and never commits it. */
     static Optional<ConnectionHolder> of(DataSource database) {

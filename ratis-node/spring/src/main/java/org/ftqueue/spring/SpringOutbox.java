@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.Objects;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -32,9 +31,7 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
     private final Duration timeout;
 
     SpringOutbox(DataSource database, FtqClient client, FtqProperties properties) {
-        this.database = database instanceof TransactionAwareDataSourceProxy proxy
-                ? Objects.requireNonNull(proxy.getTargetDataSource())
-                : database;
+        this.database = OpenTransactions.target(database);
         this.client = client;
         this.inMemory = properties.inMemory();
         this.timeout = inMemory ? Duration.ZERO : properties.timeout();
@@ -91,10 +88,16 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
 
     @Override
     public void purge() {
+        deleteRows(database, "ftq_outbox");
+        relay.forgetRefusals();
+    }
+
+    /** Empties one of FTQueue's tables between two tests. */
+    static void deleteRows(DataSource database, String table) {
         // A connection of its own, since the transaction of a test rolls back.
         try (Connection connection = database.getConnection();
                 Statement statement = connection.createStatement()) {
-            statement.executeUpdate("DELETE FROM ftq_outbox");
+            statement.executeUpdate("DELETE FROM " + table);
             if (!connection.getAutoCommit()) {
                 connection.commit();
             }
@@ -105,7 +108,6 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
                 throw failure;
             }
         }
-        relay.forgetRefusals();
     }
 
     /** So a test need not wait for the relay. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.ftqueue.api.Label;
@@ -34,8 +35,22 @@ import org.springframework.util.ReflectionUtils;
  * A checked {@link FtqWorker} method.
  *
  * @param bean the name of its bean
+ * @param onceKey present with {@link FtqWorker#once}; an empty text stands for the idempotency key
  */
-record WorkerMethod(String bean, Method method, List<Type> parameters, Label queue, WorkOptions options) {
+record WorkerMethod(
+        String bean, Method method, List<Type> parameters, Label queue, WorkOptions options, Optional<String> onceKey) {
+    /** A call of the method. {@code body} reads its argument; it gives the item if the method has no other. */
+    @FunctionalInterface
+    interface Call {
+        void run(WorkItem item, Supplier<Object> body) throws Exception;
+    }
+
+    /** Implements {@link FtqWorker#once}. It is a bean only with spring-jdbc. */
+    interface Guard {
+        /** Returns a call that commits once. Throws {@link IllegalStateException} if the method cannot have one. */
+        Call around(WorkerMethod worker, Class<?> beanClass, Call call);
+    }
+
     /** Finds those of all beans, without creating any. Throws {@link IllegalStateException} for one that cannot work. */
     static List<WorkerMethod> findAll(ConfigurableListableBeanFactory beans) {
         List<WorkerMethod> found = new ArrayList<>();
@@ -119,6 +134,9 @@ record WorkerMethod(String bean, Method method, List<Type> parameters, Label que
         if (queue.contains("${")) {
             throw new IllegalArgumentException("the property in " + queue + " is not set");
         }
+        if (!worker.once() && !worker.onceKey().isEmpty()) {
+            throw new IllegalArgumentException("onceKey needs once = true");
+        }
         return new WorkerMethod(
                 bean,
                 method,
@@ -128,7 +146,8 @@ record WorkerMethod(String bean, Method method, List<Type> parameters, Label que
                         .withParallel(worker.parallel())
                         .withLease(duration.apply(worker.lease()))
                         .withLimit(duration.apply(worker.timeout()))
-                        .withDelays(duration.apply(worker.backoff()), duration.apply(worker.maxBackoff())));
+                        .withDelays(duration.apply(worker.backoff()), duration.apply(worker.maxBackoff())),
+                worker.once() ? Optional.of(resolve.apply(worker.onceKey())) : Optional.empty());
     }
 
     /** Returns a handler that calls the method through the bean's proxy, so that {@code @Transactional} applies. */
@@ -137,19 +156,29 @@ record WorkerMethod(String bean, Method method, List<Type> parameters, Label que
         Object target = beans.getBean(bean);
         Method invocable = AopUtils.selectInvocableMethod(method, target.getClass());
         ReflectionUtils.makeAccessible(invocable);
-        return item -> {
+        Call plain = (item, body) -> {
             try {
                 invocable.invoke(
                         target,
                         parameters.stream()
-                                .map(type -> type.equals(WorkItem.class)
-                                        ? item
-                                        : fields.checked(item.bytes(), bodies.read(item.bytes(), type)))
+                                .map(type -> type.equals(WorkItem.class) ? item : body.get())
                                 .toArray());
             } catch (InvocationTargetException e) {
                 ReflectionUtils.rethrowException(e.getTargetException());
             }
         };
+        Call call = onceKey.isEmpty()
+                ? plain
+                : beans.getBeanProvider(Guard.class)
+                        .getIfAvailable(() -> {
+                            throw new IllegalStateException(this + ": once needs spring-jdbc and a DataSource");
+                        })
+                        .around(this, AopUtils.getTargetClass(target), plain);
+        Optional<Type> type =
+                parameters.stream().filter(each -> !each.equals(WorkItem.class)).findFirst();
+        return item -> call.run(
+                item,
+                () -> type.isEmpty() ? item : fields.checked(item.bytes(), bodies.read(item.bytes(), type.get())));
     }
 
     @Override

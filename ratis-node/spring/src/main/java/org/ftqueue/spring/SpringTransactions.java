@@ -1,0 +1,63 @@
+package org.ftqueue.spring;
+
+import java.sql.Connection;
+import java.sql.Savepoint;
+import javax.sql.DataSource;
+import org.ftqueue.client.WorkItem;
+import org.ftqueue.client.WorkerFaultException;
+import org.ftqueue.outbox.OnceTransactions;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
+
+/** Runs the once of a job in a transaction of Spring, which JdbcTemplate, JPA and the outbox join. Confined to the job's thread. */
+record SpringTransactions(
+        PlatformTransactionManager manager, TransactionDefinition definition, DataSource database, WorkItem item)
+        implements OnceTransactions {
+    @Override
+    public void commit(Steps steps) throws Exception {
+        if (OpenTransactions.of(database).isPresent()) {
+            inTransactionOfTest(steps);
+            return;
+        }
+        TransactionStatus transaction = manager.getTransaction(definition);
+        try {
+            new OnceCommit(item, steps, connection()).work(transaction);
+        } catch (Exception | Error failure) {
+            try {
+                manager.rollback(transaction);
+            } catch (RuntimeException broken) {
+                failure.addSuppressed(broken);
+            }
+            throw failure;
+        }
+        manager.commit(transaction);
+    }
+
+    /** A test that runs jobs on its own thread rolls everything back at its end. */
+    private void inTransactionOfTest(Steps steps) throws Exception {
+        Connection connection = connection();
+        Savepoint start = connection.setSavepoint();
+        try {
+            steps.work(connection);
+            steps.beforeCommit(connection);
+        } catch (Exception | Error failure) {
+            connection.rollback(start);
+            throw failure;
+        }
+        steps.afterCommit(connection);
+    }
+
+    private Connection connection() {
+        return OpenTransactions.of(database)
+                .orElseThrow(() ->
+                        new WorkerFaultException("the method's transaction manager holds no transaction of the primary"
+                                + " DataSource, which once needs; for another database, call Once.run"))
+                .getConnection();
+    }
+
+    @Override
+    public boolean gatesResults() {
+        return true;
+    }
+}
