@@ -86,7 +86,7 @@ public final class OutboxSpeed {
         }
     }
 
-    /** The arguments are the number of jobs, and {@code --mariadb} for {@link OutboxDatabases}. */
+    /** The arguments are the number of jobs, and {@code --mariadb} for {@link OutboxDatabases} or {@code --once} for {@link OnceSpeed}. */
     public static void main(String[] arguments) throws Exception {
         Optional<Integer> given = Stream.of(arguments)
                 .filter(word -> !word.startsWith("--"))
@@ -94,6 +94,10 @@ public final class OutboxSpeed {
                 .map(Integer::valueOf);
         if (List.of(arguments).contains("--mariadb")) {
             OutboxDatabases.compare(given.orElse(5_000));
+            return;
+        }
+        if (List.of(arguments).contains("--once")) {
+            OnceSpeed.compare(given.orElse(10_000));
             return;
         }
         int count = given.orElse(30_000);

@@ -1,0 +1,198 @@
+package org.ftqueue.it.bench;
+
+import static org.awaitility.Awaitility.await;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.WorkHandler;
+import org.ftqueue.client.WorkOptions;
+import org.ftqueue.client.Worker;
+import org.ftqueue.it.process.DatabaseServer;
+import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.process.MySql;
+import org.ftqueue.it.process.Postgres;
+import org.ftqueue.outbox.Once;
+
+/** A job that inserts one row in a transaction, with and without once, in pairs whose order alternates. Then the size of the table. */
+final class OnceSpeed {
+    private static final int PAIRS = 5;
+    private static final int WORKERS = 16;
+    private static final int STEADY_RATE = 200;
+    private static final int STEADY_SECONDS = 30;
+    private static final Duration STEADY_KEEP = Duration.ofSeconds(5);
+    private static final String QUEUE = "bookings";
+    private static final String ROWS = "SELECT count(*) FROM ftq_once";
+
+    private final DatabaseServer server;
+    private final DataSource pool;
+    private final FtqClient client;
+
+    private record Pair(Run plain, Run once) {}
+
+    /** {@code cpuMicros} is for one job, in the worker, the nodes and the database together. */
+    private record Run(double rate, double cpuMicros) {}
+
+    private OnceSpeed(DatabaseServer server, DataSource pool, FtqClient client) {
+        this.server = server;
+        this.pool = pool;
+        this.client = client;
+    }
+
+    static void compare(int count) throws Exception {
+        System.out.println(
+                "| database | rows kept for | jobs a second without | with once | ratio | CPU microseconds without | with once |\n|---|---|---:|---:|---:|---:|---:|");
+        List<String> sizes = new ArrayList<>();
+        try (FtqSystem nodes = new FtqSystem(Distribution.ofSystemProperty())) {
+            for (String name : List.of("PostgreSQL", "MariaDB")) {
+                try (DatabaseServer server = name.equals("MariaDB") ? new MySql() : new Postgres();
+                        HikariDataSource pool = OutboxSpeed.shop(server);
+                        FtqClient client = nodes.client()) {
+                    pool.setMaximumPoolSize(WORKERS + 1);
+                    Once.createTable(pool);
+                    client.create(Label.of(QUEUE)).join();
+                    OnceSpeed speed = new OnceSpeed(server, pool, client);
+                    sizes.add(name + ", rows every " + STEADY_KEEP.toSeconds() + " s: " + speed.rowsUnderSteadyLoad());
+                    speed.pairs(name, true, count);
+                    speed.pairs(name, false, count);
+                }
+            }
+        }
+        System.out.println("\n" + String.join("\n", sizes));
+    }
+
+    private List<Long> rowsUnderSteadyLoad() throws Exception {
+        List<Long> rows = new ArrayList<>();
+        Worker worker = client.work(
+                WorkOptions.of(QUEUE).withParallel(WORKERS), once(Once.in(pool).withKeep(STEADY_KEEP)));
+        try (worker) {
+            long startNanos = System.nanoTime();
+            for (int second = 1; second <= STEADY_SECONDS; second++) {
+                push(STEADY_RATE);
+                TimeUnit.NANOSECONDS.sleep(startNanos + TimeUnit.SECONDS.toNanos(second) - System.nanoTime());
+                if (second % STEADY_KEEP.toSeconds() == 0) {
+                    rows.add(server.number(ROWS));
+                }
+            }
+            awaitNoRows();
+        }
+        return rows;
+    }
+
+    /**
+     * Leaves out a first pair, which warms up. With {@code cleaning}, the timed jobs follow as many others, so that the cleanup is at its
+     * steady rate; it ends before the next run.
+     */
+    private void pairs(String name, boolean cleaning, int count) throws Exception {
+        Once settings = cleaning ? Once.in(pool).withKeep(Duration.ofSeconds(1)) : Once.in(pool);
+        List<Pair> all = new ArrayList<>();
+        for (int i = 0; i <= PAIRS; i++) {
+            Optional<Run> plain = i % 2 == 0 ? Optional.of(rate(item -> plain(), 0, count)) : Optional.empty();
+            Run once = rate(once(settings), cleaning ? count : 0, count);
+            if (cleaning) {
+                awaitNoRows();
+            }
+            all.add(new Pair(plain.isPresent() ? plain.get() : rate(item -> plain(), 0, count), once));
+        }
+        List<Pair> pairs = all.subList(1, all.size());
+        Spread ratio =
+                Spread.of(pairs, pair -> pair.once().rate() / pair.plain().rate());
+        System.out.printf(
+                Locale.ROOT,
+                "| %s | %s | %s | %s | %.2f (%.2f to %.2f) | %.0f | %.0f |%n",
+                name,
+                cleaning ? "1 s" : "7 days",
+                Spread.of(pairs, pair -> pair.plain().rate()),
+                Spread.of(pairs, pair -> pair.once().rate()),
+                ratio.median(),
+                ratio.min(),
+                ratio.max(),
+                Spread.of(pairs, pair -> pair.plain().cpuMicros()).median(),
+                Spread.of(pairs, pair -> pair.once().cpuMicros()).median());
+    }
+
+    private void awaitNoRows() {
+        await("the cleanup")
+                .atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> server.number(ROWS) == 0);
+    }
+
+    /** Works off a backlog, and checks that each job has written one row. */
+    private Run rate(WorkHandler handler, int untimed, int count) throws Exception {
+        long before = server.number("SELECT count(*) FROM orders");
+        push(untimed + count);
+        long cpuNanos = cpuNanos();
+        AtomicInteger begun = new AtomicInteger();
+        AtomicLong startNanos = new AtomicLong();
+        client.work(WorkOptions.of(QUEUE).withParallel(WORKERS).withUntilEmpty(), item -> {
+                    if (begun.getAndIncrement() == untimed) {
+                        startNanos.set(System.nanoTime());
+                    }
+                    handler.handle(item);
+                })
+                .ended()
+                .get();
+        double rate = count * 1e9 / (System.nanoTime() - startNanos.get());
+        long written = server.number("SELECT count(*) FROM orders") - before;
+        if (written != untimed + count) {
+            throw new IllegalStateException((untimed + count) + " jobs have written " + written + " rows");
+        }
+        return new Run(rate, (cpuNanos() - cpuNanos) / 1e3 / written);
+    }
+
+    private static long cpuNanos() {
+        return Stream.concat(
+                        Stream.of(ProcessHandle.current()),
+                        ProcessHandle.current().descendants())
+                .flatMap(process -> process.info().totalCpuDuration().stream())
+                .mapToLong(Duration::toNanos)
+                .sum();
+    }
+
+    private void push(int count) {
+        for (int left = count; left > 0; left -= 1_000) {
+            client.push(
+                            QueueRef.of(Label.of(QUEUE)),
+                            Collections.nCopies(Math.min(left, 1_000), Item.of("{\"order\":1}")))
+                    .join();
+        }
+    }
+
+    private static WorkHandler once(Once settings) {
+        return item -> settings.run(item, "book", connection -> {
+            insert(connection);
+            return null;
+        });
+    }
+
+    private void plain() throws SQLException {
+        try (Connection connection = pool.getConnection()) {
+            connection.setAutoCommit(false);
+            insert(connection);
+            connection.commit();
+        }
+    }
+
+    private static void insert(Connection connection) throws SQLException {
+        try (PreparedStatement order = connection.prepareStatement("INSERT INTO orders VALUES (DEFAULT)")) {
+            order.executeUpdate();
+        }
+    }
+}
