@@ -28,19 +28,24 @@ final class ShopProcess implements AutoCloseable {
     private Process process;
 
     ShopProcess(Path jar, List<String> properties) throws IOException {
+        List<String> command = command(jar, "--server.port=" + port);
+        command.addAll(properties);
+        builder = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        process = builder.start();
+    }
+
+    static List<String> command(Path jar, String... properties) {
         List<String> command = new ArrayList<>(List.of(
                 Distribution.javaExecutable().toString(),
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-jar",
-                jar.toString(),
-                "--server.port=" + port));
-        command.addAll(properties);
-        builder = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        process = builder.start();
+                jar.toString()));
+        command.addAll(List.of(properties));
+        return command;
     }
 
     HttpResponse<String> send(String method, String path) throws IOException, InterruptedException {

@@ -31,7 +31,10 @@ final class ModelRecords {
 
     /** The time of a push may be a second early. If the first one that the machine shows is so, it must hold from then on. */
     void machineShowed(QueuedItem item) {
-        claimedPushTimes.putIfAbsent(item.id(), item.pushedAt());
+        String first = item.id().idempotencyKey(claimedPushTimes.computeIfAbsent(item.id(), id -> item.pushedAt()));
+        if (!first.equals(item.idempotencyKey())) {
+            throw new AssertionError("the idempotency key " + first + " has changed to " + item.idempotencyKey());
+        }
     }
 
     private Optional<Instant> pushedAt(ModelItem item) {
