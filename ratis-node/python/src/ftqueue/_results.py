@@ -1,15 +1,20 @@
 """Collects what a handler pushes, and refuses a result that would never reach the cluster."""
 
+import asyncio
 import logging
 import os
 import threading
-from collections.abc import Generator, Iterable
+from collections.abc import Generator, Iterable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
 from typing import Any
 
 from .commands import Command
 from .errors import WorkerFaultError
 
 log = logging.getLogger("ftqueue")
+
+_diverting = ContextVar("ftqueue diverting", default=False)
 
 
 class Added:
@@ -38,10 +43,11 @@ class Results(list[Command[Any]]):
         self.returned_text = False
         #: The key and name of each call of `once` that has added its results.
         self.once_committed: set[tuple[str, str]] = set()
-        #: Held during a call of `once`, which takes all new results for those of its function.
+        #: Held during a call of `once`.
         self.once_running = threading.Lock()
         #: The calls of `once` whose coroutines have not started.
         self.once_unstarted: set[object] = set()
+        self._diverted: Results | None = None
 
     def __reduce__(self) -> tuple[Any, ...]:
         return Results, (list(self), True)
@@ -50,14 +56,28 @@ class Results(list[Command[Any]]):
         """Raises WorkerFaultError in a copy, in another process, and after the handler's end."""
         # Checked afterwards, so that a result is never both accepted and too late.
         if not self.closed:
-            self.append(push)
+            self._target().append(push)
         return self._accepted(item_id)
 
     def set_value(self, item_id: str, value: bytes) -> Added:
         """Raises like `add`."""
         if not self.closed:
-            self.value = value
+            self._target().value = value
         return self._accepted(item_id)
+
+    @contextmanager
+    def diverted(self) -> Iterator["Results"]:
+        """Collects apart what the block adds, with its tasks. Threads count as the block's, since they inherit no context."""
+        self._diverted, token = Results(), _diverting.set(True)
+        try:
+            yield self._diverted
+        finally:
+            self._diverted = None
+            _diverting.reset(token)
+
+    def _target(self) -> "Results":
+        diverted = self._diverted
+        return self if diverted is None or (not _diverting.get() and asyncio._get_running_loop()) else diverted
 
     def require_once_awaited(self) -> None:
         """Raises WorkerFaultError if the handler, which has returned, has left a call of `once` undone."""

@@ -58,6 +58,12 @@ class OwnConnection(Cases):
     def create_table(self):
         self.own.finish(resolved(ftqueue.create_once_table(self.own.connection)))
 
+    def check_that_autocommit_is_off_inside(self):
+        self.step_run("a job(book=1 rollback book=2)")
+        self.step_expect("dead error=transaction balance=0")
+        self.own.finish(self.own.execute(BOOK.format(4)))
+        self.step_expect("balance=4")
+
     def test_an_open_transaction_is_refused_and_not_committed(self):
         self.own.finish(self.own.execute(self.begin))
         self.own.finish(self.own.execute(BOOK.format(1)))

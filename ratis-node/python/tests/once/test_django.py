@@ -6,6 +6,7 @@ import os
 import subprocess
 import tempfile
 from contextlib import suppress
+from functools import partial
 from unittest import TestCase, addModuleCleanup, mock
 
 import django
@@ -48,10 +49,11 @@ def credit(backend):
     def book():
         sql(BOOK.format(5))
         follower = receipt if backend == "default" else receipt.using(backend=backend, queue_name="default")
-        with suppress(OSError), transaction.atomic():
-            follower.enqueue("rolled back")
-            raise OSError
-        follower.enqueue("kept")
+        for alias in ("default", "sqlite") if backend == "default" else ("default",):
+            with suppress(OSError), transaction.atomic(alias):
+                follower.enqueue("rolled back")
+                raise OSError
+        transaction.on_commit(partial(follower.enqueue, "kept"))
 
     once("credit", book)
     if ftqueue.current_item().deliveries == 1:
@@ -154,6 +156,9 @@ class MysqlclientTest(OnMySql, TestCase):
 
     def connect(self):
         return MySQLdb.connect(**MYSQL, autocommit=True)
+
+    def test_autocommit_is_off_inside(self):
+        self.check_that_autocommit_is_off_inside()
 
 
 class UsersTest(django.test.TestCase):

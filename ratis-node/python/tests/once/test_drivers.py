@@ -27,7 +27,14 @@ class PsycopgTest(OnPostgres, TestCase):
     thorough = True
 
     def connect(self):
-        return psycopg.connect(POSTGRES, row_factory=psycopg.rows.dict_row)
+        return psycopg.connect(POSTGRES, row_factory=psycopg.rows.dict_row, options="-c lock_timeout=0")
+
+    def test_the_function_has_the_lock_timeout_of_its_session(self):
+        def handle(item):
+            shown = item.once(self.own.connection, "a", lambda own: own.execute("SHOW lock_timeout").fetchone())
+            self.assertEqual(shown, {"lock_timeout": "0"})
+
+        testing.call(handle, "")
 
     def test_it_works_behind_pgbouncer(self):
         with psycopg.connect(POSTGRES, port=PORTS["pgbouncer"]) as pooled:
@@ -53,6 +60,28 @@ class AsyncPsycopgTest(OnPostgres, TestCase):
 
     def connect(self):
         return psycopg.AsyncConnection.connect(POSTGRES, autocommit=True)
+
+    def test_autocommit_is_off_inside(self):
+        self.check_that_autocommit_is_off_inside()
+
+    def test_the_push_of_another_task_is_not_stored(self):
+        async def handle(item):
+            inside, pushed = asyncio.Event(), asyncio.Event()
+
+            async def effect():
+                inside.set()
+                await pushed.wait()
+                item.push("next", "inside")
+
+            once = asyncio.create_task(item.once(self.own.connection, "a", effect))
+            once.add_done_callback(lambda _: inside.set())
+            await inside.wait()
+            item.push("next", "beside")
+            pushed.set()
+            await once
+
+        output = self.own.finish(testing.call_async(handle, "", twice=True))
+        self.assertEqual([each.body for each in output], [b"inside", b"beside"])
 
 
 class Psycopg2Test(OnPostgres, TestCase):
@@ -87,6 +116,10 @@ class SqliteTest(OnSqlite, TestCase):
 
     def connect(self):
         return sqlite3.connect(self.file, timeout=0, check_same_thread=False)
+
+    def test_autocommit_is_off_inside(self):
+        self.own.connection.isolation_level = None
+        self.check_that_autocommit_is_off_inside()
 
     def test_a_connection_without_autocommit_works(self):
         self.own.connection.autocommit = False
@@ -150,6 +183,9 @@ class SessionTest(Alchemy, OnPostgres, TestCase):
 
         session = orm.scoped_session(self.connect)
         testing.call(lambda item: item.once(session, "a", lambda: session.add(Account(balance=7))), "", twice=True)
+        split = orm.Session(self.engine(), binds={Account: self.engine()})
+        with self.assertRaisesRegex(RuntimeError, "two databases"):
+            testing.call(lambda item: item.once(split, "a", lambda: split.add(Account(balance=9))), "")
         self.assertEqual(self.sql("SELECT sum(balance) FROM account"), [(7,)])
 
 

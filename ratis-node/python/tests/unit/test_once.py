@@ -43,6 +43,11 @@ class OnceTest(unittest.TestCase):
             self.assertEqual([count.enqueue().result(wait=1), count.enqueue().result(wait=1)], [1, 3])
         self.assertEqual(runs, [1, 2, 1, 2])
 
+    def test_a_function_that_gives_up_at_an_interrupt_is_rolled_back(self):
+        with self.assertRaisesRegex(InterruptedError, "rolled back"):
+            testing.call(lambda item: item.once(self.db, "a", lambda: self.book() or item.interrupted), "", interrupted=True)
+        self.assertEqual(self.balance(), 0)
+
     def test_only_a_single_run_needs_no_table(self):
         self.db.execute("DROP TABLE ftq_once")
         testing.call(self.credit, "")

@@ -14,8 +14,9 @@ from urllib.parse import quote_plus
 from .. import _tracing, commands
 from .._results import Results
 from .._run import Run, note_rollback
-from ..commands import Command, Duration
+from ..commands import Duration
 from ..errors import WorkerFaultError
+from ..items import Lease
 from . import dialects, drivers, outcome
 from .cleanup import Cleanup
 from .database import Database, resolved
@@ -35,18 +36,18 @@ class Job(Protocol):
     """The part of a WorkItem that a call uses."""
 
     id: str
+    lease: Lease
     queue: str | int
     batch: str | None
     _taken_millis: int
     _interrupted: bool
+    _interrupt_pending: bool
     _may_repeat: bool
     _results: Results
     _run: Run
 
     @property
     def idempotency_key(self) -> str: ...
-
-    def _ack(self) -> Command[Any]: ...
 
 
 def once(item: Job | None, source: Any, name: str, function: Callable[..., object], key: Key | None, keep: Duration) -> Any:
@@ -152,21 +153,15 @@ class _Call:
         return found
 
     async def _record(self, item: Job, database: Database) -> Outcome:
-        """Calls the function, and takes back what it adds to the item, since the transaction can still fail."""
-        results = item._results
-        count, earlier, results.value = len(results), results.value, None
-        try:
-            made = Outcome(await self._call(database), results.value, results[count:])
-            if made.result is None:
-                results.value = earlier
-            if results:
-                # Raises if no acknowledgement could ever carry these steps.
-                sent = _tracing.fitting([item._ack(), *results])
-                made = made._replace(steps=sent[1 + count :])
-            return made
-        finally:
-            del results[count:]
-            results.value = earlier
+        """Calls the function, and holds back what it adds to the item, since the transaction can still fail."""
+        with item._results.diverted() as added:
+            value = await self._call(database)
+        # A coroutine hears of an interrupt by its cancellation, which it may have swallowed.
+        if item._interrupt_pending or (database.is_async and item._interrupted):
+            raise InterruptedError(f"once {self._name!r} is rolled back: its function was interrupted, so it may not be done")
+        earlier = [commands.ack(item.lease, result=item._results.value if added.value is None else added.value), *item._results]
+        # Raises if no acknowledgement could ever carry these steps.
+        return Outcome(value, added.value, _tracing.fitting([*earlier, *added])[len(earlier) :])
 
     async def _call(self, database: Database) -> bytes:
         self._called = True

@@ -23,7 +23,11 @@ POSTGRESQL = Dialect(
     # The condition is true. It makes the commit synchronous, and lets its warnings reach the client.
     "SELECT {} WHERE set_config('client_min_messages', 'warning', true) = 'warning'"
     " AND CASE current_setting('synchronous_commit')"
-    " WHEN 'off' THEN set_config('synchronous_commit', 'on', true) = 'on' ELSE TRUE END ON CONFLICT DO NOTHING",
+    " WHEN 'off' THEN set_config('synchronous_commit', 'on', true) = 'on' ELSE TRUE END"
+    # Without a lock timeout, a wait would notice no interrupt. The odd value marks ours, which the function must not inherit.
+    " AND CASE current_setting('lock_timeout') WHEN '0' THEN set_config('lock_timeout', '3001ms', true) <> '' ELSE TRUE END"
+    " ON CONFLICT DO NOTHING"
+    " RETURNING CASE current_setting('lock_timeout') WHEN '3001ms' THEN set_config('lock_timeout', '0', true) END",
 )
 MYSQL = Dialect(
     "(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6)) DIV 1000)",
@@ -48,8 +52,8 @@ def is_missing_table(error: BaseException) -> bool:
 
 
 def is_contention(error: BaseException) -> bool:
-    """Tells whether it is a lock timeout, a deadlock or a failure to serialize."""
-    return _has_code(error, "55P03", "40P01", "40001", 1205, 1213, 1020, "database is locked")
+    """Tells whether it is a timeout, a deadlock or a failure to serialize."""
+    return _has_code(error, "55P03", "40P01", "40001", "57014", 1205, 1213, 1020, 1969, "database is locked")
 
 
 def is_aborted(error: BaseException) -> bool:

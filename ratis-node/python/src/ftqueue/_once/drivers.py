@@ -1,9 +1,9 @@
 """Adapts the connections of DB-API, asyncpg and SQLAlchemy. It imports none of them."""
 
 import inspect
-from collections.abc import AsyncIterator, Coroutine, Mapping
-from contextlib import asynccontextmanager
-from functools import lru_cache
+from collections.abc import AsyncIterator, Callable, Coroutine, Mapping
+from contextlib import asynccontextmanager, suppress
+from functools import lru_cache, partial
 from typing import Any
 
 from ..errors import WorkerFaultError
@@ -97,14 +97,14 @@ def _adapted(connection: Any) -> Database:
 
 
 class _DbApi(Database):
-    """Sends BEGIN and COMMIT itself unless the driver does, so it works with and without autocommit."""
+    """Turns autocommit off meanwhile. Otherwise a write after a caught deadlock or a rollback would commit without the row."""
 
     async def is_in_transaction(self) -> bool:
         if self.dialect is POSTGRESQL:
             # libpq's states: active, in a transaction, and in a failed one.
             return self.connection.info.transaction_status in (1, 2, 3)
         if self.dialect is SQLITE:
-            return bool(self.connection.in_transaction) and not self._begins_by_itself()
+            return bool(self.connection.in_transaction) and not self._is_always_open()
         try:
             await self.execute("SET TRANSACTION READ WRITE")
         except Exception as error:
@@ -127,21 +127,54 @@ class _DbApi(Database):
         finally:
             await resolved(cursor.close())
 
-    def _begins_by_itself(self) -> bool:
-        return getattr(self.connection, "autocommit", None) is False
+    @asynccontextmanager
+    async def transaction(self) -> AsyncIterator[None]:
+        switch = self._autocommit_switch()
+        if switch:
+            await resolved(switch(False))
+        try:
+            async with super().transaction():
+                yield
+        finally:
+            if switch:
+                with suppress(Exception):  # The connection is broken.
+                    await resolved(switch(True))
+
+    def _autocommit_switch(self) -> Callable[[bool], object] | None:
+        """Returns None if autocommit is off."""
+        connection = self.connection
+        if self.dialect is MYSQL:
+            return connection.autocommit if connection.get_autocommit() else None
+        if self.dialect is POSTGRESQL:
+            switch = getattr(connection, "set_autocommit", partial(setattr, connection, "autocommit"))
+            return switch if connection.autocommit else None
+        if self.is_async:
+            if connection.isolation_level is None:
+                raise WorkerFaultError("aiosqlite with isolation_level=None cannot hold the transaction of once; leave that out")
+        elif getattr(connection, "autocommit", None) is True:
+            return partial(setattr, connection, "autocommit")
+        elif connection.isolation_level is None and not self._is_always_open():
+            return lambda on: setattr(connection, "isolation_level", None if on else "")
+        return None
+
+    def _is_always_open(self) -> bool:
+        return self.dialect is SQLITE and getattr(self.connection, "autocommit", None) is False
 
     async def _begin(self) -> None:
-        if not self._begins_by_itself():
-            await self.execute("BEGIN")
+        if self._is_always_open():
+            # A rollback of ours must not undo earlier writes.
+            await self._commit()
         elif self.dialect is SQLITE:
-            # It always has a transaction, whose earlier writes a rollback of ours must not undo.
-            await resolved(self.connection.commit())
+            await self.execute("BEGIN")
 
     async def _commit(self) -> None:
-        await resolved(self.connection.commit() if self._begins_by_itself() else self.execute("COMMIT"))
+        await resolved(self.connection.commit())
+        if self.dialect is SQLITE and self.connection.in_transaction and not self._is_always_open():
+            # aiosqlite hides autocommit=True, with which its commit does nothing.
+            raise WorkerFaultError("aiosqlite with the argument autocommit cannot hold the transaction of once; leave that out")
 
     async def _roll_back(self) -> None:
-        await resolved(self.connection.rollback() if self._begins_by_itself() else self.execute("ROLLBACK"))
+        await resolved(self.connection.rollback())
 
 
 class _Asyncpg(Database):
@@ -215,6 +248,9 @@ class _Session(_SqlAlchemy):
 
     async def flush(self) -> None:
         await resolved(self.connection.flush())
+        begun = getattr(self.connection, "sync_session", self.connection).get_transaction()
+        if begun and len({id(each[0]) for each in begun._connections.values()}) > 1:
+            raise RuntimeError("once is rolled back, since its session has used two databases; give it a session with one bind")
 
     async def _core(self) -> Any:
         return await resolved(self.connection.connection())

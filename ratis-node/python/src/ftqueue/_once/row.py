@@ -39,7 +39,8 @@ class Row:
         values = self._database.dialect.insert.format(f"?, ?, ?, {self._keep_millis}, {self._check_at}")
         sql = f"INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) {values}"
         try:
-            return (await self._database.execute(sql, *self._key, self._job)).changed == 1
+            answer = await self._database.execute(sql, *self._key, self._job)
+            return answer.changed == 1 or bool(answer.rows)
         except Exception as error:
             if dialects.is_missing_table(error):
                 raise MissingTableError(

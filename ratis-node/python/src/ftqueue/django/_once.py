@@ -4,10 +4,12 @@ import logging
 from collections.abc import Callable, Mapping
 from contextlib import ExitStack
 from contextvars import ContextVar
-from typing import Any, NamedTuple
+from functools import partial
+from typing import Any
 
 from django.conf import settings
 from django.db import DEFAULT_DB_ALIAS, connections, transaction
+from django.tasks import Task
 
 from .._once import call, dialects
 from .._once.database import Answer, Database, with_marks
@@ -58,19 +60,35 @@ def records(backend: Options, queue: str, body: bytes, options: Mapping[str, Any
         if set(worker._settings.addresses).isdisjoint(backend.cluster.client._settings.addresses):
             raise RuntimeError("a task for another cluster cannot be stored by once; enqueue it after once, or use the outbox")
         backend.cluster._create_if_missing(queue)
-    database.connection.on_commit(_Enqueued(queue, body, options))
+    hooks = [_Hook(each) for each in connections.all(initialized_only=True) if each.in_atomic_block]
+    database.enqueued.append((partial(database.item.push, queue, body, **options), hooks))
     return True
 
 
-class _Enqueued(NamedTuple):
-    """It waits among the commit hooks, so that Django drops it if a savepoint rolls back."""
+class _Hook:
+    """A commit hook that only tells whether its block has rolled back, since Django then drops it."""
 
-    queue: str
-    body: bytes
-    options: Mapping[str, Any]
+    def __init__(self, connection: Any) -> None:
+        self._connection, self._committed = connection, False
+        connection.on_commit(self)
 
     def __call__(self) -> None:
-        pass
+        self._committed = True
+
+    def is_dropped(self) -> bool:
+        return not self._committed and not any(entry[1] is self for entry in self._connection.run_on_commit)
+
+
+def _only_enqueues(hook: object) -> bool:
+    """Recognises `partial(task.enqueue, ...)` for a task of ours, as Django's manual writes it."""
+    method = hook.func if isinstance(hook, partial) else hook
+    task = getattr(method, "__self__", None)
+    return (
+        task is not None
+        and isinstance(task, Task)
+        and method == task.enqueue
+        and isinstance(getattr(task.get_backend(), "settings", None), Options)
+    )
 
 
 class _Django(Database):
@@ -79,6 +97,8 @@ class _Django(Database):
         self.item = item
         #: The function has returned, so only commit hooks can still enqueue.
         self.has_run = False
+        #: The push of each task that `records` has taken, with a hook in each block that was open.
+        self.enqueued: list[tuple[Callable[[], object], list[_Hook]]] = []
         self._block = ExitStack()
         self._earlier_hooks = len(connection.run_on_commit)
 
@@ -96,11 +116,15 @@ class _Django(Database):
             return Answer(cursor.rowcount, cursor.fetchall() if cursor.description else [])
 
     async def flush(self) -> None:
-        self.has_run = True
         self.connection.validate_no_broken_transaction()
-        for _, hook, _ in self.connection.run_on_commit[self._earlier_hooks :]:
-            if self.item and isinstance(hook, _Enqueued):
-                self.item.push(hook.queue, hook.body, **hook.options)
+        for entry in self.connection.run_on_commit[self._earlier_hooks :]:
+            if self.item and _only_enqueues(entry[1]):
+                self.connection.run_on_commit.remove(entry)
+                entry[1]()
+        self.has_run = True
+        for push, hooks in self.enqueued:
+            if not any(hook.is_dropped() for hook in hooks):
+                push()
 
     async def _driver(self) -> Any:
         return self.connection.connection
