@@ -20,8 +20,8 @@ class Dialect:
 
 POSTGRESQL = Dialect(
     "CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000 AS BIGINT)",
-    # The condition is true. It makes the commit synchronous, and lets its warnings reach the client.
-    "SELECT {} WHERE set_config('client_min_messages', 'warning', true) = 'warning'"
+    # The condition is true. It lets warnings reach the client, marks the transaction, and makes its commit synchronous.
+    "SELECT {} WHERE set_config('client_min_messages', 'warning', true) <> '' AND set_config('ftq.once', 'on', true) <> ''"
     " AND CASE current_setting('synchronous_commit')"
     " WHEN 'off' THEN set_config('synchronous_commit', 'on', true) = 'on' ELSE TRUE END"
     # Without a lock timeout, a wait would notice no interrupt. The odd value marks ours, which the function must not inherit.

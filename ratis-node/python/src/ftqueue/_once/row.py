@@ -11,9 +11,10 @@ CHECKS_PER_KEEP = 24
 _MOST_JOBS = 100
 _BY_KEY = "WHERE job_key = ? AND name = ?"
 #: At SERIALIZABLE an UPDATE would lock the index page on which other jobs insert, and make them fail.
+#: This does nothing unless the transaction has the mark of our INSERT, so it never adds a row.
 _STORE_BY_UPSERT = (
-    "INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) VALUES (?, ?, '', 0, 0) ON CONFLICT (job_key, name)"
-    " DO UPDATE SET outcome = ? WHERE ftq_once.outcome IS NULL RETURNING outcome IS NOT NULL"
+    "INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) SELECT ?, ?, '', 0, 0"
+    " WHERE current_setting('ftq.once', true) = 'on' ON CONFLICT (job_key, name) DO UPDATE SET outcome = ?"
 )
 
 
@@ -51,12 +52,13 @@ class Row:
 
     async def store(self, outcome: bytes) -> bool:
         """Returns False if the transaction that inserted the row has failed or rolled back."""
-        if self._database.dialect is not POSTGRESQL:
-            mark, value = ("UNHEX(?)", outcome.hex()) if self._database.dialect is MYSQL else ("?", outcome)
-            sql = f"UPDATE ftq_once SET outcome = {mark} {_BY_KEY} AND outcome IS NULL"
-            return (await self._database.execute(sql, value, *self._key)).changed == 1
+        execute, dialect = self._database.execute, self._database.dialect
+        mark, value = ("UNHEX(?)", outcome.hex()) if dialect is MYSQL else ("?", outcome)
+        sql = f"UPDATE ftq_once SET outcome = {mark} {_BY_KEY} AND outcome IS NULL"
         try:
-            return any(row[0] for row in (await self._database.execute(_STORE_BY_UPSERT, *self._key, outcome)).rows)
+            if dialect is POSTGRESQL and (await execute(_STORE_BY_UPSERT, *self._key, outcome)).changed == 1:
+                return True
+            return (await execute(sql, value, *self._key)).changed == 1
         except Exception as error:
             if dialects.is_aborted(error):
                 return False
