@@ -1,0 +1,106 @@
+package org.ftqueue.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.ftqueue.api.Item;
+import org.ftqueue.it.once.BookingRun;
+import org.ftqueue.it.once.BookingShop;
+import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.process.FileTree;
+import org.ftqueue.it.process.Python;
+import org.ftqueue.it.process.SharedCluster;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The shop of {@code conf/django} books each job once through all faults, and a copy without once does not. */
+@Tag("full")
+class DjangoBookingIT {
+    private static final String ONCE = "from ftqueue.django import once";
+    private static final String ONLY_A_TRANSACTION =
+            "from django.db.transaction import atomic\ndef once(name, function): atomic(function)()";
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    @BeforeAll
+    static void stopIdleNodes() {
+        SharedCluster.discard();
+    }
+
+    @Test
+    void theBalanceIsExactOnPostgres() throws Exception {
+        BookingRun.assertExact(copyWith(ONCE), true, directory);
+    }
+
+    @Test
+    void theBalanceIsExactOnMariaDb() throws Exception {
+        BookingRun.assertExact(copyWith(ONCE), false, directory);
+    }
+
+    @Test
+    void theBalanceIsWrongWithoutOnce() throws Exception {
+        BookingRun.assertWrong(copyWith(ONLY_A_TRANSACTION), true, directory);
+    }
+
+    private Shop copyWith(String once) throws IOException {
+        Path project = directory.resolve("shop");
+        FileTree.copy(Distribution.ofSystemProperty().home().resolve("conf/django"), project);
+        Path tasks = project.resolve("shop/tasks.py");
+        assertThat(Files.readString(tasks)).containsOnlyOnce(ONCE);
+        Files.writeString(tasks, Files.readString(tasks).replace(ONCE, once));
+        return new Shop(project);
+    }
+
+    private record Shop(Path project) implements BookingShop {
+        @Override
+        public String queue() {
+            return "default";
+        }
+
+        @Override
+        public byte[] job(long number, long cents) {
+            return Item.of("{\"task\": \"shop.tasks.credit\", \"args\": [" + cents + "]}");
+        }
+
+        @Override
+        public String table() {
+            return "shop_account";
+        }
+
+        @Override
+        public void prepare(Database database) throws IOException, InterruptedException {
+            Process migrate =
+                    manage(database, "migrate").redirectErrorStream(true).start();
+            String printed = new String(migrate.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(migrate.waitFor()).as(printed).isZero();
+        }
+
+        @Override
+        public ProcessBuilder worker(Database database) {
+            return manage(database, "ftqueue_worker", "--parallel", "4", "--lease", "5s");
+        }
+
+        private ProcessBuilder manage(Database database, String... words) {
+            ProcessBuilder command = new ProcessBuilder(System.getProperty("ftq.django", "python3"), "-B", "manage.py");
+            command.command().addAll(List.of(words));
+            String server = "@127.0.0.1:" + database.port();
+            command.environment()
+                    .put(
+                            "FTQ_DATABASE_URL",
+                            database.postgres()
+                                    ? "postgresql://postgres" + server + "/postgres"
+                                    : "mysql://root" + server + "/shop");
+            command.environment()
+                    .put("PYTHONPATH", Python.project().resolve("src").toString());
+            return command.directory(project.toFile());
+        }
+    }
+}
