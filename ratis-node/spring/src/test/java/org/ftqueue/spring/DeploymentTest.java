@@ -205,6 +205,25 @@ class DeploymentTest {
     }
 
     @Test
+    void aJobThatFailsInItsLastDeliveryIsOneErrorWithItsMethod() {
+        application
+                .withBean(FtqQueue.class, () -> FtqQueue.named("mail").maxDeliveries(1))
+                .run(context -> {
+                    context.getBean(Mailer.class).also = item -> {
+                        throw new IllegalStateException();
+                    };
+                    try (LogLines log = new LogLines()) {
+                        run(context, "{}");
+                        assertThat(log.lines())
+                                .singleElement()
+                                .asString()
+                                .startsWith("ERROR")
+                                .contains("Mailer", "dead letter");
+                    }
+                });
+    }
+
+    @Test
     void anUncountedReturnIsLoggedAsSuchAndCounted() {
         MeterRegistry meters = new SimpleMeterRegistry();
         application
