@@ -109,10 +109,12 @@ def main(port, repetitions, count, warm_up):
 def report(rounds):
     best = max(WORKERS.keys() - of_ftqueue.keys(), key=lambda queue: statistics.median(each[queue] for each in rounds))
     print(f"\nPython {sys.version.split()[0]}, Celery {celery.__version__}\n")
-    print("| worker | tasks a second | ratio to the faster Celery |\n|---|---:|---:|")
+    print("| worker | tasks a second | ratio to Celery's 8 processes | ratio to the faster Celery |\n|---|---:|---:|---:|")
     for queue, (name, _) in WORKERS.items():
-        ratios = "" if queue == best else spread([each[queue] / each[best] for each in rounds], ".2f")
-        print(f"| {name} | {spread([each[queue] for each in rounds], ',.0f')} | {ratios} |", flush=True)
+        cells = [name, spread([each[queue] for each in rounds], ",.0f")]
+        for other in ("celery-processes", best):
+            cells.append("" if queue == other else spread([each[queue] / each[other] for each in rounds], ".2f"))
+        print(f"| {' | '.join(cells)} |", flush=True)
 
 
 if __name__ == "__main__":
