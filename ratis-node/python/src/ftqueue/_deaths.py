@@ -41,7 +41,7 @@ def report_here(reporter: Reporter, item: WorkItem, line: str, raised: BaseExcep
 
 async def report(reporter: Reporter, item: WorkItem, line: str, raised: BaseException) -> None:
     """Reports in the job's process, or else on a new thread, since the engine's thread must go on extending leases."""
-    if item._run.report and await item._run.report(line):
+    if item._run.holder and await item._run.holder.report(line):
         return
     loop = asyncio.get_running_loop()
     done: asyncio.Future[None] = loop.create_future()

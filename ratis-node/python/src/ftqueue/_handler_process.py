@@ -18,7 +18,6 @@ from ._run import CANCELLABLE
 from ._work_item import WorkItem
 from ._work_options import WorkOptions
 from .errors import WorkerFaultError
-from .items import Lease
 
 
 def flush_output() -> None:
@@ -53,7 +52,7 @@ class HandlerProcess:
         self._worker, self._cancellations = (BlockingPipe(socket.socket(fileno=each)) for each in pipes)
         self._canceller: threading.Thread | None = None
         self._item: WorkItem | None = None
-        self._unsettled: dict[Lease, WorkItem] = {}
+        self._failed: WorkItem | None = None
         # A fork that returns from the handler must not answer too.
         os.register_at_fork(after_in_child=self._worker.socket.close)
 
@@ -65,10 +64,8 @@ class HandlerProcess:
                 for message in iter(self._worker.receive, EXIT):
                     if isinstance(message, WorkItem):
                         self._worker.send(self._handle(message))
-                    elif isinstance(message, Report):
-                        self._report(self._unsettled[message.lease], message.line)
-                    else:
-                        self._unsettled.pop(message.lease)._run.settled(message.acknowledged)
+                    elif isinstance(message, Report) and self._failed:
+                        self._report(self._failed, message.line)
             _flush_reports()
 
     def _start(self, hooks: ExitStack) -> str:
@@ -83,7 +80,7 @@ class HandlerProcess:
         return ""
 
     def _handle(self, item: WorkItem) -> Answer:
-        self._item, run = item, item._run
+        self._item, self._failed, run = item, None, item._run
         results = item._results = Results()
         run.tell, run.cluster = self._tell, self._options.cluster
         raised = call(self._options.handler, item)
@@ -91,10 +88,9 @@ class HandlerProcess:
         flush_output()
         # A fork lacks the threads of the program's log. A fault of the worker is settled only after other jobs have run.
         reports = bool(run.failure and self._options.application.launch) and not isinstance(raised, WorkerFaultError | None)
-        if waits := reports or bool(run.on_settled):
-            self._unsettled[item.lease] = item
+        self._failed = item if reports else None
         failure, steps = (None, list(results)) if raised is None else (portable(raised), [])
-        return Answer(failure, steps, results.value, results.returned_text, run.exited, run.task_failed, waits, reports)
+        return Answer(failure, steps, results.value, results.returned_text, run.exited, run.task_failed, reports)
 
     def _report(self, item: WorkItem, line: str) -> None:
         _deaths.report_here(self._options.application.report_death, item, line, DescribedError(line))

@@ -7,7 +7,6 @@
                       <-   Answer
     Report            ->   only if the answer `holds_failure`
                       <-   REPORTED
-    Settled           ->   only if the answer `awaits_settlement`; later items can come first
     EXIT              ->
 
 A second pipe carries the leases of jobs to cancel, since the process does not read the first while a job runs.
@@ -22,7 +21,6 @@ from typing import Any, NamedTuple
 
 from ._wire import sized
 from .commands import Command
-from .items import Lease
 
 EXIT, REPORTED = "exit", "reported"
 _READ_BYTES = 1 << 16
@@ -43,20 +41,13 @@ class Answer(NamedTuple):
     returned_text: bool
     exited: bool
     task_failed: bool
-    awaits_settlement: bool
     holds_failure: bool
 
 
 class Report(NamedTuple):
-    """The job is dead, and its process logs this line."""
+    """The last job is dead, and its process logs this line."""
 
-    lease: Lease
     line: str
-
-
-class Settled(NamedTuple):
-    lease: Lease
-    acknowledged: bool
 
 
 def _encode(message: object) -> bytes:

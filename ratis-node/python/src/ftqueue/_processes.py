@@ -24,7 +24,7 @@ from . import _green
 from ._deaths import REPORT_SECONDS
 from ._engine import Engine, complete
 from ._failures import DescribedError
-from ._pipes import EXIT, REPORTED, Answer, BlockingPipe, LoopPipe, Report, Settled, Started
+from ._pipes import EXIT, REPORTED, Answer, BlockingPipe, LoopPipe, Report, Started
 from ._run import CANCELLABLE, Limits
 from ._supervisor import Supervisor, kill
 from .errors import WorkerFaultError
@@ -49,7 +49,7 @@ class _State(Enum):
     STARTING = auto()
     IDLE = auto()
     RUNNING = auto()
-    #: Its last job has ended, and it waits for the settlement: to report that job's death, or to exit.
+    #: Its last job has failed, and it waits to hear whether it must report that job's death.
     SETTLING = auto()
     ENDING = auto()
 
@@ -63,7 +63,7 @@ class _Process:
         self.job: _Job | None = None
         #: Why it could not start.
         self.failure = ""
-        self._pid = self._unsettled = 0
+        self._pid = 0
         self._cancellable = False
         self._reported: asyncio.Future[bool] | None = None
         self._killer: asyncio.TimerHandle | None = None
@@ -142,39 +142,29 @@ class _Process:
         item._results.extend(answer.steps)
         item._results.value, item._results.returned_text = answer.value, answer.returned_text
         item._run.exited, item._run.task_failed = answer.exited, answer.task_failed
-        if answer.awaits_settlement:
-            self._unsettled += 1
-            item._run.on_settled.append(partial(self._settled, item))
-        if answer.holds_failure:
-            self._reported = self._loop.create_future()
-            item._run.report = partial(self._report, item, self._reported)
-            item._run.on_settled.insert(0, self._release)
-        self._go_on()
+        if answer.holds_failure and self.state is _State.RUNNING:
+            self.state, item._run.holder = _State.SETTLING, self
+        else:
+            self._go_on()
         job.ended(answer.raised)
 
-    def _report(self, item: WorkItem, reported: "asyncio.Future[bool]", line: str) -> "asyncio.Future[bool]":
-        self._pipe.send(Report(item.lease, line))
+    async def report(self, line: str) -> bool:
+        if self.state is not _State.SETTLING:
+            return False
+        self._reported = self._loop.create_future()
+        self._pipe.send(Report(line))
         self._kill_after(REPORT_SECONDS)
-        return reported
+        return await self._reported
 
-    def _release(self, acknowledged: bool) -> None:
-        self._reported = None
-
-    def _settled(self, item: WorkItem, acknowledged: bool) -> None:
-        self._unsettled -= 1
-        self._pipe.send(Settled(item.lease, acknowledged))
-        if self.state is _State.SETTLING:
-            self._go_on()
-            self._changed()
+    def release(self) -> None:
+        self._go_on()
+        self._changed()
 
     def _go_on(self) -> None:
         """Chooses the state of a process that has no job."""
         if self.state is _State.ENDING:
             return
-        spent = self.failure or self.jobs >= self._options.jobs_per_process
-        if self._reported or (spent and self._unsettled):
-            self.state = _State.SETTLING
-        elif spent:
+        if self.failure or self.jobs >= self._options.jobs_per_process:
             self._retire()
         else:
             self.state = _State.IDLE

@@ -1,6 +1,5 @@
 """What a handler and its worker tell each other about one run of a job, apart from its results."""
 
-import logging
 import time
 from collections.abc import Awaitable, Callable
 from concurrent.futures import Future
@@ -17,8 +16,6 @@ T = TypeVar("T")
 ROLLED_BACK = "_ftqueue_rolled_back"
 #: Tells the worker that the job of a handler process is a coroutine, so that it need not be killed.
 CANCELLABLE = "cancellable"
-
-log = logging.getLogger("ftqueue")
 
 
 def note_rollback(raised: BaseException | None) -> None:
@@ -76,6 +73,15 @@ class Cluster(Protocol):
     def _execute(self, command: Command[T]) -> T: ...
 
 
+class FailureHolder(Protocol):
+    """A handler process that keeps the exception of its last job, and runs no other until it is released."""
+
+    def report(self, line: str) -> Awaitable[bool]:
+        """Has it log the death of that job. The answer says whether it did."""
+
+    def release(self) -> None: ...
+
+
 class Run:
     """A handler process and its worker each have one for a job. On threads and tasks, both share it."""
 
@@ -94,12 +100,8 @@ class Run:
     cancel: Callable[[], object] | None = None
     #: In a handler process: sends a message to the worker.
     tell: Callable[[object], None] | None = None
-    #: In the worker: has the process that holds `failure` log this line. The answer says whether it did.
-    report: Callable[[str], Awaitable[bool]] | None = None
-
-    def __init__(self) -> None:
-        #: Each is told whether the job was acknowledged, in the process that added it. They must not block.
-        self.on_settled: list[Callable[[bool], object]] = []
+    #: In the worker: the handler process that has `failure`.
+    holder: FailureHolder | None = None
 
     def __reduce__(self) -> tuple[Any, ...]:
         return Run, ()
@@ -115,11 +117,8 @@ class Run:
     def restart_timeout(self, seconds: float) -> None:
         self.deadline = time.monotonic() + seconds
 
-    def settled(self, acknowledged: bool) -> None:
-        """Calls and forgets `on_settled`."""
-        self.failure = self.report = None
-        while self.on_settled:
-            try:
-                self.on_settled.pop(0)(acknowledged)
-            except Exception:
-                log.exception("a callback raised after the settlement of an item")
+    def settled(self) -> None:
+        """Drops the failure, whose frames refer to the item."""
+        if self.holder:
+            self.holder.release()
+        self.failure = self.holder = None

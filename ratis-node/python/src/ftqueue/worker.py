@@ -412,7 +412,6 @@ class Worker:
             for held, kept in zip(done, replies, strict=True):
                 self._excuses.succeeded(held.item, held.take)
                 self._note_result(held.item, kept)
-                held.item._run.settled(True)
                 del self._held[held]
             self._note_change()
 
@@ -424,7 +423,7 @@ class Worker:
             if held.overdue and isinstance(error, RejectedError) and error.reason is Reason.LEASE_LOST:
                 await self._report_if_expired(held, raised or DescribedError("its handler returned after the lease had expired"))
         finally:
-            held.item._run.settled(False)
+            held.item._run.settled()
             del self._held[held]
             self._note_change()
 
@@ -454,7 +453,6 @@ class Worker:
                 await self._postpone_or_count(held, error)
         else:
             self._excuses.succeeded(item, held.take)
-            item._run.settled(True)
             self._worked()
 
     async def _acknowledge(self, item: WorkItem, done: Command[Any]) -> None:

@@ -24,8 +24,7 @@ class PythonTasksIT {
         SharedCluster.destroyQueues();
         shell = new ShellSession(directory, SharedCluster.take().addresses());
         shell.set("PYTHONPATH", Python.project().resolve("src") + ":" + Python.project());
-        // Dozens of workers start, and the source tree gets no bytecode.
-        shell.set("PYTHONPYCACHEPREFIX", directory.resolve("bytecode").toString());
+        shell.set("PYTHONDONTWRITEBYTECODE", "1");
     }
 
     @AfterEach
@@ -35,6 +34,9 @@ class PythonTasksIT {
 
     @Test
     void theWorkerHasHooksLimitsAndPeriodicTasks() throws Exception {
+        // Dozens of workers start, so they share bytecode outside the source tree.
+        shell.set("PYTHONDONTWRITEBYTECODE", "");
+        shell.set("PYTHONPYCACHEPREFIX", directory.resolve("bytecode").toString());
         assertPasses("ftq.python", "test_worker");
         assertPasses("ftq.python", "test_periodic");
     }
