@@ -87,6 +87,8 @@ class _Step:
 
     async def run(self, start: Callable[[], Awaitable[object]]) -> bool:
         """Returns whether the work has returned."""
+        # The loop refers to its tasks only weakly. The waiting thread has this step.
+        self._task = asyncio.current_task()
         try:
             value = await start()
         except BaseException as raised:
@@ -120,7 +122,7 @@ class Entered:
         self._left = asyncio.Event()
 
     def __enter__(self) -> None:
-        self._task = asyncio.run_coroutine_threadsafe(self._hold(), shared())
+        asyncio.run_coroutine_threadsafe(self._hold(), shared())
         self._entry.wait()
 
     def __exit__(self, *error: Any) -> bool:

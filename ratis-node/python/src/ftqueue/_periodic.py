@@ -6,6 +6,7 @@ of its attributes. `declared` has the digest of the definition, followed by thos
 
 - A new definition takes effect at once.
 - A replaced one returns only when its successor is no longer confirmed, as after a rollback.
+- One for another queue waits in the same way, since the name may belong to another application.
 - A schedule that is neither declared here nor confirmed elsewhere is removed.
 
 Workers count their own rounds, so neither a wrong clock nor an outage of the cluster ages a schedule.
@@ -21,6 +22,7 @@ from contextlib import contextmanager
 from typing import Any
 
 from . import commands
+from ._task_bodies import task_of
 from .client import Client
 from .commands import Command, Duration
 from .errors import FtqError, Reason, RejectedError
@@ -51,6 +53,10 @@ class Periodic:
             self.digest = hashlib.sha256(self.command({}, replace=False).encoded).hexdigest()[:10]
         except (TypeError, ValueError) as error:
             raise type(error)(f"periodic task {name!r}: {error}") from None
+
+    def is_like(self, stored: Schedule) -> bool:
+        """Tells whether a schedule pushes the same task to the same queue."""
+        return (stored.label, task_of(stored.item)) == (self.queue, task_of(self._body))
 
     def command(self, marks: dict[str, str], replace: bool) -> Command[bool]:
         attributes = self._attributes | marks
@@ -103,11 +109,17 @@ class Schedules:
             if confirmed := schedule.options.attributes.get(_CONFIRMED):
                 former, rounds = before.get(name, ("", 0))
                 self._seen[name] = confirmed, rounds + 1 if confirmed == former else 0
+        refusal: Exception | None = None
         for periodic in self._own:
-            self._update(periodic, stored.get(periodic.name), first=periodic.name not in before)
+            try:
+                self._update(periodic, stored.get(periodic.name), first=periodic.name not in before)
+            except (ValueError, RejectedError) as error:  # The others must still be confirmed.
+                refusal = refusal or error
+        if refusal:
+            raise refusal
         for name, (_, rounds) in self._seen.items():
-            if rounds >= ABANDONED_AFTER_ROUNDS and name not in self._declared and stored[name].label in self._queues:
-                self._change(name, commands.remove_schedule(name))
+            abandoned = rounds >= ABANDONED_AFTER_ROUNDS and name not in self._declared and stored[name].label in self._queues
+            if abandoned and self._change(name, commands.remove_schedule(name)):
                 log.info("the periodic task %s is removed, since no worker declares it any more", name)
 
     def _update(self, periodic: Periodic, stored: Schedule | None, first: bool) -> None:
@@ -116,19 +128,33 @@ class Schedules:
         current, (_, rounds) = digests[:1] == [own], self._seen.get(name, ("", ABANDONED_AFTER_ROUNDS))
         if current and not rounds and not first:
             return
-        if own in digests[1:] and rounds < ABANDONED_AFTER_ROUNDS and not self._overrule:
-            if name not in self._told:
-                self._told.add(name)
-                line = "the periodic task %s keeps the definition of another version, until %g s after its last worker has ended"
-                log.warning(line, name, ABANDONED_AFTER_ROUNDS * _ROUND_SECONDS)
+        if stored and not digests and not periodic.is_like(stored):
+            raise _name_in_use(name)
+        contested = rounds < ABANDONED_AFTER_ROUNDS and not self._overrule
+        if stored and contested and (own in digests[1:] or stored.label != periodic.queue):
+            self._tell_wait(periodic, stored)
             return
         marks = {_DECLARED: " ".join(list(dict.fromkeys([own, *digests]))[:_MOST_DIGESTS]), _CONFIRMED: os.urandom(5).hex()}
-        self._change(name, periodic.command(marks, replace=stored is not None))
+        if not self._change(name, periodic.command(marks, replace=stored is not None)):
+            return
+        self._told.discard(name)
         self._seen[name] = marks[_CONFIRMED], 0
         if not current:
             log.info("the periodic task %s is %s", name, "changed" if stored else "added")
 
-    def _change(self, name: str, command: Command[object]) -> None:
+    def _tell_wait(self, periodic: Periodic, stored: Schedule) -> None:
+        if (name := periodic.name) in self._told:
+            return
+        self._told.add(name)
+        until = f"until {ABANDONED_AFTER_ROUNDS * _ROUND_SECONDS:g} s after its last worker has ended"
+        if stored.label == periodic.queue:
+            log.warning("the periodic task %s keeps the definition of another version, %s", name, until)
+        else:
+            remedy = "if that is another application, give this one another name"
+            log.error("the periodic task %s stays in queue %r, %s; %s", name, stored.label, until, remedy)
+
+    def _change(self, name: str, command: Command[object]) -> bool:
+        """Returns False if it is left to the next round."""
         try:
             self._client._execute(command)
         except RejectedError as error:
@@ -137,5 +163,14 @@ class Schedules:
             if error.reason is Reason.NO_SPACE:
                 # Only workers can end that state, so they must start.
                 log.warning("the periodic task %s cannot be updated: %s; the worker tries again", name, error)
-            elif error.reason not in (Reason.SCHEDULE_EXISTS, Reason.NO_SUCH_SCHEDULE):  # Another worker was faster.
+            elif error.reason not in (Reason.SCHEDULE_EXISTS, Reason.NO_SUCH_SCHEDULE):
                 raise
+            elif error.reason is Reason.SCHEDULE_EXISTS and all(each.name != name for each in self._client.schedules()):
+                # No other worker was faster: the schedule is one of a queue that this worker may not read.
+                raise _name_in_use(name) from None
+            return False
+        return True
+
+
+def _name_in_use(name: str) -> ValueError:
+    return ValueError(f"periodic task {name!r}: a schedule for another job has this name; choose another, or remove that one")

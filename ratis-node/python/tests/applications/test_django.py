@@ -10,6 +10,7 @@ from importlib import import_module
 import django
 
 from ftqueue import ResultNotKeptError, Tasks
+from ftqueue.django import _values
 from tests.applications.project import WithProject
 
 SHOP = "tests.applications.django_shop.tasks"
@@ -63,6 +64,17 @@ class DjangoTest(WithProject):
         self.client.ack(self.client.take(self.queue)[0], result='{"a": 1}')
         read = shop.echo.get_result(id)
         self.assertEqual((read.return_value, read.enqueued_at, read.started_at), ({"a": 1}, self.status(id).pushed_at, None))
+
+    def test_the_stored_forms_are_those_of_0_6_0(self):
+        result = self.enqueue(shop.echo, {7: math.inf})
+        exact, at = '{"dict": [[7, {"float": "inf"}]]}', result.enqueued_at.isoformat()
+        more = f'"enqueued_at": "{at}", "exact": [[{exact}], {{"dict": []}}]'
+        self.assertEqual(
+            self.status(result.id).text, f'{{"task": "{SHOP}.echo", "args": [{{"7": "Infinity"}}], "kwargs": {{}}, {more}}}'
+        )
+        stored, meant = b'{"ftqueue.exact": %s}\t\t ' % exact.encode(), ({7: math.inf}, timedelta(milliseconds=6))
+        self.assertEqual((_values.encode_result("echo", *meant), _values.decode_result(stored)), (stored, meant))
+        self.assertEqual(_values.decode_result(b'{"ftqueue.dropped": "why"}'), (_values.Dropped("why"), None))
 
     def test_tasks_without_django_also_leave_annotations_and_decorators_alone(self):
         for each in (shop.echo, shop.decorated):

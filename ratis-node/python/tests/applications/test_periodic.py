@@ -1,6 +1,9 @@
 """Workers of two versions agree on the schedules. The tests run their rounds."""
 
+import time
+
 from ftqueue._periodic import ABANDONED_AFTER_ROUNDS, Periodic, Schedules
+from tests import eventually
 from tests.applications.project import WithProject
 
 
@@ -39,6 +42,41 @@ class PeriodicTest(WithProject):
         self.worker(last=1)
         self.assertEqual(self.rounds(Schedules(self.client, ["other"], [])), [{"manual": 5, "last": 1}])
         self.assertEqual(self.rounds(self.worker())[-1], {"manual": 5})
+
+    def test_confirmations_neither_move_nor_repeat_due_times_and_runs_do_not_pile_up(self):
+        declared = [Periodic(f"{self.queue}.{every}", self.queue, b"", "", "", every) for every in (1, 366 * 86_400)]
+        worker, due = Schedules(self.client, [self.queue], declared), []
+        worker.declare()
+        rare = self.schedules()[1]
+
+        def after_a_round():
+            worker.run_round()
+            time.sleep(0.1)
+            return self.schedules()[0].last_due
+
+        for _ in range(2):
+            eventually(lambda: after_a_round() and self.client.size(self.queue))
+            pushed = after_a_round()
+            eventually(lambda pushed=pushed: after_a_round() > pushed)
+            (waiting,) = self.client.take(self.queue, 10, lease=1000)
+            due.append(waiting.attributes["scheduled_for"])
+        self.assertLess(*due)
+        self.assertEqual(self.schedules()[1].next_times, rare.next_times)
+
+    def test_the_schedule_of_another_application_or_an_operator_is_not_taken_over(self):
+        name, other = f"{self.queue}.cleanup", f"{self.queue}-other"
+        self.client.create(other)
+        self.client.add_schedule(name, other, "", cron="0 5 1 1 *")
+        self.assertRaisesRegex(ValueError, "another job has this name", self.worker, cleanup=1)
+        theirs = Schedules(self.client, [other], [Periodic(name, other, b"", "0 5 1 1 *", "", 0)])
+        theirs.declare()
+        with self.assertLogs("ftqueue", "ERROR"):
+            ours = self.worker(cleanup=1)
+        self.assertEqual(self.rounds(theirs, ours), [{}])
+        self.assertEqual(self.rounds(ours), [{}, {"cleanup": 1}])
+
+    def test_the_digest_of_a_definition_is_that_of_0_6_0(self):
+        self.assertEqual(Periodic("report", "q", b"{}", "0 3 * * *", "", 0).digest, "f6cc879a2f")
 
     def test_a_schedule_that_the_cluster_has_lost_comes_back(self):
         worker = self.worker(report=1)
