@@ -1,5 +1,6 @@
 """Turns what a handler raised into text, for the item's record and for the log."""
 
+import builtins
 import traceback
 from contextlib import suppress
 from types import FrameType
@@ -18,22 +19,22 @@ class DescribedError(Exception):
     after: float | None = None
 
 
-class _DescribedImportError(DescribedError, ImportError):
-    pass
+class _ExcusableError(DescribedError, ImportError):
+    """Like a missing module, it counts once other jobs succeed, and does not end the worker."""
 
 
 class _DescribedPermanentError(DescribedError, PermanentFailureError):
     pass
 
 
-def portable(raised: BaseException) -> BaseException:
-    """Returns an exception that can be pickled, and that means the same to a worker."""
+def portable(raised: BaseException, excusable: bool = False) -> BaseException:
+    """Returns an exception that can be pickled, and that means the same to a worker unless it is made `excusable`."""
     if isinstance(raised, PermanentFailureError):
         error: DescribedError = _DescribedPermanentError(describe(raised))
     elif isinstance(raised, WorkerFaultError):
         return WorkerFaultError(describe(raised))
     else:
-        error = (_DescribedImportError if isinstance(raised, ImportError) else DescribedError)(describe(raised))
+        error = (_ExcusableError if excusable or isinstance(raised, ImportError) else DescribedError)(describe(raised))
     error.stack, error.frames, error.after = stack_of(raised), _frames_of(raised), retry_delay(raised)
     return error
 
@@ -81,11 +82,24 @@ def _frames_of(raised: BaseException | None) -> tuple[str, ...]:
     return tuple(reversed(frames[-_MOST_FRAMES:]))
 
 
+def _leaves(raised: BaseException) -> list[BaseException]:
+    """Returns the members of an exception group, which Python 3.10 lacks; or else the exception itself."""
+    members = getattr(raised, "exceptions", ()) if isinstance(raised, getattr(builtins, "BaseExceptionGroup", ())) else ()
+    return [leaf for each in members for leaf in _leaves(each)] or [raised]
+
+
+def verdict_in(raised: BaseException) -> BaseException | None:
+    """Returns the member of an exception group, such as that of a TaskGroup, that tells the worker what to do; or None."""
+    members = [each for each in _leaves(raised) if each is not raised]
+    return next((each for kind in (PermanentFailureError, RetryLaterError) for each in members if isinstance(each, kind)), None)
+
+
 def _with_causes(cause: BaseException | None) -> list[BaseException]:
     chain: list[BaseException] = []
     while cause is not None and len(chain) < 8:
         chain.append(cause)
-        cause = cause.__cause__ or (None if cause.__suppress_context__ else cause.__context__)
+        first = _leaves(cause)[0]
+        cause = first if first is not cause else cause.__cause__ or (None if cause.__suppress_context__ else cause.__context__)
     return chain
 
 

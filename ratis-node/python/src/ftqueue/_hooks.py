@@ -9,7 +9,7 @@ from typing import Any
 
 from . import _event_loop, _task_bodies
 from ._exits import ExitIsSuccess
-from ._failures import describe
+from ._failures import describe, verdict_in
 from ._run import Limits
 from ._task_bodies import Call
 from ._work_item import WorkItem
@@ -78,6 +78,8 @@ class Hooks:
                     context = copy_context()
         except BaseException as error:
             item._run.failure = error, context or copy_context()
+            if verdict := verdict_in(error):
+                raise verdict from verdict.__cause__
             raise
         return value
 

@@ -79,7 +79,7 @@ class Schedules:
         for queue in {each.queue for each in self._own}:
             # This names a missing right `read`, without which the listing would only be empty.
             self._client.details(queue)
-        if self._own:
+        if self._own or self._overrule:
             self.run_round()
         self._overrule = False
 
@@ -118,8 +118,8 @@ class Schedules:
         if refusal:
             raise refusal
         for name, (_, rounds) in self._seen.items():
-            abandoned = rounds >= ABANDONED_AFTER_ROUNDS and name not in self._declared and stored[name].label in self._queues
-            if abandoned and self._change(name, commands.remove_schedule(name)):
+            abandoned = (rounds >= ABANDONED_AFTER_ROUNDS or self._overrule) and name not in self._declared
+            if abandoned and stored[name].label in self._queues and self._change(name, commands.remove_schedule(name)):
                 log.info("the periodic task %s is removed, since no worker declares it any more", name)
 
     def _update(self, periodic: Periodic, stored: Schedule | None, first: bool) -> None:
@@ -146,7 +146,7 @@ class Schedules:
         if (name := periodic.name) in self._told:
             return
         self._told.add(name)
-        until = f"until {ABANDONED_AFTER_ROUNDS * _ROUND_SECONDS:g} s after its last worker has ended"
+        until = f"until this worker has seen it unconfirmed for {ABANDONED_AFTER_ROUNDS * _ROUND_SECONDS:g} s"
         if stored.label == periodic.queue:
             log.warning("the periodic task %s keeps the definition of another version, %s", name, until)
         else:

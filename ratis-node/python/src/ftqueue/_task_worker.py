@@ -1,5 +1,6 @@
 """The worker of `Tasks` and of the Django backend: `Client.work` with queues, schedules, hooks and a context for each job."""
 
+import asyncio
 import logging
 import os
 import socket
@@ -14,6 +15,7 @@ from typing import Any, NamedTuple
 
 from . import _deaths
 from ._engine import own_engines
+from ._failures import portable
 from ._handler_process import HandlerProcess
 from ._hooks import Hooks
 from ._periodic import Periodic, Schedules
@@ -67,7 +69,14 @@ class TaskWorker:
     def _handle(self, new_context: Callable[[], Context], item: WorkItem) -> None:
         context = new_context()
         context.run(handled.set, item)
-        context.run(self.handler, item)
+        try:
+            context.run(self.handler, item)
+        except BaseException as error:
+            item._run.failure = item._run.failure or (error, context)
+            if item._interrupted or not isinstance(error, (SystemExit, asyncio.CancelledError)):
+                raise
+            # One task with such a bug must not end the worker of all others.
+            raise portable(error, excusable=True) from None
 
     def _check_limits(self, options: WorkOptions) -> None:
         """Warns of limits that cannot take effect."""

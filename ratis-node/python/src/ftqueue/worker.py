@@ -514,8 +514,8 @@ class Worker:
 
     async def _count(self, held: _Held, raised: BaseException, shortest: float = 0) -> None:
         item, reason = held.item, self._reason(held, raised)
-        log.warning("item %s failed in delivery %d: %s", _name(item), item.deliveries, f"{reason}\n{stack_of(raised)}".rstrip())
-        settle = partial(commands.reject, item)
+        told = f"{reason}\n{stack_of(raised)}".rstrip()
+        settle, dead = partial(commands.reject, item), False
         if not isinstance(raised, PermanentFailureError):
             if used_up := item._run.limits.used_up(item.deliveries):
                 reason = f"{used_up}; caused by {reason}"
@@ -523,7 +523,12 @@ class Worker:
                 chosen = retry_delay(raised)
                 delay = self._options.delay_after(item.deliveries, item._run.limits.backoff) if chosen is None else chosen
                 settle = partial(commands.release, item, delay=max(delay, shortest))
-        if await self._give_back(item, settle, with_frames(reason, raised)):
+        try:
+            dead = await self._give_back(item, settle, with_frames(reason, raised))
+        finally:
+            if not dead:
+                log.warning("item %s failed in delivery %d: %s", _name(item), item.deliveries, told)
+        if dead:
             await self._report_death(held, raised)
 
     async def _report_death(self, held: _Held, raised: BaseException) -> None:

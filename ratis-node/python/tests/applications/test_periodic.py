@@ -52,12 +52,12 @@ class PeriodicTest(WithProject):
         def after_a_round():
             worker.run_round()
             time.sleep(0.1)
-            return self.schedules()[0].last_due
+            return self.schedules()[0].next_times[0]
 
         for _ in range(2):
             eventually(lambda: after_a_round() and self.client.size(self.queue))
             pushed = after_a_round()
-            eventually(lambda pushed=pushed: after_a_round() > pushed)
+            eventually(lambda pushed=pushed: (after_a_round() - pushed).total_seconds() >= 2)
             (waiting,) = self.client.take(self.queue, 10, lease=1000)
             due.append(waiting.attributes["scheduled_for"])
         self.assertLess(*due)
@@ -77,6 +77,11 @@ class PeriodicTest(WithProject):
 
     def test_the_digest_of_a_definition_is_that_of_0_6_0(self):
         self.assertEqual(Periodic("report", "q", b"{}", "0 3 * * *", "", 0).digest, "f6cc879a2f")
+
+    def test_a_reloading_worker_removes_at_once(self):
+        self.worker(deleted=1)
+        Schedules(self.client, [self.queue], [], overrule=True).declare()
+        self.assertEqual(self.hours(), {})
 
     def test_a_schedule_that_the_cluster_has_lost_comes_back(self):
         worker = self.worker(report=1)

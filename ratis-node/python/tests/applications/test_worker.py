@@ -139,6 +139,30 @@ class WorkerTest(WithProject):
             self.assertIn(f"ftq queue set {self.queue} --max-deliveries 50", log)
             self.assertEqual("only sets item.interrupted" in log, not mode)
 
+    def test_exits_and_cancellations_do_not_end_the_worker_and_a_task_group_hides_nothing(self):
+        source = """
+            async def fail(kind):
+                raise {"exit": SystemExit(3), "cancel": asyncio.CancelledError(), "key": KeyError(7)}.get(kind, permanent)
+
+            @task(max_deliveries=1)
+            async def grouped(kind):
+                async with asyncio.TaskGroup() as group:
+                    group.create_task(fail(kind))
+
+            permanent = ftqueue.PermanentFailureError("never")
+            task(max_deliveries=1)(fail), task()(note)
+        """
+        for mode in self.in_modes("", "--processes 1"):
+            self.write("shop.py", START, source)
+            ids = [self.push("shop.fail", kind) for kind in ("exit", "cancel", "exit")]
+            ids += [self.push("shop.grouped", kind) for kind in ("key", "permanent")]
+            self.push("notes.note")
+            self.start(f"{self.command} {mode}")
+            ended = [self.client.status(self.queue, id, wait=LIMIT) for id in ids]
+            self.assertEqual({each.state for each in ended}, {"dead"}, self.log())
+            for item, reason in zip(ended, ("Exit: 3", "CancelledError", "Exit: 3", "KeyError: 7", "^never"), strict=True):
+                self.assertRegex(item.failure.reason, reason)
+
     def test_an_import_is_outside_the_timeout_and_a_coroutine_that_blocks_is_killed(self):
         self.write("shop.py", START, LIMITS, "time.sleep(1.2)")
         self.push("shop.patient", "a" * 1_000_000)
