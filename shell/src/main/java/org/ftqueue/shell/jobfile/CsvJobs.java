@@ -8,10 +8,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Makes a job of each row below the header of a CSV file. Used once. */
 final class CsvJobs {
-    private final JobFile file;
+    private static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum|summe|gesamt):?");
+
+/** Thousands in one country, and a fraction in another. */
+private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}(?![0-9.,])");
+
+private final JobFile file;
     private final FileText text;
 
     /** Of each column; empty for one without a name. */
@@ -22,6 +29,7 @@ final class CsvJobs {
 
     private long headerLine;
     private boolean hasTitle;
+private @Nullable CsvRow last;
 
     CsvJobs(JobFile file, FileText text) {
         this.file = file;
@@ -37,17 +45,27 @@ final class CsvJobs {
                 hasTitle = true;
             } else if (headerLine > 0) {
                 jobs.accept(job(row));
+last = row;
             } else {
                 readHeader(row);
-                if (hasTitle && file.headerLine().isEmpty()) {
-                    remarks.accept(file.source() + ": line " + headerLine
-                            + " is the header, and the text above it is skipped; --header-line names another line");
-                }
+                
             }
         });
         if (headerLine == 0 && hasTitle) {
             throw file.mistake(layout.headerLine(), "the file ends before its header");
-        }
+}
+remarkOnGuesses(remarks);
+}
+
+private void remarkOnGuesses(Consumer<String> remarks) {
+ if (file.headerLine().isEmpty() && hasTitle) {
+  remarks.accept(file.source() + ": line " + headerLine + " is the header, and the text above it is skipped; --header-line names another line");
+ } else if (file.headerLine().isEmpty() && file.rows() && names.size() == 1) {
+  remarks.accept(file.source() + " is read as CSV with the one column " + JobFile.quote(names.get(0)) + "; for lines without a header, use 'ftq queue push --file'");
+ }
+ if (last != null && TOTAL.matcher(CsvRow.trim(last.cells().get(0))).matches()) {
+  remarks.accept(file.source() + ", line " + last.line() + ": looks like a row of totals, but becomes an item too");
+ }
     }
 
     private void readHeader(CsvRow header) {
@@ -96,7 +114,9 @@ final class CsvJobs {
                 RecordField field = fields.get(column);
                 String cell = row.cells().get(column);
                 String value = field == RecordField.ITEM ? cell : CsvRow.trim(cell);
-                if (!value.isEmpty()) {
+                if ((field == RecordField.DELAY || field == RecordField.TTL) && AMBIGUOUS.matcher(value).lookingAt()) {
+ throw new IllegalArgumentException(JobFile.quote(value) + " may have thousands or a fraction; write it like 1500s or 1500ms");
+} else if (!value.isEmpty()) {
                     job.set(field, value);
                 }
             }

@@ -6,6 +6,7 @@ import java.nio.charset.Charset;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.render.Fitting;
 
@@ -25,6 +26,9 @@ public record JobFile(
         Optional<String> separator,
         Optional<Integer> headerLine) {
     private static final int QUOTED_CHARS = 60;
+
+/** Also below a comment, which is then refused rather than taken for a CSV header. */
+private static final Pattern OBJECT = Pattern.compile("((//|#|```).*+\\s++)?\\{");
 
     /**
      * Passes each job to {@code jobs}, in order, and holds one at a time. Blocks until the input ends.
@@ -48,7 +52,7 @@ public record JobFile(
         String name = source.toLowerCase(Locale.ROOT);
         return separator.isEmpty()
                 && headerLine.isEmpty()
-                && (head.startsWith("{")
+                && (OBJECT.matcher(head).lookingAt()
                         || (head.startsWith("[") && !name.endsWith(".csv"))
                         || name.endsWith(".jsonl")
                         || name.endsWith(".ndjson"));

@@ -189,7 +189,10 @@ final class Import {
         if (plan.key().isPresent()) {
             return PartialWork.repeatable(failure, "at least " + done);
         }
-        List<String> again = new ArrayList<>(List.of("queue", "import", "--skip", Long.toString(stored)));
+        if (shell.options().requestId().isPresent() && load.position() == 0 && failure.request().isEmpty() && !failure.isRejected(Reason.LIMIT_EXCEEDED)) {
+ return failure.at("at least " + done + "; the outcome of the request with this id is still unknown");
+}
+List<String> again = new ArrayList<>(List.of("queue", "import", "--skip", Long.toString(stored)));
         again.addAll(plan.reading().words());
         again.addAll(List.of("--", plan.queue().toString(), plan.file().toString()));
         return failure.at(new Failure.Step(
