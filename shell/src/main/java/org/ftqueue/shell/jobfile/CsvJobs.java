@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 final class CsvJobs {
     private static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum|summe|gesamt):?");
 
-/** Thousands in one country, and a fraction in another. */
-private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}(?![0-9.,])");
+    /** Thousands in one country, and a fraction in another. */
+    private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}(?![0-9.,])");
 
-private final JobFile file;
+    private final JobFile file;
     private final FileText text;
 
     /** Of each column; empty for one without a name. */
@@ -29,7 +29,7 @@ private final JobFile file;
 
     private long headerLine;
     private boolean hasTitle;
-private @Nullable CsvRow last;
+    private @Nullable CsvRow last;
 
     CsvJobs(JobFile file, FileText text) {
         this.file = file;
@@ -45,27 +45,29 @@ private @Nullable CsvRow last;
                 hasTitle = true;
             } else if (headerLine > 0) {
                 jobs.accept(job(row));
-last = row;
+                last = row;
             } else {
                 readHeader(row);
-                
             }
         });
         if (headerLine == 0 && hasTitle) {
             throw file.mistake(layout.headerLine(), "the file ends before its header");
-}
-remarkOnGuesses(remarks);
-}
+        }
+        remarkOnGuesses(remarks);
+    }
 
-private void remarkOnGuesses(Consumer<String> remarks) {
- if (file.headerLine().isEmpty() && hasTitle) {
-  remarks.accept(file.source() + ": line " + headerLine + " is the header, and the text above it is skipped; --header-line names another line");
- } else if (file.headerLine().isEmpty() && file.rows() && names.size() == 1) {
-  remarks.accept(file.source() + " is read as CSV with the one column " + JobFile.quote(names.get(0)) + "; for lines without a header, use 'ftq queue push --file'");
- }
- if (last != null && TOTAL.matcher(CsvRow.trim(last.cells().get(0))).matches()) {
-  remarks.accept(file.source() + ", line " + last.line() + ": looks like a row of totals, but becomes an item too");
- }
+    private void remarkOnGuesses(Consumer<String> remarks) {
+        if (file.headerLine().isEmpty() && hasTitle) {
+            remarks.accept(file.source() + ": line " + headerLine
+                    + " is the header, and the text above it is skipped; --header-line names another line");
+        } else if (file.headerLine().isEmpty() && file.rows() && names.size() == 1) {
+            remarks.accept(file.source() + " is read as CSV with the one column " + JobFile.quote(names.get(0))
+                    + "; for lines without a header, use 'ftq queue push --file'");
+        }
+        if (last != null && TOTAL.matcher(CsvRow.trim(last.cells().get(0))).matches()) {
+            remarks.accept(
+                    file.source() + ", line " + last.line() + ": looks like a row of totals, but becomes an item too");
+        }
     }
 
     private void readHeader(CsvRow header) {
@@ -114,9 +116,11 @@ private void remarkOnGuesses(Consumer<String> remarks) {
                 RecordField field = fields.get(column);
                 String cell = row.cells().get(column);
                 String value = field == RecordField.ITEM ? cell : CsvRow.trim(cell);
-                if ((field == RecordField.DELAY || field == RecordField.TTL) && AMBIGUOUS.matcher(value).lookingAt()) {
- throw new IllegalArgumentException(JobFile.quote(value) + " may have thousands or a fraction; write it like 1500s or 1500ms");
-} else if (!value.isEmpty()) {
+                if ((field == RecordField.DELAY || field == RecordField.TTL)
+                        && AMBIGUOUS.matcher(value).lookingAt()) {
+                    throw new IllegalArgumentException(
+                            JobFile.quote(value) + " may have thousands or a fraction; write it like 1500s or 1500ms");
+                } else if (!value.isEmpty()) {
                     job.set(field, value);
                 }
             }

@@ -27,8 +27,8 @@ public record JobFile(
         Optional<Integer> headerLine) {
     private static final int QUOTED_CHARS = 60;
 
-/** Also below a comment, which is then refused rather than taken for a CSV header. */
-private static final Pattern OBJECT = Pattern.compile("((//|#|```).*+\\s++)?\\{");
+    /** Also below a comment, which is then refused rather than taken for a CSV header. */
+    private static final Pattern OBJECT = Pattern.compile("((//|#|```).*+\\s++)?\\{");
 
     /**
      * Passes each job to {@code jobs}, in order, and holds one at a time. Blocks until the input ends.

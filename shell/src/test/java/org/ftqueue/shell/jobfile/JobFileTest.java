@@ -74,9 +74,9 @@ class JobFileTest {
         assertThat(String.join("\n", remarks)).contains("Windows-1252, with 'é' in line 3", "line 2 is the header");
 
         read(ROWS, "ann\nben\nTotal\n");
-assertThat(String.join("\n", remarks)).contains("the one column 'ann'", "line 3: looks like a row of totals");
+        assertThat(String.join("\n", remarks)).contains("the one column 'ann'", "line 3: looks like a row of totals");
 
-Charset cyrillic = Charset.forName("windows-1251");
+        Charset cyrillic = Charset.forName("windows-1251");
         byte[] saved = "x:y\nname:2026\nПривет:7\n".getBytes(cyrillic);
         assertThatThrownBy(() -> read(ROWS, saved)).hasMessageContainingAll("line 3, column 1", "--encoding");
         var given = new JobFile("f", true, Optional.empty(), Optional.of(cyrillic), Optional.of(":"), Optional.of(2));
@@ -153,8 +153,8 @@ Charset cyrillic = Charset.forName("windows-1251");
                 arguments(RECORDS, "{\"item\":\"\\ud800\"}", "1, column 9: item: an escape is half"),
                 arguments(RECORDS, "{\"itemBase64\":\"a!\"}", "1, column 15: itemBase64: 'a!' is not Base64"),
                 arguments(RECORDS, "item;delay\na;1.500", "2, column 2: '1.500' may have thousands or a fraction"),
-arguments(ROWS, "// today\n{\"a\":1}", "1, column 2: not valid JSON"),
-arguments(ROWS, "ann,7\nben,8\n", "1, column 2: '7' looks like a value"),
+                arguments(ROWS, "// today\n{\"a\":1}", "1, column 2: not valid JSON"),
+                arguments(ROWS, "ann,7\nben,8\n", "1, column 2: '7' looks like a value"),
                 arguments(ROWS, "a,b\nc,d,e\nf,g,h\n", "2, column 3: the header in line 1 has no name"),
                 arguments(ROWS, "a,a\n1,2", "1, column 2: two columns"),
                 arguments(ROWS, "{\n\"a\": 1\n}", "1, column 2: not valid JSON"),

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +54,7 @@ final class Import {
     private final JobFile file;
     private final PartialWork work;
     private final Operations operations;
-    private final MessageDigest digest = ImportKey.sha256();
+    private final Fingerprint fingerprint = new Fingerprint();
     private long records;
     private @Nullable Load load;
 
@@ -106,7 +105,7 @@ final class Import {
     }
 
     private ImportKey checkedKey(Label name, int queueId) {
-        ImportKey key = new ImportKey(operations, plan.queue(), queueId, name, digest.digest());
+        ImportKey key = new ImportKey(operations, plan.queue(), queueId, name, fingerprint);
         if (!plan.dryRun()) {
             key.prepare();
         }
@@ -132,9 +131,7 @@ final class Import {
                 if (toGroup) {
                     checkForGroup(job, Integer.BYTES + push.length, maxBytes);
                 }
-                if (plan.key().isPresent()) {
-                    digest.update(push);
-                }
+                fingerprint.update(push);
                 if (!plan.dryRun()) {
                     spool.add(job.line(), push);
                 } else if (records == plan.skip() + 1) {
@@ -189,10 +186,13 @@ final class Import {
         if (plan.key().isPresent()) {
             return PartialWork.repeatable(failure, "at least " + done);
         }
-        if (shell.options().requestId().isPresent() && load.position() == 0 && failure.request().isEmpty() && !failure.isRejected(Reason.LIMIT_EXCEEDED)) {
- return failure.at("at least " + done + "; the outcome of the request with this id is still unknown");
-}
-List<String> again = new ArrayList<>(List.of("queue", "import", "--skip", Long.toString(stored)));
+        if (shell.options().requestId().isPresent()
+                && load.position() == 0
+                && failure.request().isEmpty()
+                && !failure.isRejected(Reason.LIMIT_EXCEEDED)) {
+            return failure.at("at least " + done + "; the outcome of the request with this id is still unknown");
+        }
+        List<String> again = new ArrayList<>(List.of("queue", "import", "--skip", Long.toString(stored)));
         again.addAll(plan.reading().words());
         again.addAll(List.of("--", plan.queue().toString(), plan.file().toString()));
         return failure.at(new Failure.Step(

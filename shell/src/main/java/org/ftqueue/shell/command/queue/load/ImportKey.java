@@ -46,19 +46,19 @@ final class ImportKey {
 
     /**
      * @param queueId a queue that is destroyed and created again has none of the records, and has another id
-     * @param digest  of all records
+     * @param records the fingerprint of all records
      */
-    ImportKey(Operations operations, Label queue, int queueId, Label key, byte[] digest) {
+    ImportKey(Operations operations, Label queue, int queueId, Label key, Fingerprint records) {
         this.operations = operations;
         this.key = key;
         // Queues with long labels may share one, since a marker has the id.
         boolean fits = queue.utf8().length + SUFFIX.length() <= Label.MAX_BYTES;
         this.markers = Label.of((fits ? queue.toString() : Fitting.cut(queue.toString(), CUT_LABEL_CHARS)) + SUFFIX);
         this.ofKey = queueId + ":" + HexFormat.of().formatHex(sha256().digest(key.utf8()), 0, HASH_BYTES);
-        this.ofFile = ofKey + ":" + HexFormat.of().formatHex(digest, 0, HASH_BYTES) + ":";
+        this.ofFile = ofKey + ":" + HexFormat.of().formatHex(records.bytes()) + ":";
     }
 
-    static MessageDigest sha256() {
+    private static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

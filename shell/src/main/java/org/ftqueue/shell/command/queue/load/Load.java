@@ -1,6 +1,5 @@
 package org.ftqueue.shell.command.queue.load;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +34,7 @@ final class Load {
     }
 
     /** Blocks until all records are stored. Throws a {@link Failure} at the first that cannot be. */
-    void run(Progress progress) throws IOException {
+    void run(Progress progress) {
         boolean catchesUp = true;
         for (int largest = steps.largest(); largest > 0; largest = steps.largest()) {
             int found = key != null && catchesUp ? key.storedAt(position, largest) : 0;

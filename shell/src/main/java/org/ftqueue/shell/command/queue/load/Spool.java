@@ -5,12 +5,19 @@ import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
@@ -22,6 +29,7 @@ import org.ftqueue.wire.queue.QueueOps;
  */
 final class Spool implements AutoCloseable {
     private static final int BUFFER = 1 << 16;
+    private static final int BLOCK_RECORDS = 1_000;
     private static final int HEAD = Long.BYTES + Integer.BYTES;
 
     /**
@@ -38,6 +46,10 @@ final class Spool implements AutoCloseable {
     private final ByteBuffer head = ByteBuffer.allocate(HEAD);
     private long written;
     private long read;
+    private Iterator<Entry> block = Collections.emptyIterator();
+
+    /** Another thread decodes it while the cluster works on a step. */
+    private CompletableFuture<List<Entry>> nextBlock = new CompletableFuture<>();
 
     Spool(Path directory) {
         this.directory = directory;
@@ -70,6 +82,7 @@ final class Spool implements AutoCloseable {
         try {
             out.flush();
             file.position(0);
+            readAhead(written);
         } catch (IOException e) {
             throw notWritten(e);
         }
@@ -84,11 +97,39 @@ final class Spool implements AutoCloseable {
         return read < written;
     }
 
-    Entry next() throws IOException {
+    Entry next() {
+        if (!block.hasNext()) {
+            List<Entry> entries = nextBlock.join();
+            block = entries.iterator();
+            readAhead(written - read - entries.size());
+        }
+        read++;
+        return block.next();
+    }
+
+    private void readAhead(long left) {
+        nextBlock = CompletableFuture.supplyAsync(() -> readBlock(Math.min(left, BLOCK_RECORDS)));
+    }
+
+    private List<Entry> readBlock(long most) {
+        List<Entry> entries = new ArrayList<>();
+        long bytes = 0;
+        try {
+            while (entries.size() < most && bytes < QueueCommand.MAX_BATCH_BYTES) {
+                Entry entry = readEntry();
+                entries.add(entry);
+                bytes += entry.bytes();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return entries;
+    }
+
+    private Entry readEntry() throws IOException {
         in.readFully(head.array());
         byte[] push = new byte[head.getInt(Long.BYTES)];
         in.readFully(push);
-        read++;
         return new Entry(head.getLong(0), (Push) QueueOps.decodeCommand(push), Integer.BYTES + push.length);
     }
 

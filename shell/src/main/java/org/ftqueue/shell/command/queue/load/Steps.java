@@ -1,6 +1,5 @@
 package org.ftqueue.shell.command.queue.load;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +26,7 @@ final class Steps {
     }
 
     /** Returns how many of the next records one transaction carries; 0 at the end. */
-    int largest() throws IOException {
+    int largest() {
         long bytes = 0;
         int pushes = 0;
         int count = 0;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
@@ -24,8 +25,10 @@ class StoredStepsTest {
     @Test
     void theMarkersKeepTheirNames() {
         String key = "7:277fe6f195c14c1842987a608275598a";
-        String file = key + ":" + "0".repeat(32);
-        assertThat(new ImportKey(null, Label.of("jobs"), 7, Label.of("move-1"), new byte[32]).guard(0, 990))
+        String file = key + ":cbf43926e30692830000000000000009";
+        Fingerprint records = new Fingerprint();
+        records.update(Item.of("123456789"));
+        assertThat(new ImportKey(null, Label.of("jobs"), 7, Label.of("move-1"), records).guard(0, 990))
                 .filteredOn(Push.class::isInstance)
                 .extracting(push -> ((Push) push).options().key().orElseThrow().toString())
                 .containsExactly(file + ":0", file + ":0+990", key);
@@ -36,7 +39,12 @@ class StoredStepsTest {
     void theStepsKeepTheirSizes(int records, int bodyBytes, int groups, int expected) throws IOException {
         try (Spool spool = new Spool(directory)) {
             for (int i = 0; i < records; i++) {
-                spool.add(i + 1L, QueueOps.encode(new Push(QueueRef.of(7), List.of(new byte[bodyBytes]), PushOptions.NONE.inGroup(Label.of(i % groups)))));
+                spool.add(
+                        i + 1L,
+                        QueueOps.encode(new Push(
+                                QueueRef.of(7),
+                                List.of(new byte[bodyBytes]),
+                                PushOptions.NONE.inGroup(Label.of(i % groups)))));
             }
             spool.rewind();
             assertThat(new Steps(spool, QueueCommand.MAX_BATCH_BYTES).largest()).isEqualTo(expected);
