@@ -194,7 +194,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 events);
         this.batcher = services.batcher();
         this.watch = new LeadershipWatch(
-                () -> division().map(RaftServer.Division::getInfo),
+                this::openDivision,
                 metrics,
                 services.stamps(),
                 stateMachine::stampNanos);
@@ -477,6 +477,11 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
             disk.requireDirectory();
             halt(why, cause);
         }
+    }
+
+    /** Empty until entries can be submitted: Ratis may elect this node earlier, and the founding entry is sent only once. */
+    private Optional<DivisionInfo> openDivision() {
+        return division().filter(any -> submission.isOpen()).map(RaftServer.Division::getInfo);
     }
 
     Optional<RaftServer.Division> division() {
