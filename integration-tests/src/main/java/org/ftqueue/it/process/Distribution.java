@@ -91,7 +91,7 @@ public record Distribution(Path home, Optional<Path> before) {
 
     /** In the order of {@code bin/ftq}, for which an archive of classes is made. */
     private String classPath() {
-        return Stream.of(before.stream(), jars("ratis-node-").stream(), jars("").stream())
+        return Stream.of(before.stream(), jars("ratis-node-").stream(), jars("picocli-").stream(), jars("").stream())
                 .flatMap(jars -> jars)
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));

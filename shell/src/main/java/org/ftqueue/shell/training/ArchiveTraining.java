@@ -43,6 +43,7 @@ final class ArchiveTraining {
         int code = 1;
         try {
             train(create("plain", 3), COMMANDS);
+            pushInOwnProcess();
             LocalCluster secured = create("secured", 1).withTls();
             LocalCertificates.complete(secured);
             train(secured, "queue list");
@@ -67,6 +68,15 @@ final class ArchiveTraining {
         }
         cluster.awaitLeader(Map.of());
         ftq("--dir", cluster.directory().root().toString(), "--keep-going", "-e", commands);
+    }
+
+    /** A command loads other classes than a node's JVM does: it has other options, and finds the current cluster. */
+    private static void pushInOwnProcess() throws IOException, InterruptedException {
+        ftq("-e", "use ./plain; queue create single");
+        ProcessBuilder push =
+                new ProcessBuilder(System.getProperty("ftq.home") + "/bin/ftq", "queue", "push", "single", "x");
+        push.environment().put("FTQ_CDS", "off");
+        push.inheritIO().start().waitFor();
     }
 
     private static void runNode(String file, NodeId id) {
