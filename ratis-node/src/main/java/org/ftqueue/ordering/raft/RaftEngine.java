@@ -193,11 +193,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 runtime,
                 events);
         this.batcher = services.batcher();
-        this.watch = new LeadershipWatch(
-                this::openDivision,
-                metrics,
-                services.stamps(),
-                stateMachine::stampNanos);
+        this.watch = new LeadershipWatch(this::openDivision, metrics, services.stamps(), stateMachine::stampNanos);
         this.group = RatisSettings.group(raftMember);
         RaftPeerId ownId = RaftPeers.id(raftMember.node(), raftMember.incarnation());
         this.submission = new EntrySubmission(ownClient, ownId, group.getGroupId(), new Failures());

@@ -28,7 +28,7 @@ public final class ReportedTransport {
                 .map(RaftTransport::toString);
     }
 
-    /** Names the transport below a table of nodes, if a person reads it. */
+    /** Names the transport below a table, if a person reads it. */
     public static void remark(ClusterView view, Invocation shell) {
         if (shell.output().forPeople()) {
             of(view, shell).ifPresent(transport -> shell.output().remark("transport: " + transport));

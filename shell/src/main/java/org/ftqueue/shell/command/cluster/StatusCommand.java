@@ -51,7 +51,10 @@ public final class StatusCommand extends ShellCommand {
                 Field.everywhere("queues", best.map(NodeStatus::queues)),
                 Field.everywhere("items", best.map(NodeStatus::items)),
                 Field.notPlain("silent", new Cell.Names(silent)),
-                Field.notPlain("transport", ReportedTransport.of(view, shell))));
+                Field.onlyData(
+                        "transport",
+                        shell.output().format().isData() ? ReportedTransport.of(view, shell) : Optional.empty())));
+        ReportedTransport.remark(view, shell);
         return view.leader().isPresent() ? ExitCode.APPLIED : ExitCode.UNAVAILABLE;
     }
 }
