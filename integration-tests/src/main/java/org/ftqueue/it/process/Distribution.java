@@ -91,10 +91,19 @@ public record Distribution(Path home, Optional<Path> before) {
 
     /** In the order of {@code bin/ftq}, for which an archive of classes is made. */
     private String classPath() {
-        return Stream.of(before.stream(), jars("ratis-node-").stream(), jars("picocli-").stream(), jars("").stream())
+        List<Path> second = launcher().contains("/lib/picocli-") ? jars("picocli-") : List.of();
+        return Stream.of(before.stream(), jars("ratis-node-").stream(), second.stream(), jars("").stream())
                 .flatMap(jars -> jars)
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private String launcher() {
+        try {
+            return Files.readString(home.resolve("bin/ftq"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**

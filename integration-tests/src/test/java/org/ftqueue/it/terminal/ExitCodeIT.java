@@ -94,14 +94,15 @@ class ExitCodeIT {
     @Test
     void unknownIs6AndAskingAgainIsSafe() {
         given("queue create unsure");
-        TerminalSession script = DESK.terminal(120, 24, Desk.XTERM, DESK.environment(), "--deadline", "3s", "-f", "-");
+        TerminalSession script = DESK.terminal(160, 24, Desk.XTERM, DESK.environment(), "--deadline", "3s", "-f", "-");
         script.type("queue push unsure first\n");
         script.awaitScreen("pushed");
         DESK.cluster().followers().forEach(DESK.cluster()::pause);
         script.type("queue push unsure second\n");
         Screen screen = script.awaitScreen("its request id is");
         assertThat(script.awaitEnd()).isEqualTo(6);
-        assertThat(screen.shows("ftq: it may have happened or not")).isTrue();
+        assertThat(screen.shows("ftq: standard input, line 2: it may have happened or not"))
+                .isTrue();
 
         DESK.cluster().heal();
         String line = screen.lines().stream()
