@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The shop of {@code conf/django} books each job once through all faults, and a copy without once does not. */
-@Tag("full")
 class DjangoBookingIT {
     private static final String ONCE = "from ftqueue.django import once";
     private static final String ONLY_A_TRANSACTION =
@@ -36,16 +35,19 @@ class DjangoBookingIT {
     }
 
     @Test
+    @Tag("full")
     void theBalanceIsExactOnPostgres() throws Exception {
         BookingRun.assertExact(copyWith(ONCE), true, directory);
     }
 
     @Test
+    @Tag("full")
     void theBalanceIsExactOnMariaDb() throws Exception {
         BookingRun.assertExact(copyWith(ONCE), false, directory);
     }
 
     @Test
+    @Tag("full")
     void theBalanceIsWrongWithoutOnce() throws Exception {
         BookingRun.assertWrong(copyWith(ONLY_A_TRANSACTION), true, directory);
     }
