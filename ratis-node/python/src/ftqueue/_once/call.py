@@ -15,7 +15,7 @@ from .. import _tracing, commands
 from .._results import Results
 from .._run import Run, note_rollback
 from ..commands import Duration
-from ..errors import WorkerFaultError
+from ..errors import PermanentFailureError, WorkerFaultError
 from ..items import Lease
 from . import dialects, drivers, outcome
 from .cleanup import Cleanup
@@ -135,9 +135,10 @@ class _Call:
     async def _first_run(self, item: Job, database: Database, row: Row) -> Outcome:
         made = await self._record(item, database)
         if not await row.store(made.encode(item.batch)):
-            raise RuntimeError(
-                f"the transaction of once {self._name!r} has failed or rolled back inside the function; let errors of the"
-                " database pass, or use a savepoint"
+            # If the function has then committed without the row, each retry would repeat that.
+            raise PermanentFailureError(
+                f"the transaction of once {self._name!r} was rolled back inside the function; use a savepoint there, and before"
+                " you retry the job, undo any writes that the function has committed by itself"
             )
         return made
 

@@ -51,7 +51,7 @@ class Row:
             raise
 
     async def store(self, outcome: bytes) -> bool:
-        """Returns False if the transaction that inserted the row has failed or rolled back."""
+        """Returns False if the transaction that inserted the row has rolled back. Raises RuntimeError if it has failed."""
         execute, dialect = self._database.execute, self._database.dialect
         mark, value = ("UNHEX(?)", outcome.hex()) if dialect is MYSQL else ("?", outcome)
         sql = f"UPDATE ftq_once SET outcome = {mark} {_BY_KEY} AND outcome IS NULL"
@@ -61,7 +61,9 @@ class Row:
             return (await execute(sql, value, *self._key)).changed == 1
         except Exception as error:
             if dialects.is_aborted(error):
-                return False
+                raise RuntimeError(
+                    "the transaction of once has failed inside the function; let errors of the database pass, or use a savepoint"
+                ) from None
             raise
 
     async def reuse(self) -> bytes | None:
