@@ -73,6 +73,8 @@ class LoadBalancerIT {
             queue show leased
             queue create moved
             queue move leased moved
+            queue export moved
+            queue import moved DIRECTORY/one.jsonl
             batch open empty --then moved last
             batch close empty
             batch show empty --wait 1m
@@ -315,6 +317,7 @@ class LoadBalancerIT {
     }
 
     private String run(FtqCommand ftq, String commands) throws IOException {
+        Files.writeString(directory.resolve("one.jsonl"), "{\"item\":\"one\"}\n");
         Path script = Files.writeString(
                 directory.resolve("commands.ftq"),
                 commands.replace("DIRECTORY", directory.toString())

@@ -114,7 +114,7 @@ final class ShellChatUser implements ChatUser {
         while (true) {
             ShellTalk.Line line = shell.await("the answer to " + command);
             if (line.stream() == ShellTalk.Stream.ERR) {
-                errors.add(line.text());
+                errors.add(line.text().replaceFirst("^ftq: standard input, line \\d+: ", "ftq: "));
                 continue;
             }
             Map<?, ?> object = Json.object(line.text());

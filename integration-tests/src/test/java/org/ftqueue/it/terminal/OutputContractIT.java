@@ -96,6 +96,7 @@ class OutputContractIT {
         ftq.done("causal", "local", "start", "--data-centres", "2", "--dir", dataCentres());
         leaveASession(alone());
         leaveASession(three());
+        Files.writeString(Path.of(three(), "one.jsonl"), "{\"item\":\"one\"}\n");
     }
 
     /** As a client does that crashes; {@code session list} then has a row. */

@@ -52,7 +52,7 @@ final class QueueContract {
                 answering("queue size", "sized", "0\n", "size position").after("queue create sized"),
                 answering("queue move", "moved-1 moved-2", "2\n", "moved position requestId")
                         .after("queue create moved-1", "queue create moved-2", "queue push moved-1 one two"),
-                answering("queue import", "jobs -", "0\n", "records imported storedBefore duplicates")
+                answering("queue import", "jobs {dir}/one.jsonl", "1\n", "records imported storedBefore duplicates")
                         .after("queue create jobs"),
                 answering("queue purge", "purged --yes", "2\n", "purged position requestId")
                         .after("queue create purged", "queue push purged one two"),
