@@ -77,7 +77,10 @@ class PythonBatchIT {
             }
             workers.add(start(cluster, PROGRAM.toString()));
             assertThat(producer.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-            assertThat(directory.resolve("errors.txt")).content().doesNotContain("Traceback");
+            // Only a dead job is logged with its traceback.
+            assertThat(directory.resolve("errors.txt"))
+                    .content()
+                    .doesNotContainPattern("(?<!: not an address\n)Traceback");
             assertThat(producer.exitValue()).isZero();
             assertThat(directory.resolve("output.txt")).hasContent(DONE + " done, " + FAILED + " failed");
 

@@ -49,6 +49,7 @@ import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.QueueSpace;
 import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.RaftTransport;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.ScheduleInfo;
@@ -498,5 +499,6 @@ class GoldenQueueTest {
                 new LargestQueues(List.of(new QueueSpace(Label.of("jobs"), 7, 8)), List.of()));
         assertGolden("reply-space", space, SpaceCodec::encode, SpaceCodec::decode);
         assertGolden("reply-disk", new NodeDisk(500_000_000, true), DiskCodec::encode, DiskCodec::decode);
+        assertGolden("reply-transport", RaftTransport.GRPC, TransportCodec::encode, TransportCodec::decode);
     }
 }
