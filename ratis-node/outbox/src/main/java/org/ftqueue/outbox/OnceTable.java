@@ -215,7 +215,8 @@ final class OnceTable {
     }
 
     private void execute(PreparedStatement statement, int timeoutSeconds, Object... parameters) throws SQLException {
-        if (dialect == OnceDialect.POSTGRESQL) {
+        // The cleanup, which has no transaction, needs a plan for the table's present size.
+        if (dialect == OnceDialect.POSTGRESQL && (connection.getAutoCommit() || !PgJdbc.hasOwnSession(connection))) {
             PgJdbc.withoutServerName(statement);
         }
         if (dialect.waitsLong()) {

@@ -1,11 +1,16 @@
 package org.ftqueue.outbox;
 
 import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Uses features of PostgreSQL's driver that JDBC lacks. The driver is the application's, so this takes reflection. Thread-safe. */
@@ -28,7 +33,36 @@ final class PgJdbc {
         }
     };
 
+    /** The answers of {@link #hasOwnSession}, by the driver's connection. */
+    private static final Map<Connection, Boolean> OWN_SESSION = Collections.synchronizedMap(new WeakHashMap<>());
+
     private PgJdbc() {}
+
+    /**
+     * Returns whether a connection leads straight to the server, so that it can keep prepared statements. A pooler greets its clients with
+     * a process id of its own. The first call for a connection runs a query.
+     */
+    static boolean hasOwnSession(Connection pooled) throws SQLException {
+        Connection connection = pooled.unwrap(Connection.class);
+        Boolean own = OWN_SESSION.get(connection);
+        if (own == null) {
+            own = isGreetedByServer(connection);
+            OWN_SESSION.put(connection, own);
+        }
+        return own;
+    }
+
+    private static boolean isGreetedByServer(Connection connection) throws SQLException {
+        try {
+            Object greeting = connection.getClass().getMethod("getBackendPID").invoke(connection);
+            try (Statement statement = connection.createStatement();
+                    ResultSet row = statement.executeQuery("SELECT pg_backend_pid()")) {
+                return row.next() && greeting.equals(row.getInt(1));
+            }
+        } catch (ReflectiveOperationException anotherDriver) {
+            return false;
+        }
+    }
 
     /**
      * Keeps the driver from preparing this statement under a name. Behind PgBouncer the next transaction runs in another session, where
