@@ -56,6 +56,9 @@ class IdempotencyKeyTest {
         QueueRef fair = create("fair");
         script.call(QueueCommand.Configure.fairness(fair, Fairness.Change.NONE.withFair(true)));
         script.call(QueueCommand.Configure.keepDone(fair, Duration.ofDays(1).toMillis()));
+        script.call(Script.push("stays in the heap"));
+        list(JOBS, ItemFilter.ALL);
+        restartAndList(JOBS, ItemFilter.ALL);
         PushOptions plain = PushOptions.NONE;
         for (PushOptions options : List.of(
                 plain,
@@ -87,7 +90,7 @@ class IdempotencyKeyTest {
         moveAll(parked, fair);
         settleAll(fair, QueueCommand.Acknowledge::new);
         restartAndList(fair, ItemFilter.ALL.in(ItemState.DONE));
-        assertThat(keys.values()).hasSize(8 * ITEMS_PER_PUSH + 1).noneMatch(key -> key.endsWith("@0"));
+        assertThat(keys.values()).hasSize(8 * ITEMS_PER_PUSH + 2).noneMatch(key -> key.endsWith("@0"));
     }
 
     /** The bug adds a millisecond after the given text. */
