@@ -13,12 +13,11 @@ import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
 
-/** Measures {@code ftq queue import} and {@code export} beside {@code push --file}: whole processes, in turn. Needs GNU time. */
+/** Measures {@code ftq queue import} beside {@code push --file}: whole processes, in turn. Needs GNU time. */
 public final class FileSpeed {
     private static final int TENANTS = 1_000;
     private static final String PUSH = "queue push q --file bodies.txt";
     private static final String IMPORT = "queue import q jobs.jsonl --key k";
-    private static final String EXPORT = "queue export q";
 
     /** What one process took. */
     private record Took(double seconds, double cpuSeconds, double peakMebibytes) {}
@@ -29,27 +28,20 @@ public final class FileSpeed {
         this.cluster = cluster;
     }
 
-    /** Takes the number of rounds and of records, and {@code --tenfold}. */
+    /** Takes the number of rounds and of records. */
     public static void main(String[] args) throws Exception {
-        int[] numbers = Stream.of(args)
-                .filter(arg -> !arg.startsWith("--"))
-                .mapToInt(Integer::parseInt)
-                .toArray();
-        int rounds = numbers.length > 0 ? numbers[0] : 3;
-        int records = numbers.length > 1 ? numbers[1] : 1_000_000;
+        int rounds = args.length > 0 ? Integer.parseInt(args[0]) : 3;
+        int records = args.length > 1 ? Integer.parseInt(args[1]) : 1_000_000;
         try (TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), ClusterSpec.ofThree())) {
             cluster.awaitLeader();
             FileSpeed speed = new FileSpeed(cluster);
             speed.write(records / 10);
             speed.load(PUSH, "on", records / 10);
-            speed.load(IMPORT, "on", records / 10);
+            Took small = speed.load(IMPORT, "on", records / 10);
+            System.out.println("peak MiB of an import of a tenth of the records: " + Math.round(small.peakMebibytes()));
             speed.write(records);
             speed.compare("on", rounds, records);
             speed.compare("off", rounds, records);
-            if (List.of(args).contains("--tenfold")) {
-                speed.write(10 * records);
-                System.out.println("ten times the records: " + speed.load(IMPORT, "off", 10 * records));
-            }
         }
     }
 
@@ -92,7 +84,7 @@ public final class FileSpeed {
                 Spread.of(runs, Took::peakMebibytes).max());
         row.accept(PUSH, pushes);
         row.accept(IMPORT, imports);
-        row.accept(EXPORT, List.of(run(EXPORT.split(" "))));
+
         System.out.println(table);
     }
 
