@@ -23,7 +23,8 @@ class _LoadedError(TaskError):
     @property
     def exception_class(self) -> type[BaseException]:
         """Also finds a nested class, such as `Order.DoesNotExist`."""
-        return _loaded(self.exception_class_path) or Exception
+        found: type[BaseException] = _loaded(self.exception_class_path) or TaskError.exception_class.fget(self)
+        return found
 
 
 def of_exception(error: BaseException) -> TaskError:
