@@ -68,7 +68,9 @@ final class ApiComparison {
 
     private void look(String type, String member, JApiCompatibility compared) {
         for (JApiCompatibilityChange change : compared.getCompatibilityChanges()) {
-            boolean added = change.getType() == JApiCompatibilityChangeType.METHOD_ADDED_TO_INTERFACE;
+            // The second is how japicmp names a new element of an annotation.
+            boolean added = change.getType() == JApiCompatibilityChangeType.METHOD_ADDED_TO_INTERFACE
+                    || change.getType() == JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_TO_CLASS;
             if (!(change.isBinaryCompatible() && change.isSourceCompatible()) && !(added && isSealed.test(type))) {
                 broken.add(member + ": "
                         + change.getType().name().toLowerCase(Locale.ROOT).replace('_', ' '));
