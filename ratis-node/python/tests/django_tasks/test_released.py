@@ -37,6 +37,6 @@ class ReleasedBackendTest(unittest.TestCase):
             transaction.set_rollback(True)
         for release in released.records("django-bodies.txt", bodies):
             backend.client.purge("default")
-            ids = backend.client.push("default", *release.values()).ids
+            ids = backend.client.push("default", *release.values(), ids=True).ids
             call_command("ftqueue_worker", "--queue", "default", "--until-empty", verbosity=0)
             self.assertEqual([add.get_result(each).return_value for each in ids], ["aé", "aé"])
