@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
+import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.command.FtqRoot;
 import org.ftqueue.shell.command.cert.LocalCertificates;
 import org.ftqueue.shell.environment.Environment;
@@ -73,8 +74,8 @@ final class ArchiveTraining {
     /** A command loads other classes than a node's JVM does: it has other options, and finds the current cluster. */
     private static void pushInOwnProcess() throws IOException, InterruptedException {
         ftq("-e", "use ./plain; queue create single");
-        ProcessBuilder push =
-                new ProcessBuilder(System.getProperty("ftq.home") + "/bin/ftq", "queue", "push", "single", "x");
+        String launcher = System.getProperty("ftq.home") + "/bin/ftq";
+        ProcessBuilder push = ChildProcesses.builder(List.of(launcher, "queue", "push", "single", "x"));
         push.environment().put("FTQ_CDS", "off");
         push.inheritIO().start().waitFor();
     }
