@@ -57,7 +57,8 @@ class GrpcServerTest {
             Rejected rejected = client.pop(pop()).getRejected();
             assertThat(rejected.getReason().name()).isEqualTo(reason.name());
             assertThat(rejected.getReasonValue()).isEqualTo(reason.code());
-            assertThat(rejected.getHint()).isEqualTo("so it is");
+            String advice = "; set command.acknowledged_through to the last number whose answer you have";
+            assertThat(rejected.getHint()).isEqualTo("so it is" + (reason == Reason.WINDOW_FULL ? advice : ""));
             assertThat(rejected.getPosition().getIndex()).isEqualTo(7);
             assertThat(rejected.getPosition().getOrdinal()).isEqualTo(3);
             assertThat(rejected.getPassing()).as("%s", reason).isEqualTo(reason.passing());
