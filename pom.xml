@@ -29,7 +29,7 @@
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
 
     <ratis.version>3.3.0</ratis.version>
-    <netty.version>4.2.17.Final</netty.version>
+    <netty.version>4.2.21.Final</netty.version>
     <!-- That of Spring Boot 3.5. The client is tested on it, too. -->
     <netty.older.version>4.1.135.Final</netty.older.version>
     <!-- Wants Netty 4.2 at least as new as the one it was built against. The newest one whose generator can be had. -->
@@ -38,9 +38,9 @@
     <protobuf.version>3.25.9</protobuf.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml.version>3.2</snakeyaml.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.0</jackson.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.8</logback.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jline.version>3.30.16</jline.version>
     <progressbar.version>0.10.2</progressbar.version>
@@ -49,7 +49,7 @@
     <pcollections.version>4.0.2</pcollections.version>
     <re2j.version>1.8</re2j.version>
     <chartjs.version>4.5.1</chartjs.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <micrometer.version>1.18.0</micrometer.version>
     <!-- The starter is compiled with the oldest Spring Boot that it supports. -->
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring.version>6.2.19</spring.version>
