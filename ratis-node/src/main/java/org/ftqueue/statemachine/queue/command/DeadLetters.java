@@ -77,7 +77,7 @@ public final class DeadLetters {
         }
         if (dead != null && queue.turns() != null && (created || dead.sqs().wasCreatedBySqs())) {
             // In any other queue, the dead letters of a tenant would be delivered one at a time.
-            FairQueues.turnOnIfAllowed(dead);
+            FairSettings.turnOnIfAllowed(dead);
         }
         if (dead == null || Capacity.refusal(queues, dead, 1, item.body().length()) != null) {
             return Optional.empty();

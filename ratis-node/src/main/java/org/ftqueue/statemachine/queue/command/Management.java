@@ -16,7 +16,6 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
-import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.DoneItems;
 import org.ftqueue.statemachine.queue.state.Queue;
@@ -149,18 +148,13 @@ public final class Management {
             return new Result.Rejected(Reason.NOT_YET, "only a Raft cluster keeps done items, since they go to disk");
         }
         QueueSettings settings = change.appliedTo(queue.settings());
-        Result refusal = FairQueues.refusal(queue, settings.fairness());
+        Result refusal = FairSettings.refusal(queue, settings.fairness());
         if (refusal != null) {
             return refusal;
         }
         change.options().ifPresent(queue::setOptions);
         queue.setSettings(settings);
-        Turns turns = queue.turns();
-        if (turns != null && settings.fairness().fair()) {
-            queue.setTurns(turns.withLimits(settings.fairness(), stampNanos));
-        } else if (turns != null || settings.fairness().fair()) {
-            queue.resetTurns(turns == null ? new Turns(settings.fairness()) : null);
-        }
+        FairSettings.follow(queue, stampNanos);
         change.rate().ifPresent(rate -> queue.setPace(queue.pace().changedTo(rate, stampNanos)));
         change.keepDoneMillis().ifPresent(millis -> new DoneItems(queues).follow(queue));
         return Result.DONE;

@@ -94,7 +94,7 @@ public final class Pushes {
         Queue queue = queues.write(push.queue());
         if (queue == null) {
             return Result.noSuchQueue(push.queue());
-        } else if (queue.turns() != null) {
+        } else if (!queue.kind().usesList()) {
             return push(call, push, NO_LARGE_ATTRIBUTES, false);
         }
         Result refusal = Capacity.refusal(queues, queue, push.items().size(), bytes(push.items()));
@@ -179,7 +179,7 @@ public final class Pushes {
         refusal = limitRefusal(queue, push);
         refusal = refusal == null && options.unique().isPresent() ? UniquePushes.limitRefusal(queue) : refusal;
         if (refusal == null) {
-            refusal = FairQueues.pushRefusal(queue, options.group().orElse(null), count, Fairness.MAX_GROUPS);
+            refusal = GroupCapacity.pushRefusal(queue, options.group().orElse(null), count, Fairness.MAX_GROUPS);
         }
         if (refusal != null) {
             return refusal;
@@ -280,7 +280,10 @@ public final class Pushes {
                 .withTies(Ties.toBatch(batchId) | (unique == null ? 0 : Ties.UNIQUE));
         List<byte[]> stored = attributeBytes == 0 ? push.items() : withAttributes(push, large);
         boolean delayed = isDelayed(options);
-        if (delayed || options.ttlMillis() > 0 || unique != null || queue.turns() != null) {
+        if (delayed
+                || options.ttlMillis() > 0
+                || unique != null
+                || !queue.kind().usesList()) {
             stored.forEach(
                     item -> queue.pushTracked(tracked(queue, stampNanos, item, extras, options), !delayed, unique));
         } else {
@@ -319,10 +322,10 @@ public final class Pushes {
 
     /** Adds items that are moved, as they were in their old queue, all or none. Returns null if they fit. */
     public @Nullable Result move(QueueView from, Queue to, long stampNanos, List<StoredItem> items) {
-        List<StoredItem> arriving = to.turns() == null
+        List<StoredItem> arriving = to.kind().ordersGroups()
                 ? items
                 : items.stream().map(this::withTenant).toList();
-        Result refusal = FairQueues.moveRefusal(to, arriving, Fairness.MAX_GROUPS);
+        Result refusal = GroupCapacity.moveRefusal(to, arriving, Fairness.MAX_GROUPS);
         return refusal != null
                 ? refusal
                 : append(

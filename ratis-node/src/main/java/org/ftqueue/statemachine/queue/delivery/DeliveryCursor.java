@@ -47,38 +47,7 @@ public final class DeliveryCursor {
 
     /** Returns whether an operation on so many items must wait for a load, and asks for it. */
     boolean mustWait(QueueView queue, int count) {
-        if (queue.turns() != null) {
-            return mustWaitFor(queue, queue.tracked().nextInTurn(), count);
-        } else if (!queue.hasReadyOnDisk()) {
-            if (queue.tracked().onDisk().size() > 0) {
-                wants.noteFirst(queue, 0);
-            }
-            return false;
-        }
-        // Among groups, nobody can tell how far the disk must be read for a number of items.
-        boolean lacks =
-                queue.groups().isEmpty() ? ItemsAhead.lacking(queue, count) > 0 : !ReadyItems.firstIsInHeap(queue);
-        boolean waits = lacks && !ReadyItems.isMissing(queue);
-        wants.noteFirst(queue, waits ? count : 0);
-        if (waits && (!queue.groups().isEmpty() || queue.missingChunk() != null)) {
-            wants.notePlace(queue, ReadyItems.firstOnDisk(queue));
-        }
-        return waits;
-    }
-
-    /** As {@link #mustWait}, for the operation on a fair queue that begins with the item of this number. */
-    private boolean mustWaitFor(QueueView queue, long number, int count) {
-        if (queue.tracked().onDisk().size() == 0 && queue.groups().isEmpty()) {
-            return false;
-        }
-        boolean waits = number != StoredItem.NO_NUMBER
-                && queue.tracked().inHeap().get(number) == null
-                && !ReadyItems.isMissing(queue, number);
-        wants.noteFirst(queue, waits ? count : 0);
-        if (waits) {
-            wants.notePlace(queue, number);
-        }
-        return waits;
+        return DeliveryOrder.of(queue).mustWait(queue, count, wants);
     }
 
     /** Finds the item after one that was removed or leased. */
@@ -92,16 +61,8 @@ public final class DeliveryCursor {
      * out: it is loaded by chunks, and all its items may be held back.
      */
     public void close(QueueView queue, int count, int got) {
-        if (queue.turns() != null) {
-            if (got < count && !ReadyItems.groupsAreAtLimits(queue)) {
-                mustWait(queue, count);
-            }
-        } else if (got < count
-                && !queue.groups().isEmpty()
-                && !ReadyItems.firstIsFresh(queue)
-                && !ReadyItems.firstIsInHeap(queue)
-                && ReadyItems.peek(queue).isKnown()) {
-            mustWait(queue, count);
+        if (got < count) {
+            DeliveryOrder.of(queue).close(queue, count, wants);
         }
     }
 
@@ -174,22 +135,13 @@ public final class DeliveryCursor {
 
     /** As {@link #open}, in the order of {@link ReadyItems#peekOldest}. */
     public Next openOldest(QueueView queue, int count) {
-        if (queue.turns() == null) {
-            return open(queue, count);
-        }
-        Next next = ReadyItems.peekOldest(queue);
-        if (next == Next.NEEDS_LOAD) {
-            mustWaitFor(queue, queue.tracked().lowestReadyNumber(), count);
-        }
-        return next;
+        return DeliveryOrder.of(queue).openOldest(queue, count, wants);
     }
 
     /** As {@link #close}, after {@link #openOldest}. */
     public void closeOldest(QueueView queue, int count, int got) {
-        if (queue.turns() == null) {
-            close(queue, count, got);
-        } else if (got < count) {
-            openOldest(queue, count);
+        if (got < count) {
+            DeliveryOrder.of(queue).closeOldest(queue, count, wants);
         }
     }
 
@@ -215,10 +167,7 @@ public final class DeliveryCursor {
         }
         for (; left > 0; left--) {
             // Whole parts on disk are deleted unread.
-            ColdPart part = queue.partAt(
-                    queue.turns() == null
-                            ? ReadyItems.firstOnDisk(queue)
-                            : queue.groups().firstOnDisk());
+            ColdPart part = DeliveryOrder.of(queue).oldestPart(queue);
             if (part == null || part.last() >= number) {
                 break;
             }

@@ -1,14 +1,10 @@
 package org.ftqueue.statemachine.queue.delivery;
 
-import java.util.Iterator;
 import java.util.Objects;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.Due;
-import org.ftqueue.statemachine.queue.items.FairGroup;
-import org.ftqueue.statemachine.queue.items.Standing;
-import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.ColdBody;
@@ -16,15 +12,11 @@ import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the next item of a queue. It is the one with the lowest number of three: the first deliverable tracked item, the first item of
- * a group that begins on disk, and the head of the list of fresh items. In a fair queue, {@link Turns} decides instead.
- * The position follows from the queue alone, so nothing here
+ * Decides the next item of a queue, by its {@link DeliveryOrder} and its limits. The position follows from the queue alone, so nothing here
  * changes state, and any thread may ask about a frozen queue. {@link DeliveryCursor} moves the position, and {@link ItemsAhead} looks
  * beyond it.
  */
 public final class ReadyItems {
-    /** Of a fair queue, the groups that are asked how much they can deliver. Each further one counts with one item. */
-    private static final int COUNTED_GROUPS = 8;
 
     /** After so much was set aside in a row, consumers no longer wait for the disk: the search may take minutes. */
     static final long LONG_SEARCH_BYTES = 4 << 20;
@@ -47,10 +39,10 @@ public final class ReadyItems {
             return Next.MAX_LEASED;
         } else if (allowedByRate(queue, stampNanos) == 0) {
             return Next.RATE;
-        } else if (groupsAreAtLimits(queue)) {
-            return Objects.requireNonNull(queue.turns()).count(Turns.Line.MAX_LEASED) > 0
-                    ? Next.GROUP_MAX_LEASED
-                    : Next.GROUP_RATE;
+        }
+        Next ofGroups = DeliveryOrder.of(queue).obstacleOfGroups(queue);
+        if (ofGroups != null) {
+            return ofGroups;
         } else if (!firstHasExpired(queue, stampNanos)) {
             return next;
         } else if (queue.follows(LevelRule.EXPIRY_THROTTLES_TAKE)) {
@@ -61,37 +53,17 @@ public final class ReadyItems {
 
     /** As {@link #next}, for a top or a move: these ignore a pause, the limits on leases and rate, and expiry. */
     public static Next peek(QueueView queue) {
-        if (queue.readyCount() == 0) {
-            return Next.EMPTY;
-        } else if (isSearched(queue)) {
-            return isStopped(queue) ? Next.SEARCH_STOPPED : Next.SEARCHING;
-        } else if (!queue.groups().isEmpty()
-                && queue.fresh().size() == 0
-                && firstOutsideList(queue) == StoredItem.NO_NUMBER) {
-            return Next.HELD_BACK;
-        } else if (firstIsInHeap(queue)) {
-            return Next.ITEM;
-        }
-        return firstIsMissing(queue) ? Next.STALLED : Next.NEEDS_LOAD;
+        return queue.readyCount() == 0 ? Next.EMPTY : DeliveryOrder.of(queue).peek(queue);
     }
 
     /** As {@link #peek}, for a move or a task. These take the items of a fair queue in the order of their pushes, and use no turn. */
     public static Next peekOldest(QueueView queue) {
-        if (queue.turns() == null || queue.readyCount() == 0) {
-            return peek(queue);
-        }
-        long number = queue.tracked().lowestReadyNumber();
-        if (queue.tracked().inHeap().get(number) != null) {
-            return Next.ITEM;
-        }
-        return isMissing(queue, number) ? Next.STALLED : Next.NEEDS_LOAD;
+        return queue.readyCount() == 0 ? Next.EMPTY : DeliveryOrder.of(queue).peekOldest(queue);
     }
 
     /** As {@link #first}, after {@link #peekOldest}. */
     public static StoredItem oldest(QueueView queue) {
-        return queue.turns() == null
-                ? first(queue)
-                : queue.tracked().existing(queue.tracked().lowestReadyNumber());
+        return DeliveryOrder.of(queue).oldest(queue);
     }
 
     /** Returns the obstacle of a queue that is not paused, if it is a limit on its pace or unfinished work; otherwise null. */
@@ -117,11 +89,10 @@ public final class ReadyItems {
 
     /** Returns whether no deliverable tracked item precedes the first fresh one. */
     static boolean firstIsFresh(QueueView queue) {
-        StoredItem tracked = queue.tracked().firstReady();
-        return tracked == null || listBeginsBelow(queue, tracked.number());
+        return DeliveryOrder.of(queue).firstIsFresh(queue);
     }
 
-    private static StoredItem firstTracked(QueueView queue) {
+    static StoredItem firstTracked(QueueView queue) {
         return Objects.requireNonNull(queue.tracked().firstReady());
     }
 
@@ -150,8 +121,7 @@ public final class ReadyItems {
 
     /** Returns whether the queue is fair, and no group with a ready item may deliver. */
     static boolean groupsAreAtLimits(QueueView queue) {
-        Turns turns = queue.turns();
-        return turns != null && turns.next() == null;
+        return DeliveryOrder.of(queue).obstacleOfGroups(queue) != null;
     }
 
     /** Returns how many deliveries the queue's rate allows at this replicated time. */
@@ -168,54 +138,19 @@ public final class ReadyItems {
         if (!next(queue, stampNanos).delivers()) {
             return 0;
         }
-        Turns turns = queue.turns();
-        if (turns != null) {
-            return Math.min(deliverable(turns, stampNanos), allowed(queue, stampNanos));
-        }
-        long known = queue.groups().isEmpty()
-                ? queue.readyCount()
-                : queue.tracked().count(Standing.DELIVERABLE)
-                        + queue.groups().firstParts().size()
-                        + Math.min(1, queue.fresh().size());
-        return Math.min(known, allowed(queue, stampNanos));
-    }
-
-    private static long deliverable(Turns turns, long stampNanos) {
-        long items = turns.count(Turns.Line.TURN);
-        Iterator<FairGroup> groups = turns.in(Turns.Line.TURN);
-        for (int counted = 0; counted < COUNTED_GROUPS && groups.hasNext(); counted++) {
-            FairGroup group = groups.next();
-            long allowed = Math.min(turns.freeLeases(group), group.pace().allowed(turns.rateOf(group), stampNanos));
-            items += Math.max(1, Math.min(group.readyCount(), allowed)) - 1;
-        }
-        return items;
+        return Math.min(DeliveryOrder.of(queue).deliverable(queue, stampNanos), allowed(queue, stampNanos));
     }
 
     // ---- groups
 
-    private static long firstOutsideList(QueueView queue) {
-        StoredItem tracked = queue.tracked().firstReady();
-        return Math.min(
-                tracked == null ? StoredItem.NO_NUMBER : tracked.number(),
-                queue.groups().firstOnDisk());
-    }
-
-    private static boolean searchIsAtList(QueueView queue) {
-        return !queue.groups().isEmpty() && listBeginsBelow(queue, firstOutsideList(queue));
-    }
-
     /** Returns whether the head of the list must be set aside before the next item is known. */
     static boolean isBehindHead(QueueView queue) {
-        return searchIsAtList(queue)
-                && queue.groups()
-                        .holdBack(queue.fresh().firstGroup(), queue.fresh().first());
+        return DeliveryOrder.of(queue).isBehindHead(queue);
     }
 
     /** Returns whether a long search for the next item goes on with the head of the list, which is on disk. */
     static boolean searchesOnDisk(QueueView queue) {
-        return queue.setAsideBytes() >= LONG_SEARCH_BYTES
-                && searchIsAtList(queue)
-                && queue.fresh().coldHead() != null;
+        return DeliveryOrder.of(queue).searchesOnDisk(queue);
     }
 
     /** Returns whether the search for the next item is not finished. */
@@ -230,30 +165,9 @@ public final class ReadyItems {
 
     // ---- items on disk
 
-    static boolean firstIsInHeap(QueueView queue) {
-        if (!queue.hasReadyOnDisk()) {
-            return true;
-        } else if (queue.turns() != null) {
-            return firstOnDisk(queue) == StoredItem.NO_NUMBER;
-        }
-        long onDisk = firstOnDisk(queue);
-        return firstIsFresh(queue)
-                ? listBeginsBelow(queue, onDisk)
-                : firstTracked(queue).number() < onDisk;
-    }
-
     /** Returns the number of the first deliverable item whose body is on disk, or {@link StoredItem#NO_NUMBER}. */
     public static long firstOnDisk(QueueView queue) {
-        if (queue.turns() != null) {
-            long next = queue.tracked().nextInTurn();
-            return queue.tracked().inHeap().get(next) == null ? next : StoredItem.NO_NUMBER;
-        }
-        ColdPart part = queue.fresh().firstCold();
-        return Math.min(
-                Math.min(
-                        part == null ? StoredItem.NO_NUMBER : part.first(),
-                        queue.groups().firstOnDisk()),
-                queue.tracked().firstColdReadyNumber());
+        return DeliveryOrder.of(queue).firstOnDisk(queue);
     }
 
     /**
@@ -261,14 +175,7 @@ public final class ReadyItems {
      * fair queue the oldest item counts too, since moves begin with it.
      */
     public static boolean isMissing(QueueView queue) {
-        return firstIsMissing(queue)
-                || (queue.turns() != null
-                        && queue.missingChunk() != null
-                        && isMissing(queue, queue.tracked().lowestReadyNumber()));
-    }
-
-    private static boolean firstIsMissing(QueueView queue) {
-        return queue.missingChunk() != null && isMissing(queue, firstOnDisk(queue));
+        return DeliveryOrder.of(queue).isMissing(queue);
     }
 
     /** Returns whether the tracked item or the part with this number is in the queue's missing chunk. */
@@ -286,6 +193,6 @@ public final class ReadyItems {
     }
 
     static boolean isStalled(QueueView queue) {
-        return firstIsMissing(queue) && !firstIsInHeap(queue);
+        return DeliveryOrder.of(queue).isStalled(queue);
     }
 }

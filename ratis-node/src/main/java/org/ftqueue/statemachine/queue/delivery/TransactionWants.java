@@ -12,7 +12,6 @@ import org.ftqueue.api.QueueCommand.Settlement;
 import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.ordering.Backlog;
-import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
@@ -73,10 +72,7 @@ public final class TransactionWants {
             cursor.mustWait(queue, demand.count() + 2 * (int) setAside);
             return;
         }
-        Iterator<StoredItem> items = queue.turns() == null
-                ? queue.tracked().onDisk().from(Standing.DELIVERABLE, 0)
-                : List.of(queue.tracked().existing(ReadyItems.firstOnDisk(queue)))
-                        .iterator();
+        Iterator<StoredItem> items = DeliveryOrder.of(queue).nextIndexed(queue);
         long bytes = 0;
         while (items.hasNext() && awaited.size() < demand.count() && bytes < QueueCommand.MAX_BATCH_BYTES) {
             ColdBody body = (ColdBody) items.next().body();

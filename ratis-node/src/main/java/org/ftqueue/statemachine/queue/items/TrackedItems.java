@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import org.ftqueue.api.Label;
 import org.ftqueue.statemachine.machine.HeapSize;
@@ -19,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The items of one queue that have a state of their own. One with a {@link ColdBody} is in the {@link ItemIndex}, and any other is in
  * the heap. Each change costs O(log n); a copy costs nothing.
  *
- * <p>Invariant: the {@link Standing} of a ready item follows from its {@link Group}. In a fair queue a {@link FairGroup}
- * counts the items instead, and a {@link Group} has only parts.
+ * <p>Its {@link Grouping} decides what a change means for the group of the item.
  */
 public final class TrackedItems implements TrackedItemsView {
     // What the end of a lease or of a time to live adds to an item: a failure, and as a dead letter an id.
@@ -36,8 +36,7 @@ public final class TrackedItems implements TrackedItemsView {
     /** Is copied before each change, so that a queue without groups has no object of its own. */
     private Groups groups = Groups.NONE;
 
-    /** Null unless the queue is fair. */
-    private @Nullable Turns turns;
+    private Grouping grouping = OrderedGrouping.INSTANCE;
 
     /** Sum of the lengths of the bodies that could go to disk alone at level 3. */
     private long movableBodyBytes;
@@ -69,7 +68,7 @@ public final class TrackedItems implements TrackedItemsView {
         TrackedItems copy = new TrackedItems(inHeap.copy());
         copy.onDisk = onDisk;
         copy.groups = groups;
-        copy.turns = turns;
+        copy.grouping = grouping.copy();
         copy.movableBodyBytes = movableBodyBytes;
         copy.waitingCount = waitingCount;
         copy.waitingBytes = waitingBytes;
@@ -98,7 +97,32 @@ public final class TrackedItems implements TrackedItemsView {
 
     @Override
     public @Nullable Turns turns() {
-        return turns;
+        return grouping.turns();
+    }
+
+    @Override
+    public QueueKind kind() {
+        return grouping.kind();
+    }
+
+    @Override
+    public @Nullable StoredItem firstReady() {
+        return grouping.firstReady(this);
+    }
+
+    @Override
+    public long firstColdReadyNumber() {
+        return grouping.firstColdReadyNumber(this);
+    }
+
+    @Override
+    public long groupDueNanos() {
+        return grouping.dueNanos();
+    }
+
+    /** Returns a function from a number to the next higher one that a part of this group could take, or {@link StoredItem#NO_NUMBER}. */
+    public LongUnaryOperator numbersOf(Label group) {
+        return grouping.numbersOf(this, group);
     }
 
     @Override
@@ -138,7 +162,7 @@ public final class TrackedItems implements TrackedItemsView {
 
     /** Returns the bytes of heap that they take now. */
     public long heldBytes() {
-        return inHeap.heldBytes() + onDisk.heldBytes() + groups.heldBytes() + (turns == null ? 0 : turns.heldBytes());
+        return inHeap.heldBytes() + onDisk.heldBytes() + groups.heldBytes() + grouping.heldBytes();
     }
 
     @Override
@@ -152,7 +176,7 @@ public final class TrackedItems implements TrackedItemsView {
         // A dead letter on disk makes its chunk and its group known in its new queue too.
         return ofItems
                 + onDisk.bytesOfSharedChunks(growingOnDisk)
-                + (turns == null ? groups.bytesOf(growingOnDisk) : turns.reservedBytes(growing));
+                + grouping.reservedBytes(this, growing, growingOnDisk);
     }
 
     @Override
@@ -179,62 +203,41 @@ public final class TrackedItems implements TrackedItemsView {
 
     /** Adds an item. If it is ready, its group decides whether it is held back. */
     public void add(StoredItem item, Standing standing) {
-        Label name = item.extras().group();
-        if (turns != null) {
-            FairGroup group = turns.get(name);
-            turns = turns.changed(group, put(group, item, standing));
-            return;
-        } else if (name == null) {
-            put(item, standing);
-            return;
-        }
-        put(sharing(item, groups.get(name).name()), standing == Standing.UNREADY ? standing : Standing.HELD_BACK);
-        change(name, group -> group.plus(item.number(), leasesOf(item, standing)));
+        grouping.add(this, item, standing);
     }
 
     /** Removes an item, as it is here. */
     public void remove(StoredItem item) {
-        if (turns != null) {
-            FairGroup group = turns.get(item.extras().group());
-            turns = turns.changed(group, drop(group, item));
-            return;
-        }
-        Standing standing = Objects.requireNonNull(standingOf(item.number()));
-        drop(item, standing);
-        Label name = item.extras().group();
-        if (name != null) {
-            change(name, group -> group.minus(item.number(), leasesOf(item, standing)));
-        }
+        grouping.remove(this, item);
+    }
+
+    /** Gives an item another record and standing in one step, so that its group keeps its turn. */
+    public void replace(StoredItem item, StoredItem after, Standing standing) {
+        grouping.replace(this, item, after, standing);
+    }
+
+    /** Delivers a ready item, which ends the turn of its group. With a null {@code leased}, the item is removed. */
+    public void deliver(StoredItem item, @Nullable StoredItem leased, long stampNanos) {
+        grouping.deliver(this, item, leased, stampNanos);
     }
 
     /** Replaces an item, as it is here, by the same one in the heap or on disk. */
     public void relocate(StoredItem item, StoredItem same) {
-        Standing standing = Objects.requireNonNull(standingOf(item.number()));
-        Label name = same.extras().group();
-        drop(item, standing);
-        put(
-                name == null
-                        ? same
-                        : sharing(
-                                same,
-                                turns == null
-                                        ? groups.get(name).name()
-                                        : turns.get(name).name()),
-                standing);
+        grouping.relocate(this, item, same);
     }
 
     /** Returns the item with this object for the name of its group. */
-    private static StoredItem sharing(StoredItem item, @Nullable Label name) {
+    static StoredItem sharing(StoredItem item, @Nullable Label name) {
         return name == null ? item : item.with(item.extras().withGroup(name));
     }
 
     /** Adds a part on disk whose items all have one group. */
     public void addPart(ColdPart part) {
         link(part);
-        countParts(part, part.size());
+        grouping.countPart(this, part, 1);
     }
 
-    private void link(ColdPart part) {
+    void link(ColdPart part) {
         change(
                 Objects.requireNonNull(part.groups().only()),
                 group -> group.withParts(group.parts().plus(part.first())));
@@ -244,44 +247,23 @@ public final class TrackedItems implements TrackedItemsView {
     /** Removes a part of {@link Groups#parts}. */
     public void removePart(ColdPart part) {
         unlink(part);
-        countParts(part, -part.size());
+        grouping.countPart(this, part, -1);
     }
 
     /** Replaces one of {@link Groups#parts} by the same items in other forms. A group of a fair queue keeps its turn. */
     public void replacePart(ColdPart part, List<StoredItem> items, List<ColdPart> rest) {
-        unlink(part);
-        if (turns == null) {
-            items.forEach(this::addReady);
-            rest.forEach(this::link);
-            return;
-        }
-        rest.forEach(this::link);
-        Label name = Objects.requireNonNull(part.groups().only());
-        FairGroup before = turns.get(name);
-        FairGroup after = before.withParts(groups.get(name).firstOnDisk(), -items.size());
-        for (StoredItem item : items) {
-            after = put(after, item, Standing.HELD_BACK);
-        }
-        turns = turns.changed(before, after);
+        grouping.replacePart(this, part, items, rest);
     }
 
-    private void countParts(ColdPart part, long moreItems) {
-        if (turns != null) {
-            Label name = Objects.requireNonNull(part.groups().only());
-            FairGroup group = turns.get(name);
-            turns = turns.changed(group, group.withParts(groups.get(name).firstOnDisk(), moreItems));
-        }
-    }
-
-    private void unlink(ColdPart part) {
+    void unlink(ColdPart part) {
         change(
                 Objects.requireNonNull(part.groups().only()),
                 group -> group.withParts(group.parts().minus(part.first())));
         groups.removePart(part);
     }
 
-    /** Changes a group in a new copy of {@link #groups}, and restores the invariant. */
-    private void change(Label name, UnaryOperator<Group> change) {
+    /** Changes a group in a new copy of {@link #groups}, and the standings of its first items. */
+    void change(Label name, UnaryOperator<Group> change) {
         Group before = groups.get(name);
         Group after = change.apply(before);
         groups = groups.copy();
@@ -302,13 +284,20 @@ public final class TrackedItems implements TrackedItemsView {
         }
     }
 
-    private void put(StoredItem item, Standing standing) {
+    void put(StoredItem item, Standing standing) {
         if (item.isOnDisk()) {
             onDisk = onDisk.plus(item, standing);
         } else {
             inHeap.add(item, standing);
         }
         tally(item, standing, 1);
+    }
+
+    /** Removes an item without a change of its group, and returns the standing that it had. */
+    Standing drop(StoredItem item) {
+        Standing standing = Objects.requireNonNull(standingOf(item.number()));
+        drop(item, standing);
+        return standing;
     }
 
     private void drop(StoredItem item, Standing standing) {
@@ -320,7 +309,7 @@ public final class TrackedItems implements TrackedItemsView {
         tally(item, standing, -1);
     }
 
-    private static int leasesOf(StoredItem item, Standing standing) {
+    static int leasesOf(StoredItem item, Standing standing) {
         return standing == Standing.UNREADY && item.leaseHolds() ? 1 : 0;
     }
 
@@ -336,8 +325,7 @@ public final class TrackedItems implements TrackedItemsView {
                             && (item.byTimeOfDay() || item.extras().expires())
                     ? sign
                     : 0;
-        } else if (standing == Standing.HELD_BACK && turns == null && canWait(item)) {
-            // The limit on these is for searches. The items of a fair queue must not use it up.
+        } else if (standing == Standing.HELD_BACK && grouping.limitsSearches(item) && canWait(item)) {
             waitingCount += sign;
             waitingBytes += sign * recordBytes(item);
         } else if (item.hasMovableBody()) {
@@ -350,7 +338,7 @@ public final class TrackedItems implements TrackedItemsView {
     /** Returns these items, all of which must be in the heap, as those of a fair queue with these turns; for null, of any other. */
     public TrackedItems under(@Nullable Turns empty) {
         TrackedItems items = new TrackedItems();
-        items.turns = empty;
+        items.grouping = empty == null ? OrderedGrouping.INSTANCE : new FairGrouping(empty);
         for (Standing standing : Standing.values()) {
             inHeap.from(standing, 0).forEachRemaining(item -> items.add(item, standing));
         }
@@ -360,37 +348,13 @@ public final class TrackedItems implements TrackedItemsView {
     /** Returns no items, with the limits and overrides of these. */
     public TrackedItems cleared() {
         TrackedItems none = new TrackedItems();
-        none.turns = turns == null ? null : turns.cleared();
+        none.grouping = grouping.cleared();
         return none;
     }
 
     /** Sets turns that count the same items as the present ones. */
     public void setTurns(Turns same) {
-        turns = same;
-    }
-
-    /** Gives an item of a fair queue another record and standing in one step, so that its group keeps its turn. */
-    public void replace(StoredItem item, StoredItem after, Standing standing) {
-        FairGroup group = Objects.requireNonNull(turns).get(item.extras().group());
-        turns = turns.changed(group, put(drop(group, item), after, standing));
-    }
-
-    /** Delivers a ready item of a fair queue, which ends the turn of its group. With a null {@code leased}, the item is removed. */
-    public void deliver(StoredItem item, @Nullable StoredItem leased, long stampNanos) {
-        FairGroup group = Objects.requireNonNull(turns).get(item.extras().group());
-        FairGroup rest = drop(group, item);
-        turns = turns.delivered(group, leased == null ? rest : put(rest, leased, Standing.UNREADY), stampNanos);
-    }
-
-    private FairGroup put(FairGroup group, StoredItem item, Standing standing) {
-        put(sharing(item, group.name()), standing == Standing.UNREADY ? standing : Standing.HELD_BACK);
-        return group.with(item, standing, 1);
-    }
-
-    private FairGroup drop(FairGroup group, StoredItem item) {
-        Standing standing = Objects.requireNonNull(standingOf(item.number()));
-        drop(item, standing);
-        return group.with(item, standing, -1);
+        grouping = new FairGrouping(same);
     }
 
     // ---- snapshots

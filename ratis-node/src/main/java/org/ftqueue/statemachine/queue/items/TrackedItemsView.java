@@ -18,6 +18,8 @@ public interface TrackedItemsView {
     /** Returns the groups, to look at. */
     Groups groups();
 
+    QueueKind kind();
+
     /** Returns null unless the queue is fair. All its items are tracked or in {@link Groups#parts} then. */
     @Nullable
     Turns turns();
@@ -137,18 +139,11 @@ public interface TrackedItemsView {
     }
 
     /** The deliverable one with the lowest number, or null. In a fair queue, {@link #nextInTurn} if that is tracked. */
-    default @Nullable StoredItem firstReady() {
-        return turns() == null ? first(Standing.DELIVERABLE) : get(nextInTurn());
-    }
+    @Nullable
+    StoredItem firstReady();
 
     /** Returns the lowest number of a deliverable item on disk, or {@link StoredItem#NO_NUMBER}. */
-    default long firstColdReadyNumber() {
-        if (turns() == null || onDisk().size() == 0) {
-            return numberOf(onDisk().first(Standing.DELIVERABLE));
-        }
-        long next = nextInTurn();
-        return inHeap().get(next) == null && onDisk().standingOf(next) != null ? next : StoredItem.NO_NUMBER;
-    }
+    long firstColdReadyNumber();
 
     /** Returns whether so many deliverable items have a lower number. */
     default boolean hasDeliverableBelow(long number, int count) {
@@ -179,6 +174,9 @@ public interface TrackedItemsView {
     }
 
     // ---- by time
+
+    /** Returns the replicated time at which the pace of a group changes next, or {@link Deadline#NEVER}. */
+    long groupDueNanos();
 
     /** Returns when the next item is due, or {@link Deadline#NEVER}. */
     default long nextNanos(Due due) {

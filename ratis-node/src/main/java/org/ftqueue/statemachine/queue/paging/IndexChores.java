@@ -32,7 +32,7 @@ final class IndexChores {
         long leastBytes = Math.min(chunkBytes / 4, Math.max(LEAST_BYTES, chunkBytes / sharing));
         ItemIndex index = queue.tracked().onDisk();
         // Behind a blocked group, they would be set aside again. A fair queue has no list.
-        boolean blocked = queue.turns() != null
+        boolean blocked = !queue.kind().usesList()
                 || (!queue.groups().isEmpty() && queue.tracked().count(Standing.UNREADY) > 0);
         long savedOfEach = ENTRY_BYTES
                 - PACK_BYTES

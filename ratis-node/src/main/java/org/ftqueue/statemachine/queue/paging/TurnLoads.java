@@ -2,6 +2,7 @@ package org.ftqueue.statemachine.queue.paging;
 
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Objects;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.statemachine.queue.delivery.ReadyItems;
@@ -12,8 +13,8 @@ import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
-/** Chooses which items of one frozen fair queue come back from disk. Used once. */
-final class TurnLoads {
+/** Reads a fair queue ahead, in the predicted order of its turns. */
+final class TurnLoads implements ReadAhead {
     /** The oldest items that one load brings for an SQS task. */
     private static final int ITEMS_OF_TASK = 1_024;
 
@@ -26,16 +27,16 @@ final class TurnLoads {
     private final GroupLoads ofGroups;
     private final long aheadBytes;
 
-    TurnLoads(QueueView queue, Turns turns, Loads loads, long aheadBytes) {
+    TurnLoads(QueueView queue, Loads loads, long aheadBytes) {
         this.queue = queue;
-        this.turns = turns;
+        this.turns = Objects.requireNonNull(queue.turns());
         this.loads = loads;
         this.aheadBytes = aheadBytes;
         this.ofGroups = new GroupLoads(queue, loads, aheadBytes);
     }
 
-    /** Adds what a request waits for, and what consumers will get next. */
-    void add(Backlog.Want want, Moment now) {
+    @Override
+    public void add(Backlog.Want want, Moment now) {
         long oldest = queue.tracked().lowestReadyNumber();
         if (want.count() == Backlog.Want.OF_TASK) {
             addAwaited(oldest, ITEMS_OF_TASK);
@@ -65,8 +66,8 @@ final class TurnLoads {
                 .iterator());
     }
 
-    /** Adds the item that is in the missing chunk, to try that again. */
-    void addMissing() {
+    @Override
+    public void addMissing() {
         long next = queue.tracked().nextInTurn();
         addAwaited(ReadyItems.isMissing(queue, next) ? next : queue.tracked().lowestReadyNumber(), 1);
     }

@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.statemachine.queue.delivery.ItemsAhead;
@@ -74,8 +75,11 @@ final class Upcoming {
     /** As {@link #of}, with the {@link #parts}. */
     static Upcoming withParts(QueueView queue, Moment now, long aheadBytes, Reach reach) {
         Upcoming upcoming = new Upcoming(queue, aheadBytes);
-        upcoming.collect(now, aheadBytes / 8 * reach.quarters, reach);
-        return upcoming;
+        long bytes = aheadBytes / 8 * reach.quarters;
+        return switch (queue.kind()) {
+            case ORDERED -> upcoming.byNumber(now, bytes, reach);
+            case FAIR -> upcoming.byTurns(now, bytes, reach);
+        };
     }
 
     Collection<StoredItem> items() {
@@ -105,19 +109,22 @@ final class Upcoming {
         return upcoming.found.values();
     }
 
-    private void collect(Moment now, long bytes, Reach reach) {
+    private Upcoming byTurns(Moment now, long bytes, Reach reach) {
         int items = MOST_ITEMS / 4 * reach.quarters;
         long soonNanos = SOON_NANOS / 4 * reach.quarters;
-        Turns turns = queue.turns();
-        if (turns != null) {
-            // A group moves between the walks. With half a share, what was loaded for it in the first is kept in the
-            // others.
-            addInTurn(TurnsAhead.ofFirstPriority(turns), bytes, items);
-            addInTurn(TurnsAhead.ofLaterPriorities(turns), bytes / 2, items / 2);
-            addInTurn(TurnsAhead.ofHeldGroups(turns, now.stampNanos() + soonNanos), bytes / 2, items / 2);
-            add(delayed(Due.READY, now.stampNanos() + soonNanos, StoredItem.NO_NUMBER), bytes / 4, items / 4);
-            return;
-        }
+        Turns turns = Objects.requireNonNull(queue.turns());
+        // A group moves between the walks. With half a share, what was loaded for it in the first is kept in the
+        // others.
+        addInTurn(TurnsAhead.ofFirstPriority(turns), bytes, items);
+        addInTurn(TurnsAhead.ofLaterPriorities(turns), bytes / 2, items / 2);
+        addInTurn(TurnsAhead.ofHeldGroups(turns, now.stampNanos() + soonNanos), bytes / 2, items / 2);
+        add(delayed(Due.READY, now.stampNanos() + soonNanos, StoredItem.NO_NUMBER), bytes / 4, items / 4);
+        return this;
+    }
+
+    private Upcoming byNumber(Moment now, long bytes, Reach reach) {
+        int items = MOST_ITEMS / 4 * reach.quarters;
+        long soonNanos = SOON_NANOS / 4 * reach.quarters;
         Iterator<StoredItem> deliverable = ItemsAhead.tracked(queue, 0);
         add(deliverable, bytes, items);
         long end = deliverable.hasNext() ? deliverable.next().number() : StoredItem.NO_NUMBER;
@@ -129,6 +136,7 @@ final class Upcoming {
             addBehindLeases(bytes, heldBack, reach == Reach.NEAR ? SAMPLED_LEASES : MOST_LEASES, end);
             add(ItemsAhead.withFollowers(queue, ItemsAhead.tracked(queue, 0)), bytes, heldBack);
         }
+        return this;
     }
 
     private void addInTurn(Iterator<Long> numbers, long bytes, int count) {

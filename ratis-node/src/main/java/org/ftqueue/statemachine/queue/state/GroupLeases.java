@@ -16,7 +16,10 @@ final class GroupLeases {
     /** Ends the expired leases that follow an item in its group, from level 4 on; {@code item} is as it was before its delivery. */
     static void endAfter(Queue queue, StoredItem item, Level level) {
         Label group = item.extras().group();
-        if (group == null || item.deliveries() == 0 || !LevelRule.REDELIVERY_ENDS_LATER_LEASES.appliesAt(level)) {
+        if (group == null
+                || item.deliveries() == 0
+                || !queue.kind().ordersGroups()
+                || !LevelRule.REDELIVERY_ENDS_LATER_LEASES.appliesAt(level)) {
             return;
         }
         Group members = queue.groups().get(group);

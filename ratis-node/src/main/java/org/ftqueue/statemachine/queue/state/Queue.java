@@ -173,10 +173,10 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     public void arrive(StoredItem item, long stampNanos) {
         context.moveTargets.add(id);
         ledger.arrived(item.extras());
-        if (!item.extras().expires() && turns() == null) {
+        if (!item.extras().expires() && kind().usesList()) {
             noteArrival(stampNanos);
         }
-        if (item.extras().expires() || item.body() instanceof ColdBody || turns() != null) {
+        if (item.extras().expires() || item.body() instanceof ColdBody || !kind().usesList()) {
             Body body = item.body().retained();
             long readyAtNanos = item.extras().expires() ? item.readyAtNanos() : stampNanos;
             addTracked(StoredItem.of(pushed, body, readyAtNanos, item.pushedAtMillis(), item.extras()), true);
@@ -353,12 +353,13 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     /** Delivers a ready item under a lease, which counts towards the queue's rate. */
     public void lease(StoredItem item, StoredItem leased, long stampNanos) {
         ledger.leased(item);
-        if (turns() == null) {
-            holdUntilDue(item, leased);
-            GroupLeases.endAfter(this, item, context.level);
-        } else {
+        if (isTracked(item)) {
             tracked.deliver(item, leased, stampNanos);
+        } else {
+            fresh.remove(item);
+            tracked.addUnready(leased);
         }
+        GroupLeases.endAfter(this, item, context.level);
         pace = pace.delivered(settings.rate(), stampNanos);
     }
 
@@ -373,11 +374,11 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     }
 
     private void relink(StoredItem item, StoredItem after, Standing standing) {
-        if (turns() == null) {
-            unlink(item);
-            tracked.add(after, standing);
-        } else {
+        if (isTracked(item)) {
             tracked.replace(item, after, standing);
+        } else {
+            fresh.remove(item);
+            tracked.add(after, standing);
         }
     }
 
@@ -405,13 +406,9 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     /** Delivers a ready tracked item without a lease, and returns its body. */
     public Body pop(StoredItem item, long stampNanos) {
         pace = pace.delivered(settings.rate(), stampNanos);
-        if (turns() == null) {
-            remove(item, Departure.POPPED);
-            GroupLeases.endAfter(this, item, context.level);
-        } else {
-            tracked.deliver(item, null, stampNanos);
-            depart(item, Departure.POPPED);
-        }
+        tracked.deliver(item, null, stampNanos);
+        depart(item, Departure.POPPED);
+        GroupLeases.endAfter(this, item, context.level);
         context.totals.countUnsent(item.extras().attributeBytes());
         return item.content();
     }
@@ -449,8 +446,12 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         }
     }
 
+    private boolean isTracked(StoredItem item) {
+        return item.deliveries() > 0 || fresh.size() == 0 || tracked.standingOf(item.number()) != null;
+    }
+
     private void unlink(StoredItem item) {
-        if (item.deliveries() > 0 || tracked.standingOf(item.number()) != null) {
+        if (isTracked(item)) {
             tracked.remove(item);
         } else {
             fresh.remove(item);

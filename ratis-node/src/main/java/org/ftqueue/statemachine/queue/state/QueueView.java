@@ -15,6 +15,7 @@ import org.ftqueue.statemachine.queue.items.Groups;
 import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.Pace;
 import org.ftqueue.statemachine.queue.items.PushKeysView;
+import org.ftqueue.statemachine.queue.items.QueueKind;
 import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.items.TrackedItemsView;
 import org.ftqueue.statemachine.queue.items.Turns;
@@ -63,14 +64,18 @@ public interface QueueView {
         return tracked().groups();
     }
 
-    /** Returns null unless the queue is fair. */
+    default QueueKind kind() {
+        return tracked().kind();
+    }
+
+    /** Returns null unless the queue is fair. For what only fair queues have; a rule for all queues goes by {@link #kind}. */
     default @Nullable Turns turns() {
         return tracked().turns();
     }
 
     /** Returns whether an item, as it is here, must wait for an earlier one of its group. In a fair queue none does. */
     default boolean holdsBack(StoredItem item) {
-        return turns() == null && groups().holdBack(item.extras().group(), item.number());
+        return kind().ordersGroups() && groups().holdBack(item.extras().group(), item.number());
     }
 
     /** Returns how many bytes were set aside, item by item, in the search that is going on. */

@@ -18,7 +18,6 @@ import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.FreshList;
 import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.items.TrackedItems;
-import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.FailureNote;
 import org.ftqueue.statemachine.queue.store.ItemStore;
@@ -70,7 +69,7 @@ public final class Spills {
         } else if (!queues.follows(LevelRule.TRACKED_ITEMS_ON_DISK)) {
             throw new IOException("it needs level 4");
         } else if (command instanceof BacklogCommand.Relist relist) {
-            if (queue.turns() == null) {
+            if (queue.kind().usesList()) {
                 new Relisting(queue.freshToPage(), queue.trackedToPage(), relist).apply(store);
             }
         } else {
@@ -126,10 +125,7 @@ public final class Spills {
     private void spillGroup(TrackedItems tracked, BacklogCommand.SpillGroup spill) {
         int chunkBytes = Math.min(spill.chunkBytes(), Item.MAX_BYTES);
         ItemPack pack = new ItemPack(store);
-        Turns turns = tracked.turns();
-        LongUnaryOperator after = turns == null
-                ? tracked.groups().get(spill.group())::trackedAfter
-                : turns.get(spill.group())::trackedAfter;
+        LongUnaryOperator after = tracked.numbersOf(spill.group());
         long last = Math.min(spill.last(), StoredItem.NO_NUMBER - 1);
         for (long number = after.applyAsLong(spill.first() - 1); number <= last; number = after.applyAsLong(number)) {
             StoredItem item = tracked.existing(number);

@@ -31,8 +31,7 @@ public enum Timer {
             case EXPIRY -> queue.tracked().nextNanos(Due.EXPIRY);
             case KEY -> queue.keys().firstEndNanos();
             case PACE -> queue.pace().wakeAtNanos();
-            case GROUP_PACE ->
-                queue.turns() == null ? Deadline.NEVER : queue.turns().dueNanos();
+            case GROUP_PACE -> queue.tracked().groupDueNanos();
             case DONE -> DoneItems.dueNanos(queue);
             case SQS -> queue.sqs().dueNanos();
         };
@@ -43,7 +42,7 @@ public enum Timer {
         return queue.tracked().size() > 0
                 || queue.keys().size() > 0
                 || queue.pace().wakeAtNanos() != Deadline.NEVER
-                || queue.turns() != null
+                || queue.tracked().groupDueNanos() != Deadline.NEVER
                 || queue.sqs().isUsed()
                 || queue.holdsDone();
     }

@@ -17,7 +17,7 @@ import org.ftqueue.statemachine.queue.store.ItemExtras;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.junit.jupiter.api.Test;
 
-class FairQueuesTest {
+class GroupCapacityTest {
     /** The real limit would take 400 MB of heap. */
     @Test
     void atTheLimitOnGroupsOnlyANewGroupIsRejected() {
@@ -27,7 +27,7 @@ class FairQueuesTest {
                 .orElseThrow();
         queue.resetTurns(new Turns(new Fairness(true, 0, Rate.NONE, 0)));
         for (int group = 0; group < 2; group++) {
-            assertThat(FairQueues.pushRefusal(queue, Label.of(group), 1, 2)).isNull();
+            assertThat(GroupCapacity.pushRefusal(queue, Label.of(group), 1, 2)).isNull();
             ItemExtras extras = ItemExtras.NONE.withGroup(Label.of(group));
             queue.pushTracked(StoredItem.of(group, store.add(new byte[1]), 0, 0, extras), true, null);
         }
@@ -36,10 +36,10 @@ class FairQueuesTest {
                 .mapToObj(group ->
                         StoredItem.of(0, store.add(new byte[1]), 0, 0, ItemExtras.NONE.withGroup(Label.of(group))))
                 .toList();
-        assertThat(FairQueues.moveRefusal(queue, moved, 4)).isNull();
-        assertThat(FairQueues.moveRefusal(queue, moved, 3)).isInstanceOf(Result.Rejected.class);
-        assertThat(FairQueues.pushRefusal(queue, Label.of(0), 1, 2)).isNull();
-        assertThat(FairQueues.pushRefusal(queue, Label.of(2), 1, 2))
+        assertThat(GroupCapacity.moveRefusal(queue, moved, 4)).isNull();
+        assertThat(GroupCapacity.moveRefusal(queue, moved, 3)).isInstanceOf(Result.Rejected.class);
+        assertThat(GroupCapacity.pushRefusal(queue, Label.of(0), 1, 2)).isNull();
+        assertThat(GroupCapacity.pushRefusal(queue, Label.of(2), 1, 2))
                 .isEqualTo(
                         new Result.Rejected(
                                 Reason.LIMIT_EXCEEDED,

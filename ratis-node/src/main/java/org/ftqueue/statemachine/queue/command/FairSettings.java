@@ -1,0 +1,59 @@
+package org.ftqueue.statemachine.queue.command;
+
+import org.ftqueue.api.Fairness;
+import org.ftqueue.api.Rate;
+import org.ftqueue.api.Reason;
+import org.ftqueue.statemachine.queue.items.Turns;
+import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueView;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the fairness of a queue on and off, and changes the limits for all its groups. */
+final class FairSettings {
+
+    private static final Fairness WITHOUT_LIMITS = new Fairness(true, 0, Rate.NONE, 0);
+
+    private FairSettings() {}
+
+    /** Returns null if the queue may have these settings. */
+    static @Nullable Result refusal(QueueView queue, Fairness wanted) {
+        boolean turnsOn = wanted.fair() && queue.turns() == null;
+        if (!wanted.fair() && !wanted.equals(Fairness.NONE)) {
+            return FairQueues.notFair(queue.label());
+        } else if (turnsOn && queue.label().toString().endsWith(".fifo")) {
+            return new Result.Rejected(
+                    Reason.MALFORMED,
+                    "queue '" + queue.label()
+                            + "' is a FIFO queue of SQS, whose groups keep their order; use a label without .fifo for a fair queue");
+        } else if (wanted.fair() != queue.settings().fairness().fair() && queue.itemCount() > 0) {
+            return new Result.Rejected(
+                    Reason.QUEUE_NOT_EMPTY,
+                    "queue '" + queue.label() + "' holds " + Capacity.items(queue.itemCount())
+                            + ", and fairness is turned on or off only while it is empty; drain it, or move its items to a new queue");
+        }
+        return null;
+    }
+
+    /** Makes a queue fair, without limits, unless it is fair already, has items or is a FIFO queue. */
+    static void turnOnIfAllowed(Queue queue) {
+        if (queue.turns() == null && refusal(queue, WITHOUT_LIMITS) == null) {
+            queue.setSettings(queue.settings().withFairness(WITHOUT_LIMITS));
+            queue.resetTurns(new Turns(WITHOUT_LIMITS));
+        }
+    }
+
+    /** Makes the items of a queue follow its settings, which were just changed without a {@link #refusal}. */
+    static void follow(Queue queue, long stampNanos) {
+        Fairness wanted = queue.settings().fairness();
+        Turns turns = queue.turns();
+        if (turns == null) {
+            if (wanted.fair()) {
+                queue.resetTurns(new Turns(wanted));
+            }
+        } else if (wanted.fair()) {
+            queue.setTurns(turns.withLimits(wanted, stampNanos));
+        } else {
+            queue.resetTurns(null);
+        }
+    }
+}
