@@ -1,9 +1,11 @@
 package org.ftqueue.edge;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Membership;
+import org.ftqueue.api.NodeClocks;
 import org.ftqueue.api.NodeDisk;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeLevels;
@@ -37,6 +39,11 @@ public interface NodeDirectory {
     /** Returns how the node exchanges Raft's messages. */
     default RaftTransport transport() {
         return RaftTransport.FRAMES;
+    }
+
+    /** Returns how far the clocks of the members differ. */
+    default NodeClocks clocks() {
+        return new NodeClocks(Map.of());
     }
 
     /** Returns how fast the disk is. */

@@ -52,6 +52,7 @@ import org.ftqueue.observe.EventLog;
 import org.ftqueue.observe.Health;
 import org.ftqueue.observe.NodeMetrics;
 import org.ftqueue.ordering.NewerVersionException;
+import org.ftqueue.ordering.leader.MajorityClock;
 import org.ftqueue.ordering.leader.ScheduleRunner;
 import org.ftqueue.ordering.raft.RaftEngine;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
@@ -120,7 +121,7 @@ public final class FtqNode implements AutoCloseable {
      * @throws NodeStartException with one line for the operator
      */
     public static FtqNode start(ClusterConfig config, NodeId id, StartMode startMode, Consumer<String> waiting) {
-        Clock clock = Clock.system();
+        MajorityClock clock = new MajorityClock(id, Clock.system());
         NodeConfig self = config.node(id)
                 .orElseThrow(() -> new NodeStartException("the configuration has no node " + id + "; it has "
                         + config.nodes().stream()
@@ -189,7 +190,7 @@ public final class FtqNode implements AutoCloseable {
             DirectoryLock lock,
             ServerSockets sockets,
             EventLog events,
-            Clock clock)
+            MajorityClock clock)
             throws IOException {
         this.config = config;
         this.self = self;
@@ -267,6 +268,7 @@ public final class FtqNode implements AutoCloseable {
         listeners.add(new GrpcServer(view, router, passwords, keys), self.grpcPort(), Stage.WITH_ENGINE);
         listeners.add(new LineServer(view, chats, keys), self.linePort(), Stage.WITH_ENGINE);
         metrics.show(view::state, patience);
+        metrics.showClock(clock::ownOffsetMillis);
         metrics.showQueues(queues::counted);
         metrics.showHistory(queues::historyBytes);
         sockets.tls()

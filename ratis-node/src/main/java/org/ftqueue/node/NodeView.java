@@ -15,6 +15,7 @@ import org.ftqueue.api.Level;
 import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
+import org.ftqueue.api.NodeClocks;
 import org.ftqueue.api.NodeDisk;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeLevels;
@@ -27,11 +28,11 @@ import org.ftqueue.config.TlsConfig;
 import org.ftqueue.edge.LeaderSilence;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.StateCopies;
-import org.ftqueue.env.Clock;
 import org.ftqueue.observe.BacklogFigures;
 import org.ftqueue.observe.NodeState;
 import org.ftqueue.observe.Progress;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.ordering.leader.MajorityClock;
 import org.ftqueue.ordering.raft.RaftEngine;
 import org.ftqueue.ordering.raft.RaftStatus;
 import org.ftqueue.statemachine.Replica;
@@ -45,7 +46,7 @@ final class NodeView implements NodeDirectory {
     private final Replica replica;
     private final Supplier<NodeIdentity> identity;
     private final LeaderSilence silence;
-    private final Clock clock;
+    private final MajorityClock clock;
     private final StateCopies copies;
     private final long startedNanos;
     private volatile boolean portsOpen;
@@ -59,7 +60,7 @@ final class NodeView implements NodeDirectory {
             StateCopies copies,
             Supplier<NodeIdentity> identity,
             LeaderSilence silence,
-            Clock clock) {
+            MajorityClock clock) {
         this.config = config;
         this.self = self;
         this.engine = engine;
@@ -255,6 +256,11 @@ final class NodeView implements NodeDirectory {
     @Override
     public NodeDisk disk() {
         return engine.diskSpeed();
+    }
+
+    @Override
+    public NodeClocks clocks() {
+        return clock.offsets();
     }
 
     private Progress progress() {

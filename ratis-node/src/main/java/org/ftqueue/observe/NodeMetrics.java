@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.ftqueue.api.QueueOverview;
 
@@ -50,6 +51,13 @@ public final class NodeMetrics implements AutoCloseable {
     /** Adds the queues; {@code queues} is called by any thread, and is empty as long as nothing is to be shown. */
     public void showQueues(Supplier<Optional<QueueOverview>> queues) {
         registry.getPrometheusRegistry().register(new QueueMetrics(queues));
+    }
+
+    /** Adds the error of this machine's clock; {@code offsetMillis} is called by any thread. */
+    public void showClock(LongSupplier offsetMillis) {
+        Gauge.builder("ftqueue_clock_offset_seconds", () -> offsetMillis.getAsLong() / 1e3)
+                .description("How far this machine's clock is ahead of the cluster's time of day; negative if behind")
+                .register(registry);
     }
 
     /** Adds the heap that the charts of the console take; {@code bytes} is called by any thread. */

@@ -27,6 +27,9 @@ public interface ReplicatedStateMachine extends StateMemory {
     /** Replicated time of the last entry delivered or restored. */
     long stampNanos();
 
+    /** Returns the time of day of the applied state, in milliseconds since 1970; 0 if it has none. */
+    long dayMillis();
+
     /** Returns whether all replicas can read entries that have a time of day. Never blocks; once true, it stays true. */
     boolean takesTimeOfDay();
 

@@ -162,6 +162,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     }
 
     @Override
+    public synchronized long dayMillis() {
+        return host.dayMillis();
+    }
+
+    @Override
     public boolean takesTimeOfDay() {
         return level.isPresent() && LevelRule.TIME_OF_DAY.appliesAt(level.get());
     }

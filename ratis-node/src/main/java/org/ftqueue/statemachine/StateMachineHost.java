@@ -388,6 +388,11 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     }
 
     @Override
+    public long dayMillis() {
+        return queues.dayMillis();
+    }
+
+    @Override
     public boolean takesTimeOfDay() {
         return LevelRule.TIME_OF_DAY.appliesAt(level);
     }

@@ -115,6 +115,7 @@ enum Decoders {
     SPACE("SpaceCodec.decode", SpaceCodec::decode, Stream.of("reply-space")),
     DISK("DiskCodec.decode", DiskCodec::decode, Stream.of("reply-disk")),
     TRANSPORT("TransportCodec.decode", TransportCodec::decode, Stream.of("reply-transport")),
+    CLOCKS("ClocksCodec.decode", ClocksCodec::decode, Stream.of("reply-clocks")),
     COPY("StatusCodec.decodeCopy", StatusCodec::decodeCopy, Stream.of("reply-copy", "reply-copy-writing")),
     /** Log entries as they are in the log. */
     ENTRY("LogEntryCodec.decode", LogEntryCodec::decode, GoldenEntriesTest.names()),

@@ -16,7 +16,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.it.link.Condition;
 import org.ftqueue.it.link.Link;
 import org.ftqueue.it.load.Recorder;
-import org.ftqueue.it.process.SlowFsyncs;
+import org.ftqueue.it.process.PreloadedLibrary;
 import org.ftqueue.it.process.TestCluster;
 
 /** Everything that can be done to a cluster with links, and for how long. */
@@ -309,6 +309,12 @@ public enum FaultKind {
             return new SecondCluster(cluster, new QuietTime(random.nextInt(1_500, 2_500)));
         }
     },
+    WRONG_CLOCK("the leader's clock is far ahead or behind; dated items and a schedule must stay on time", 0, 0) {
+        @Override
+        public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
+            return new SecondCluster(cluster, new WrongClock());
+        }
+    },
     SMALL_HEAPS(
             "heaps of 96 to 256 MiB are filled with keys, leases, delays and abandoned answers; a follower replays a long log",
             0,
@@ -377,6 +383,7 @@ public enum FaultKind {
     /** Returns whether it starts a cluster of its own and leaves the cluster of the run alone. */
     public boolean usesSecondCluster() {
         return this == QUIET_CLUSTER
+                || this == WRONG_CLOCK
                 || this == SMALL_HEAPS
                 || this == WORKER_OUTAGE
                 || this == TENANT_OUTAGE
@@ -394,14 +401,18 @@ public enum FaultKind {
         return this == SLOW_DISKS;
     }
 
+    private boolean needsGcc() {
+        return needsSlowFsyncs() || this == WRONG_CLOCK;
+    }
+
     /** Returns what a machine lacks on which this kind is not possible. */
     public String requirement() {
-        return needsSlowFsyncs() ? "gcc" : "the superuser";
+        return needsGcc() ? "gcc" : "the superuser";
     }
 
     /** Whether this machine lets us do it. */
     public boolean isPossible() {
-        return needsSlowFsyncs() ? SlowFsyncs.isPossible() : !needsDisks() || TestCluster.canCutPower();
+        return needsGcc() ? PreloadedLibrary.isPossible() : !needsDisks() || TestCluster.canCutPower();
     }
 
     /** How long it stays, between the shortest and the longest. */

@@ -181,6 +181,11 @@ public enum Mutant {
             List.of(FaultKind.QUIET_CLUSTER),
             new Patch("statemachine/queue/state/Bookkeeping.java", " || timers.keysNeedTime(nowNanos)", "")),
 
+    TRUSTS_OWN_CLOCK(
+            "a leader takes the time of day from its own machine, whatever the others say",
+            List.of(FaultKind.WRONG_CLOCK),
+            new Patch("ordering/leader/MajorityClock.java", "? own : agreed;", "? own : own;")),
+
     FORGETS_DELETIONS(
             "which items were deleted from the middle of a queue is not in the snapshot",
             Collections.nCopies(3, FaultKind.KILL_ALL),

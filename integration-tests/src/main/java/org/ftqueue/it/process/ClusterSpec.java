@@ -44,6 +44,8 @@ public record ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebi
         DEBUG_PORT,
         /** Fsyncs that {@link SlowFsyncs} can delay. Needs gcc. */
         SLOW_FSYNCS,
+        /** A time of day that {@link NodeClock} can set. Needs gcc. Not with slow fsyncs. */
+        CLOCK,
         /** A port for the SQS protocol. Releases before 0.3.0 refuse its configuration key. */
         SQS_PORT
     }
@@ -175,6 +177,9 @@ public record ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebi
         List<String> command = new ArrayList<>(has(Own.HOST) ? Hosts.at(id) : List.of());
         if (has(Own.SLOW_FSYNCS)) {
             command.addAll(SlowFsyncs.prefix(directory, id));
+        }
+        if (has(Own.CLOCK)) {
+            command.addAll(NodeClock.prefix(directory, id));
         }
         command.addAll(program.nodeCommand(options, "--config", file.toString(), "--id", id.value()));
         if (has(Own.HOST)) {

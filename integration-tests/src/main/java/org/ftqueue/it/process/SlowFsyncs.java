@@ -39,28 +39,12 @@ public final class SlowFsyncs {
 
     private SlowFsyncs() {}
 
-    /** Returns whether gcc is installed. */
-    public static boolean isPossible() {
-        try {
-            Program.run("gcc", "--version");
-            return true;
-        } catch (UncheckedIOException | IllegalStateException missing) {
-            return false;
-        }
-    }
-
     /** Returns the words before a node's command. Builds the library in the cluster's directory, unless it is there. */
     static List<String> prefix(Path directory, NodeId node) {
-        Path library = directory.resolve("slow-fsyncs.so");
-        if (!Files.exists(library)) {
-            try {
-                Path source = Files.writeString(directory.resolve("slow-fsyncs.c"), SOURCE);
-                Program.run("gcc", "-shared", "-fPIC", "-o", library.toString(), source.toString());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-        return List.of("env", "LD_PRELOAD=" + library, "FSYNC_DELAY_FILE=" + delayFile(directory, node));
+        return List.of(
+                "env",
+                PreloadedLibrary.variable(directory, "slow-fsyncs", SOURCE),
+                "FSYNC_DELAY_FILE=" + delayFile(directory, node));
     }
 
     /** Makes each fsync that the node begins from now on take so much longer. Zero ends that. */

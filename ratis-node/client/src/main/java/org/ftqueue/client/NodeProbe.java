@@ -12,6 +12,7 @@ import org.ftqueue.api.Digest;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Membership;
+import org.ftqueue.api.NodeClocks;
 import org.ftqueue.api.NodeDisk;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeSpace;
@@ -26,6 +27,7 @@ import org.ftqueue.env.EventThread;
 import org.ftqueue.env.Sockets;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.wire.ClocksCodec;
 import org.ftqueue.wire.DiskCodec;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.SpaceCodec;
@@ -150,6 +152,16 @@ public final class NodeProbe {
                 timeout,
                 welcome -> new ClientFrame.AskTransport(CORRELATION),
                 (welcome, answer) -> TransportCodec.decode(answer.reply()));
+    }
+
+    /** Asks a node how far the clocks of the members differ. It needs a node of FTQueue 0.6.0 or later. */
+    public static CompletableFuture<NodeClocks> clocks(NodeAddress node, Duration timeout) {
+        return ask(
+                ClientThreads.SOCKETS,
+                node,
+                timeout,
+                welcome -> new ClientFrame.AskClocks(CORRELATION),
+                (welcome, answer) -> ClocksCodec.decode(answer.reply()));
     }
 
     private static boolean knowsSqs(NodeFrame.Welcome welcome) {

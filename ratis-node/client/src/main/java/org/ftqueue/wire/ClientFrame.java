@@ -100,6 +100,9 @@ public sealed interface ClientFrame {
     /** Asks which transport the node uses for Raft. Nodes know it from 0.6.0 on. */
     record AskTransport(long correlation) implements ClientFrame {}
 
+    /** Asks how far the clocks of the members are from the cluster's time of day. Nodes know it from 0.6.0 on. */
+    record AskClocks(long correlation) implements ClientFrame {}
+
     /** Asks the node to change something about the cluster. */
     record Change(long correlation, ClusterChange change) implements ClientFrame {}
 

@@ -57,6 +57,7 @@ public final class FrameCodec {
     private static final int AWAIT_END = 0x17;
     private static final int ASK_DISK = 0x18;
     private static final int ASK_TRANSPORT = 0x19;
+    private static final int ASK_CLOCKS = 0x1A;
     private static final int WELCOME = 0x81;
     private static final int ANSWER = 0x82;
     private static final int LEADER = 0x83;
@@ -116,6 +117,8 @@ public final class FrameCodec {
             header(out, ASK_DISK).u64(ask.correlation());
         } else if (frame instanceof ClientFrame.AskTransport ask) {
             header(out, ASK_TRANSPORT).u64(ask.correlation());
+        } else if (frame instanceof ClientFrame.AskClocks ask) {
+            header(out, ASK_CLOCKS).u64(ask.correlation());
         } else if (frame instanceof ClientFrame.Change change) {
             ChangeCodec.write(header(out, CHANGE).u64(change.correlation()), change.change());
         } else if (frame instanceof ClientFrame.AskDigest ask) {
@@ -161,6 +164,7 @@ public final class FrameCodec {
             case ASK_SPACE -> new ClientFrame.AskSpace(in.i64("correlation"));
             case ASK_DISK -> new ClientFrame.AskDisk(in.i64("correlation"));
             case ASK_TRANSPORT -> new ClientFrame.AskTransport(in.i64("correlation"));
+            case ASK_CLOCKS -> new ClientFrame.AskClocks(in.i64("correlation"));
             case CHANGE -> new ClientFrame.Change(in.i64("correlation"), ChangeCodec.read(in));
             case ASK_DIGEST -> new ClientFrame.AskDigest(in.i64("correlation"), in.count64("index"));
             case WATCH -> new ClientFrame.Watch(in.i64("correlation"), ChatCodec.login(in), in.count64("after"));

@@ -30,6 +30,7 @@ import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
+import org.ftqueue.api.NodeClocks;
 import org.ftqueue.api.NodeDisk;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeLevels;
@@ -500,5 +501,7 @@ class GoldenQueueTest {
         assertGolden("reply-space", space, SpaceCodec::encode, SpaceCodec::decode);
         assertGolden("reply-disk", new NodeDisk(500_000_000, true), DiskCodec::encode, DiskCodec::decode);
         assertGolden("reply-transport", RaftTransport.GRPC, TransportCodec::encode, TransportCodec::decode);
+        NodeClocks clocks = new NodeClocks(Map.of(new NodeId("n1"), 0L, new NodeId("n2"), -3_000L));
+        assertGolden("reply-clocks", clocks, ClocksCodec::encode, ClocksCodec::decode);
     }
 }

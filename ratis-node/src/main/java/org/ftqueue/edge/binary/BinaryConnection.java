@@ -23,6 +23,7 @@ import org.ftqueue.ordering.Recipient;
 import org.ftqueue.tls.Caller;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.wire.ClocksCodec;
 import org.ftqueue.wire.DiskCodec;
 import org.ftqueue.wire.FrameAssembler;
 import org.ftqueue.wire.FrameCodec;
@@ -254,6 +255,8 @@ final class BinaryConnection implements Connection.Handler {
             reply(ask.correlation(), new Outcome.Applied(Position.NONE, DiskCodec.encode(node.disk())));
         } else if (frame instanceof ClientFrame.AskTransport ask) {
             reply(ask.correlation(), new Outcome.Applied(Position.NONE, TransportCodec.encode(node.transport())));
+        } else if (frame instanceof ClientFrame.AskClocks ask) {
+            reply(ask.correlation(), new Outcome.Applied(Position.NONE, ClocksCodec.encode(node.clocks())));
         } else if (frame instanceof ClientFrame.AskSpace ask) {
             if (isAdmin(ask.correlation(), "space")) {
                 reply(ask.correlation(), new Outcome.Applied(Position.NONE, SpaceCodec.encode(node.space())));

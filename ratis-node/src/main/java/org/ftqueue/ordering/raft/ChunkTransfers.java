@@ -17,10 +17,10 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.env.Clock;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.SearchResult;
+import org.ftqueue.ordering.leader.MajorityClock;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.rpc.ForkGuard;
 import org.ftqueue.ordering.raft.rpc.LogPins;
@@ -44,6 +44,8 @@ final class ChunkTransfers implements AutoCloseable {
     private final ProgressWatch progress;
 
     private final PeerMessages messages;
+    private final GroupPeers peers;
+    private final MajorityClock clock;
     private final ChunkExchange exchange;
     private final LogPins pins;
     private final EventLog events;
@@ -59,7 +61,7 @@ final class ChunkTransfers implements AutoCloseable {
             ForkGuard forks,
             LongSupplier appliedIndex,
             LongSupplier addedBytes,
-            Clock clock,
+            MajorityClock clock,
             EventLog events) {
         ChunkStore store = storage.chunks();
         RaftPeerId id = RaftPeers.id(self.node(), self.incarnation());
@@ -71,8 +73,10 @@ final class ChunkTransfers implements AutoCloseable {
         this.pins = new LogPins(clock);
         this.events = events;
         this.messages = new PeerMessages(id, group, parameters, throughGrpc);
+        this.peers = new GroupPeers(id, division, messages);
+        this.clock = clock;
         this.exchange = new ChunkExchange(
-                new GroupPeers(id, division, messages),
+                peers,
                 store,
                 this::ownSpace,
                 storage.disk()::spareBytes,
@@ -86,6 +90,10 @@ final class ChunkTransfers implements AutoCloseable {
 
     PeerMessages messages() {
         return messages;
+    }
+
+    GroupPeers peers() {
+        return peers;
     }
 
     private SpaceReport ownSpace() {
@@ -102,6 +110,9 @@ final class ChunkTransfers implements AutoCloseable {
         }
         if (message.equals(DiskQuestion.FSYNC)) {
             return DiskQuestion.answer(progress.writeMillis());
+        }
+        if (message.equals(ClockQuestion.MESSAGE)) {
+            return ClockQuestion.answer(clock.reading());
         }
         return exchange.answer(RaftPeerId.valueOf(header.getRequestorId()), message);
     }

@@ -3,6 +3,7 @@ package org.ftqueue.ordering.raft;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.server.DivisionInfo;
@@ -16,6 +17,7 @@ final class LeadershipWatch {
     private final RaftMetrics metrics;
     private final EntryClock clock;
     private final LongSupplier lastStampNanos;
+    private final BooleanSupplier knowsTimeOfDay;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
     private volatile Leadership leadership = Leadership.NONE;
@@ -32,16 +34,19 @@ final class LeadershipWatch {
     /**
      * @param clock          is told in which term this node leads, before it accepts anything
      * @param lastStampNanos of the last entry that was applied here
+     * @param knowsTimeOfDay asked while this node leads; it accepts nothing before that is true
      */
     LeadershipWatch(
             Supplier<Optional<DivisionInfo>> division,
             RaftMetrics metrics,
             EntryClock clock,
-            LongSupplier lastStampNanos) {
+            LongSupplier lastStampNanos,
+            BooleanSupplier knowsTimeOfDay) {
         this.division = division;
         this.metrics = metrics;
         this.clock = clock;
         this.lastStampNanos = lastStampNanos;
+        this.knowsTimeOfDay = knowsTimeOfDay;
     }
 
     /** Called after each change, on the looking thread. */
@@ -123,7 +128,7 @@ final class LeadershipWatch {
         }
         leads = ready;
         begins = leader && !ready;
-        boolean nowAccepting = leads && !paused && refusedTerm != now.term();
+        boolean nowAccepting = leads && !paused && refusedTerm != now.term() && knowsTimeOfDay.getAsBoolean();
         if (now.equals(leadership) && nowAccepting == accepting) {
             return;
         }

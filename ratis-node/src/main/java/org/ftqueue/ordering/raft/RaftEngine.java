@@ -31,7 +31,6 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Leadership;
-import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeDisk;
 import org.ftqueue.api.NodeId;
@@ -39,7 +38,6 @@ import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
-import org.ftqueue.env.Clock;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.OutputBudget;
 import org.ftqueue.observe.EventLog;
@@ -52,10 +50,10 @@ import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.SearchResult;
 import org.ftqueue.ordering.leader.Batch;
 import org.ftqueue.ordering.leader.EntryBatcher;
-import org.ftqueue.ordering.leader.FullLeader;
 import org.ftqueue.ordering.leader.LeaderLog;
 import org.ftqueue.ordering.leader.LeaderRuntime;
 import org.ftqueue.ordering.leader.LeaderServices;
+import org.ftqueue.ordering.leader.MajorityClock;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.disk.PurgedSegments;
 import org.ftqueue.ordering.raft.rpc.AppliedTerms;
@@ -108,13 +106,14 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private final RatisAdmin admin;
     private final ProgressWatch progress;
     private final DiskWatch diskWatch;
+    private final ClockWatch clocks;
     private final ChunkTransfers transfers;
     private final GroupChanges changes;
     private final LeaderServices services;
     private final RoundTrips roundTrips = new RoundTrips();
 
     /** Timer thread only, as the next. */
-    private final FullLeader fullLeader;
+    private final UnfitLeader unfit;
 
     private final ClosedDivision closed = new ClosedDivision();
 
@@ -136,6 +135,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
      * @param tls        how nodes talk to each other; empty for without
      * @param directory  holds the log and the snapshots
      * @param chunks     of the state machine; the engine opens and closes them
+     * @param clock      the engine keeps it right
      * @param background evaluates answers that take a while
      * @param fatal      told once when this node can no longer take part; must end the process
      */
@@ -149,7 +149,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
             Path directory,
             ReplicatedStateMachine stateMachine,
             ChunkStore chunks,
-            Clock clock,
+            MajorityClock clock,
             Executor background,
             BiConsumer<String, Throwable> fatal,
             RaftMetrics metrics,
@@ -160,7 +160,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         this.stateMachine = stateMachine;
         this.fatal = fatal;
         this.metrics = metrics;
-        this.fullLeader = new FullLeader(clock);
+        this.unfit = new UnfitLeader(self.id(), clock, this::handOverTo, events);
         this.events = events;
         this.disk = new StorageMaintenance(
                 directory,
@@ -193,7 +193,6 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 runtime,
                 events);
         this.batcher = services.batcher();
-        this.watch = new LeadershipWatch(this::openDivision, metrics, services.stamps(), stateMachine::stampNanos);
         this.group = RatisSettings.group(raftMember);
         RaftPeerId ownId = RaftPeers.id(raftMember.node(), raftMember.incarnation());
         this.submission = new EntrySubmission(ownClient, ownId, group.getGroupId(), new Failures());
@@ -215,6 +214,9 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 services::addedBytes,
                 clock,
                 events);
+        this.clocks = new ClockWatch(clock, stateMachine, transfers.peers(), events);
+        this.watch = new LeadershipWatch(
+                this::openDivision, metrics, services.stamps(), stateMachine::stampNanos, clocks::isReady);
         this.machine = new RatisStateMachine(ownClient, stateMachine, disk.snapshots(), terms, batcher, new Events());
         this.server = RaftServer.newBuilder()
                 .setServerId(ownId)
@@ -273,6 +275,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     public void start() throws IOException {
         disk.open();
         server.start();
+        clocks.start();
         terms.open(server.getDivision(group.getGroupId()));
         new PeriodicTask("store its terms", terms::store, events::warning)
                 .start(termsWriter, 0, ProgressWatch.LOOK_MILLIS);
@@ -281,7 +284,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         timer.scheduleWithFixedDelay(this::lookOrHalt, 0, LeaderServices.LOG_LOOK_MILLIS, TimeUnit.MILLISECONDS);
         new PeriodicTask("check its disk", this::lookAtDisk, events::warning)
                 .start(timer, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS);
-        new PeriodicTask("hand over its leadership", this::handOverIfFull, events::warning)
+        new PeriodicTask("hand over its leadership", this::handOverIfUnfit, events::warning)
                 .start(timer, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS);
         timer.scheduleWithFixedDelay(services::page, 0, LeaderServices.PAGE_MILLIS, TimeUnit.MILLISECONDS);
         new PeriodicTask("close idle sessions", services::expireSessions, events::warning)
@@ -398,18 +401,8 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         return services.shortage().isPresent();
     }
 
-    private void handOverIfFull() {
-        NodeId self = raftMember.node();
-        List<NodeId> others = watch.accepting()
-                ? membership().members().stream()
-                        .map(Member::id)
-                        .filter(id -> !id.equals(self))
-                        .toList()
-                : List.of();
-        fullLeader.successor(services.isDiskFull(), others).ifPresent(successor -> {
-            events.notice("node " + self + " asks " + successor + " to lead, since its own disk is full");
-            handOverTo(successor);
-        });
+    private void handOverIfUnfit() {
+        unfit.look(watch.accepting(), membership(), services.isDiskFull(), clocks.betterLeaders());
     }
 
     private void handOverTo(NodeId successor) {
@@ -588,6 +581,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         timer.shutdownNow();
         paging.shutdownNow();
         diskWatch.close();
+        clocks.close();
         termsWriter.shutdown();
         batcher.sendSoon();
         transfers.close();

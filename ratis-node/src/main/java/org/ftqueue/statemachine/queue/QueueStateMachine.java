@@ -352,6 +352,11 @@ public final class QueueStateMachine implements StateMachine {
         }
     }
 
+    /** Returns the time of day in milliseconds since 1970, or 0. */
+    public long dayMillis() {
+        return queues.timeOfDay().millis();
+    }
+
     /** Returns the backlog for the thread that applies entries. */
     public Backlog backlog() {
         return backlog;

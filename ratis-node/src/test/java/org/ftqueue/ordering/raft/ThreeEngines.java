@@ -26,6 +26,7 @@ import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.Clock;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.observe.NodeMetrics;
+import org.ftqueue.ordering.leader.MajorityClock;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.disk.CrashLeftover;
 import org.ftqueue.ordering.raft.disk.MetadataChecksumWriter;
@@ -99,7 +100,7 @@ final class ThreeEngines implements AutoCloseable {
                         directory.resolve("raft"),
                         new Replica(Runnable::run, () -> 0, chunks),
                         chunks,
-                        Clock.system(),
+                        new MajorityClock(id, Clock.system()),
                         Runnable::run,
                         (why, cause) -> halted.put(id, why),
                         own.raft(),

@@ -132,6 +132,7 @@ public final class Doctor {
                 new LevelCheck(look),
                 new SessionsCheck(look),
                 SpaceCheck.of(look, patience()),
+                TimeOfDayCheck.of(look, patience()),
                 SqsCheck.of(cluster, look, patience()),
                 JobsCheck.of(cluster, look, deadline.dividedBy(2)),
                 new LeaderCheck(look, later),

@@ -1,0 +1,68 @@
+package org.ftqueue.shell.command.doctor;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.NodeClocks;
+import org.ftqueue.api.NodeId;
+import org.ftqueue.client.NodeProbe;
+import org.ftqueue.shell.environment.ClusterView;
+
+/**
+ * Reports the nodes whose clocks differ from the cluster's time of day.
+ *
+ * @param measured returns what one node has measured; empty if no node of 0.6.0 or later answers
+ */
+record TimeOfDayCheck(Supplier<Optional<NodeClocks>> measured) implements Check {
+
+    /** Returns the check for a cluster. It asks the leader if it can, whose time is the one that counts. */
+    static TimeOfDayCheck of(Supplier<ClusterView> look, Duration timeout) {
+        return new TimeOfDayCheck(() -> {
+            ClusterView view = look.get();
+            return view.members().stream()
+                    .filter(member -> member.status()
+                            .filter(status -> status.levels().node().isAbove(Level.FIFTH))
+                            .isPresent())
+                    .max(Comparator.comparing(member -> member.status().equals(view.leader())))
+                    .flatMap(member -> NodeProbe.clocks(member.address(), timeout)
+                            .handle((clocks, silent) -> Optional.ofNullable(clocks))
+                            .join());
+        });
+    }
+
+    @Override
+    public String name() {
+        return "time";
+    }
+
+    @Override
+    public String subject() {
+        return "the cluster";
+    }
+
+    @Override
+    public List<Finding> examine() {
+        return measured.get().map(clocks -> judge(clocks.offsetMillis())).orElse(List.of());
+    }
+
+    private List<Finding> judge(Map<NodeId, Long> offsets) {
+        List<Finding> wrong = offsets.entrySet().stream()
+                .filter(clock -> NodeClocks.isWrong(clock.getValue()))
+                .map(
+                        clock -> failed(
+                                clock.getKey().value(),
+                                "its clock is " + NodeClocks.describe(clock.getValue()),
+                                "synchronize the clock of that machine; if a majority is wrong, dated items and schedules follow it"))
+                .toList();
+        if (!wrong.isEmpty()) {
+            return wrong;
+        }
+        String nodes = Words.list(offsets.keySet());
+        return List.of(ok(
+                offsets.size() > 1 ? "the clocks of " + nodes + " agree" : "only the clock of " + nodes + " is known"));
+    }
+}
