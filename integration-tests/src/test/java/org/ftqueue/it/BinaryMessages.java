@@ -1,5 +1,9 @@
 package org.ftqueue.it;
 
+import org.ftqueue.api.GroupCommand.MoveGroup;
+import org.ftqueue.api.GroupCommand.PurgeGroup;
+import org.ftqueue.api.GroupCommand.PauseGroup;
+import org.ftqueue.api.GroupCommand.ResumeGroup;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -120,7 +124,7 @@ final class BinaryMessages {
                         NO_QUEUE,
                         Label.of("g"),
                         GroupOverrides.NONE.withMaxLeased(2).withPriority(1)),
-                new QueueCommand.UnsetGroup(NO_QUEUE, Label.of("g")),
+                new QueueCommand.UnsetGroup(NO_QUEUE, Label.of("g")), new PauseGroup(NO_QUEUE, Label.of("g")), new ResumeGroup(NO_QUEUE, Label.of("g")), new PurgeGroup(NO_QUEUE, Label.of("g"), 7), new MoveGroup(NO_QUEUE, Label.of("g"), NO_QUEUE, 3, 7),
                 new SqsCommands.SqsSetQueue(
                         Label.of("no such queue"),
                         "t",

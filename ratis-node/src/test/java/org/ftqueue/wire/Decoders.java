@@ -68,7 +68,7 @@ enum Decoders {
     ITEM_STATUS("ItemCodec.decodeStatus", ItemCodec::decodeStatus, Stream.of("reply-item-done", "reply-item-member")),
     BATCH("BatchCodec.decodeInfo", BatchCodec::decodeInfo, Stream.of("reply-batch")),
     BATCHES("BatchCodec.decodePage", BatchCodec::decodePage, Stream.of("reply-batches")),
-    GROUPS("GroupCodec.decodePage", GroupCodec::decodePage, Stream.of("reply-groups")),
+    GROUPS("GroupCodec.decodePage", GroupCodec::decodePage, Stream.of("reply-groups", "reply-groups-paused")), GROUP_STEP("GroupCodec.decodeStep", GroupCodec::decodeStep, Stream.of("reply-group-step")),
     SCHEDULES("ScheduleCodec.decodePage", ScheduleCodec::decodePage, Stream.of("reply-schedules")),
     CHAT_COMMAND("ChatCodec.decodeCommand", ChatCodec::decodeCommand, GoldenChatTest.commandNames()),
     CHAT_QUERY("ChatCodec.decodeQuery", ChatCodec::decodeQuery, GoldenChatTest.queryNames()),

@@ -13,9 +13,10 @@ import java.util.Optional;
  * @param item         the body of the follow-up; not copied, and must not be changed
  * @param withinMillis so long after the batch was opened, the follow-up comes even if members are pending
  * @param parent       a batch of which the follow-up is a member
+ * @param group        of the follow-up: its tenant in a fair queue. From level 6 on
  */
 @SuppressWarnings("ArrayRecordComponent") // See equals.
-public record BatchDefinition(Label name, Label queue, byte[] item, long withinMillis, Optional<Label> parent) {
+public record BatchDefinition(Label name, Label queue, byte[] item, long withinMillis, Optional<Label> parent, Optional<Label> group) {
     /** Most unfinished batches of a cluster, and most finished ones that it remembers. */
     public static final int MAX_BATCHES = 100_000;
 
@@ -51,20 +52,27 @@ public record BatchDefinition(Label name, Label queue, byte[] item, long withinM
         }
     }
 
-    /** A batch without a parent that ends within 30 days. */
+    /** A batch whose follow-up has no group. */
+public BatchDefinition(Label name, Label queue, byte[] item, long withinMillis, Optional<Label> parent) {
+this(name, queue, item, withinMillis, parent, Optional.empty());
+}
+
+/** A batch without a parent that ends within 30 days. */
     public BatchDefinition(Label name, Label queue, byte[] item) {
         this(name, queue, item, DEFAULT_WITHIN_MILLIS, Optional.empty());
     }
 
     /** Returns it with another time limit. */
     public BatchDefinition within(Duration time) {
-        return new BatchDefinition(name, queue, item, time.toMillis(), parent);
+        return new BatchDefinition(name, queue, item, time.toMillis(), parent, group);
     }
 
     /** Returns it with its follow-up as a member of another batch. */
     public BatchDefinition inBatch(Label other) {
-        return new BatchDefinition(name, queue, item, withinMillis, Optional.of(other));
-    }
+        return new BatchDefinition(name, queue, item, withinMillis, Optional.of(other), group); }
+
+/** Returns it with its follow-up in a group. */
+public BatchDefinition inGroup(Label key) { return new BatchDefinition(name, queue, item, withinMillis, parent, Optional.of(key)); }
 
     @Override
     public boolean equals(Object other) {
@@ -73,12 +81,12 @@ public record BatchDefinition(Label name, Label queue, byte[] item, long withinM
                 && queue.equals(that.queue)
                 && Arrays.equals(item, that.item)
                 && withinMillis == that.withinMillis
-                && parent.equals(that.parent);
+                && parent.equals(that.parent) && group.equals(that.group);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(name, queue, Arrays.hashCode(item), withinMillis, parent);
+        return Objects.hash(name, queue, Arrays.hashCode(item), withinMillis, parent, group);
     }
 
     /** Leaves out the item, which may be secret. */

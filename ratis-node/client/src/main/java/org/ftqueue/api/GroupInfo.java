@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param maxLeased the limit on its leased items, from the queue or an override; 0 for none
  * @param rate      its rate, likewise
  * @param heldBy    the limit that keeps it from delivering its ready items; empty if none does, or if it has no ready item
+ * @param paused    whether it delivers nothing until it is resumed
  */
 public record GroupInfo(
         Optional<Label> group,
@@ -19,7 +20,12 @@ public record GroupInfo(
         int maxLeased,
         Rate rate,
         GroupOverrides overrides,
-        Optional<Limit> heldBy) {
+        Optional<Limit> heldBy, boolean paused) {
+
+/** A group that is not paused. */
+public GroupInfo(Optional<Label> group, long ready, long leased, long delayed, int maxLeased, Rate rate, GroupOverrides overrides, Optional<Limit> heldBy) {
+this(group, ready, leased, delayed, maxLeased, rate, overrides, heldBy, false);
+}
     /** A limit of a group. A group that has reached both is held by {@link #MAX_LEASED}. */
     public enum Limit {
         /** The limit on leased items. */
@@ -39,7 +45,12 @@ public record GroupInfo(
         }
     }
 
-    /** Returns its priority; 1 is first. */
+    /** Returns {@code heldBy} as JSON and tables show it: {@code paused}, or else the word of its limit; empty if nothing holds it. */
+public Optional<String> heldByWord() {
+return paused ? Optional.of("paused") : heldBy.map(Limit::word);
+}
+
+/** Returns its priority; 1 is first. */
     public int priority() {
         return overrides.priority().orElse(GroupOverrides.DEFAULT_PRIORITY);
     }
@@ -50,7 +61,7 @@ public record GroupInfo(
     }
 
     /**
-     * The largest groups of a queue: those with the most {@link #items} first, and then by name. A group with overrides is listed
+     * The largest groups of a queue: those with the most {@link #items} first, and then by name. A paused group, or one with overrides, is listed
      * also while it has no item.
      *
      * @param more whether further groups were left out

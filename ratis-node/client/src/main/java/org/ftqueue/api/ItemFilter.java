@@ -11,8 +11,9 @@ import java.util.Optional;
  *              case; empty for all items
  * @param id    only this item, which is found without a search
  * @param failed only items that have a failure. From level 4 on
+ * @param group only the items of exactly this group, which a fair queue finds without a search. From level 6 on
  */
-public record ItemFilter(Optional<ItemState> state, String match, Optional<ItemId> id, boolean failed) {
+public record ItemFilter(Optional<ItemState> state, String match, Optional<ItemId> id, boolean failed, Optional<Label> group) {
     /** Longest {@code match} in bytes of UTF-8. */
     public static final int MAX_MATCH_BYTES = 255;
 
@@ -28,28 +29,36 @@ public record ItemFilter(Optional<ItemState> state, String match, Optional<ItemI
         }
     }
 
-    /** A filter that passes items with and without a failure. */
+    /** A filter that passes the items of all groups. */
+public ItemFilter(Optional<ItemState> state, String match, Optional<ItemId> id, boolean failed) {
+this(state, match, id, failed, Optional.empty());
+}
+
+/** A filter that passes items with and without a failure. */
     public ItemFilter(Optional<ItemState> state, String match, Optional<ItemId> id) {
         this(state, match, id, false);
     }
 
     /** Returns this filter for the items that wait for a retry: the delayed ones that have a failure. */
     public ItemFilter retrying() {
-        return new ItemFilter(Optional.of(ItemState.DELAYED), match, id, true);
+        return new ItemFilter(Optional.of(ItemState.DELAYED), match, id, true, group);
     }
 
     /** Returns this filter for one state. */
     public ItemFilter in(ItemState only) {
-        return new ItemFilter(Optional.of(only), match, id, failed);
+        return new ItemFilter(Optional.of(only), match, id, failed, group);
     }
 
     /** Returns this filter for items that contain the text. */
     public ItemFilter matching(String text) {
-        return new ItemFilter(state, text, id, failed);
+        return new ItemFilter(state, text, id, failed, group);
     }
 
     /** Returns this filter for one item. */
     public ItemFilter withId(ItemId only) {
-        return new ItemFilter(state, match, Optional.of(only), failed);
+        return new ItemFilter(state, match, Optional.of(only), failed, group);
     }
+
+/** Returns this filter for the items of exactly one group. */
+public ItemFilter inGroup(Label only) { return new ItemFilter(state, match, id, failed, Optional.of(only)); }
 }

@@ -463,7 +463,10 @@ public sealed interface QueueCommand {
     /** Removes all overrides of a group of a fair queue. Answer: 1, or 0 if it had none. */
     record UnsetGroup(QueueRef queue, Label group) implements QueueCommand {}
 
-    /** One of {@link SqsCommands}. */
+    /** Admits the records of {@link GroupCommand}, which are in another file. */
+sealed interface OnGroup extends QueueCommand permits GroupCommand {}
+
+/** One of {@link SqsCommands}. */
     sealed interface Sqs extends QueueCommand
             permits SqsCommands.SqsSetQueue,
                     SqsCommands.SqsClear,

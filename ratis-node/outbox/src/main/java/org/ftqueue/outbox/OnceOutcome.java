@@ -110,7 +110,7 @@ record OnceOutcome(String value, Optional<Label> batch, JobRun.Output output) {
                 && open.batch().parent().equals(batch)) {
             BatchDefinition old = open.batch();
             return new QueueCommand.OpenBatch(
-                    new BatchDefinition(old.name(), old.queue(), old.item(), old.withinMillis(), now));
+                    new BatchDefinition(old.name(), old.queue(), old.item(), old.withinMillis(), now, old.group()));
         }
         return command;
     }

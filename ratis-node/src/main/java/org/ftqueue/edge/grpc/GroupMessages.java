@@ -1,5 +1,17 @@
 package org.ftqueue.edge.grpc;
 
+import org.ftqueue.api.GroupCommand.PurgeGroup;
+import org.ftqueue.api.GroupStep;
+import org.ftqueue.api.GroupCommand.MoveGroup;
+import org.ftqueue.api.GroupCommand.ResumeGroup;
+import org.ftqueue.wire.queue.GroupCodec;
+import org.ftqueue.api.GroupCommand.PauseGroup;
+import org.ftqueue.grpc.v1.PauseGroupRequest;
+import org.ftqueue.grpc.v1.PurgeGroupRequest;
+import org.ftqueue.grpc.v1.MoveGroupRequest;
+import org.ftqueue.grpc.v1.GroupStepResponse;
+import org.ftqueue.grpc.v1.ListGroupItemsRequest;
+import org.ftqueue.grpc.v1.OpenBatchInGroupRequest;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -52,10 +64,35 @@ final class GroupMessages {
         return new QueueCommand.UnsetGroup(Requests.queue(request.getQueue()), group(request.getGroup()));
     }
 
-    private static Label group(String name) {
+    static QueueCommand pause(PauseGroupRequest request) { return new PauseGroup(Requests.queue(request.getQueue()), group(request.getGroup())); }
+
+static QueueCommand resume(PauseGroupRequest request) { return new ResumeGroup(Requests.queue(request.getQueue()), group(request.getGroup())); }
+
+static QueueCommand purge(PurgeGroupRequest request) { return new PurgeGroup(Requests.queue(request.getQueue()), group(request.getGroup()), request.getEnd()); }
+
+static QueueCommand move(MoveGroupRequest request) { return new MoveGroup(Requests.queue(request.getSource()), group(request.getGroup()), Requests.queue(request.getTarget()),
+request.getCount() == 0 ? GroupStep.MAX_ITEMS : request.getCount(), request.getEnd()); }
+
+static GroupStepResponse step(Outcome outcome) {
+return Responses.of(outcome, GroupStepResponse.getDefaultInstance(), done -> {
+GroupStep step = GroupCodec.decodeStep(done.reply());
+return GroupStepResponse.Applied.newBuilder().setCount(step.count()).setEnd(step.end()).setMore(step.more());
+});
+}
+
+static Query items(ListGroupItemsRequest request) {
+Query.Items all = ItemRequests.list(request.getList());
+return new Query.Items(all.queue(), all.filter().inGroup(group(request.getGroup())), all.from(), all.count(), all.bodyBytes());
+}
+
+static QueueCommand openBatch(OpenBatchInGroupRequest request) {
+return new QueueCommand.OpenBatch(JobRequests.open(request.getBatch()).batch().inGroup(group(request.getGroup())));
+}
+
+private static Label group(String name) {
         return WorkRequests.label(name)
                 .orElseThrow(
-                        () -> new IllegalArgumentException("group is empty; only a named group can have overrides"));
+                        () -> new IllegalArgumentException("group is empty; give the key of one group"));
     }
 
     static Query list(ListGroupsRequest request) {
@@ -81,7 +118,7 @@ final class GroupMessages {
                 .setReady(group.ready())
                 .setLeased(group.leased())
                 .setDelayed(group.delayed())
-                .setPriority(group.priority())
+                .setPriority(group.priority()).setPaused(group.paused())
                 .setMaxLeased(group.maxLeased());
         if (group.rate().limits()) {
             message.setRate(SettingFields.message(group.rate()));

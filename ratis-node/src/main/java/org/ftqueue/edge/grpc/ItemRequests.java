@@ -53,7 +53,7 @@ final class ItemRequests {
                 Lease.parse(request.getLease()), how, request.getDelayMillis(), request.getReason());
     }
 
-    static Query list(ListItemsRequest request) {
+    static Query.Items list(ListItemsRequest request) {
         Optional<ItemState> state = ItemState.ofCode(request.getStateValue());
         boolean retrying = request.getState() == QueuedItem.State.RETRYING;
         if (state.isEmpty() && !retrying && request.getStateValue() != 0) {

@@ -58,7 +58,7 @@ final class JobRequests {
                 Requests.queue(push.getQueue()), WorkRequests.items(push.getItemsList()), options));
     }
 
-    static QueueCommand open(OpenBatchRequest request) {
+    static QueueCommand.OpenBatch open(OpenBatchRequest request) {
         return new QueueCommand.OpenBatch(new BatchDefinition(
                 Label.of(request.getName()),
                 Label.of(request.getQueue()),

@@ -1,5 +1,11 @@
 package org.ftqueue.edge.grpc;
 
+import org.ftqueue.grpc.v1.PauseGroupRequest;
+import org.ftqueue.grpc.v1.PurgeGroupRequest;
+import org.ftqueue.grpc.v1.MoveGroupRequest;
+import org.ftqueue.grpc.v1.GroupStepResponse;
+import org.ftqueue.grpc.v1.ListGroupItemsRequest;
+import org.ftqueue.grpc.v1.OpenBatchInGroupRequest;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import org.ftqueue.api.Envelope;
@@ -427,4 +433,16 @@ final class WorkService extends WorkGrpc.WorkImplBase {
     public void listGroups(ListGroupsRequest request, StreamObserver<ListGroupsResponse> call) {
         calls.read(call, Machine.QUEUE, false, () -> QueueOps.encode(GroupMessages.list(request)), GroupMessages::page);
     }
+
+@Override public void pauseGroup(PauseGroupRequest request, StreamObserver<ChangedResponse> call) { calls.order(call, () -> Requests.command(request.getCommand(), GroupMessages.pause(request)), ItemResponses::changed); }
+
+@Override public void resumeGroup(PauseGroupRequest request, StreamObserver<ChangedResponse> call) { calls.order(call, () -> Requests.command(request.getCommand(), GroupMessages.resume(request)), ItemResponses::changed); }
+
+@Override public void purgeGroup(PurgeGroupRequest request, StreamObserver<GroupStepResponse> call) { calls.order(call, () -> Requests.command(request.getCommand(), GroupMessages.purge(request)), GroupMessages::step); }
+
+@Override public void moveGroup(MoveGroupRequest request, StreamObserver<GroupStepResponse> call) { calls.order(call, () -> Requests.command(request.getCommand(), GroupMessages.move(request)), GroupMessages::step); }
+
+@Override public void openBatchInGroup(OpenBatchInGroupRequest request, StreamObserver<ChangedResponse> call) { calls.order(call, () -> Requests.command(request.getCommand(), GroupMessages.openBatch(request)), ItemResponses::changed); }
+
+@Override public void listGroupItems(ListGroupItemsRequest request, StreamObserver<ListItemsResponse> call) { calls.read(call, Machine.QUEUE, false, () -> QueueOps.encode(GroupMessages.items(request)), ItemResponses::page); }
 }

@@ -45,7 +45,7 @@ final class BatchFormat {
             }
             out.text16(ending.failure());
         }
-        return out.toByteArray();
+        return BatchCodec.group(out, plan.definition()).toByteArray();
     }
 
     static BatchTable read(DataInputStream in) throws IOException {
@@ -66,15 +66,11 @@ final class BatchFormat {
     }
 
     private static Batch batch(WireReader in, Identity creator) {
-        return new Batch(
-                new Batch.Plan(in.count64("id"), BatchCodec.definition(in), in.i32("checksum"), in.count64("parent")),
-                creator,
-                in.flag("closed"),
-                in.count64("pending"),
-                in.count64("done"),
-                in.count64("failed"),
-                in.i64("end"),
-                in.flag("ended") ? ending(in) : null);
+long id = in.count64("id"); BatchDefinition definition = BatchCodec.definition(in); int itemCrc = in.i32("checksum"); long parentId = in.count64("parent");
+boolean closed = in.flag("closed"); long pending = in.count64("pending"); long done = in.count64("done"); long failed = in.count64("failed"); long endNanos = in.i64("end");
+Batch.Ending ending = in.flag("ended") ? ending(in) : null;
+Batch.Plan plan = new Batch.Plan(id, BatchCodec.withGroup(definition, in), itemCrc, parentId);
+return new Batch(plan, creator, closed, pending, done, failed, endNanos, ending);
     }
 
     private static Batch.Ending ending(WireReader in) {

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue;
 
+import org.ftqueue.statemachine.queue.command.GroupCommands;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Collection;
@@ -167,7 +168,7 @@ public final class QueueStateMachine implements StateMachine {
                 deletes.handlers(),
                 deliveries.handlers(),
                 new Pops(queues, pushes, cursor).handlers(),
-                new ItemCommands(queues, pushes).handlers(),
+                new ItemCommands(queues, pushes).handlers(), new GroupCommands(queues, pushes).handlers(),
                 new LostChunks(queues).handlers(),
                 new Transactions(queues, cursor, handlers, batches).handlers(),
                 batches.handlers(),

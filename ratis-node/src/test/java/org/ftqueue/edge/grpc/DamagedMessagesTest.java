@@ -54,7 +54,7 @@ class DamagedMessagesTest {
                         ChatRequests.class,
                         WorkRequests.class,
                         ItemRequests.class,
-                        JobRequests.class,
+                        JobRequests.class, GroupMessages.class,
                         WorkService.class,
                         ScheduleMessages.class)
                 .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))

@@ -1,5 +1,7 @@
 package org.ftqueue.statemachine.queue;
 
+import org.ftqueue.api.GroupCommand.MoveGroup;
+import org.ftqueue.api.GroupCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.statemachine.queue.QueueModelTest.write;
 
@@ -366,7 +368,8 @@ final class AccessRun {
             return batches.has(caller, Right.MANAGE, remove.name());
         } else if (command instanceof QueueCommand.SetGroup set) {
             return has(caller, Right.MANAGE, set.queue());
-        } else if (command instanceof QueueCommand.UnsetGroup unset) {
+        } else if (command instanceof MoveGroup move) { return has(caller, Right.TAKE, move.queue()) && has(caller, Right.PUSH, move.to());
+} else if (command instanceof GroupCommand onGroup) { return has(caller, Right.MANAGE, onGroup.queue()); } else if (command instanceof QueueCommand.UnsetGroup unset) {
             return has(caller, Right.MANAGE, unset.queue());
         } else if (command instanceof QueueCommand.ForgetKey forget) {
             return has(caller, Right.PUSH, forget.queue());

@@ -1,5 +1,7 @@
 package org.ftqueue.statemachine.queue;
 
+import org.ftqueue.api.GroupCommand.MoveGroup;
+import org.ftqueue.wire.queue.GroupCodec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -153,7 +155,9 @@ public final class FollowingModel {
                             QueueReplies.decodeItems(reply).size(),
                             false),
                     pop.intOnly()));
-        } else if (step instanceof Move move) {
+        } else if (step instanceof MoveGroup move) {
+int moved = (int) GroupCodec.decodeStep(reply).count();
+return Optional.of(new MoveGroup(move.queue(), move.group(), move.to(), Math.max(1, Math.min(moved, move.count())), move.end())); } else if (step instanceof Move move) {
             ModelQueue from = existing(move.from());
             int moved = (int) QueueReplies.decodeNumber(reply);
             return moved == 0 && mayWithhold(from)

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue;
 
+import org.ftqueue.api.GroupCommand;
 import static org.ftqueue.statemachine.queue.ModelItem.NEVER;
 
 import java.time.Instant;
@@ -164,7 +165,7 @@ public final class QueueModel {
         } else if (command instanceof Settlement settlement) {
             return settle(settlement);
         } else if (command instanceof Move move) {
-            return on(move.from(), from -> on(move.to(), to -> move(from, to, move.count())));
+            return on(move.from(), from -> on(move.to(), to -> move(from, from.oldest(), to, move.count())));
         } else if (command instanceof Transaction transaction) {
             return transaction(transaction);
         } else if (command instanceof Destroy destroy) {
@@ -201,7 +202,7 @@ public final class QueueModel {
             return settings.set(set);
         } else if (command instanceof QueueCommand.UnsetGroup unset) {
             return settings.unset(unset);
-        } else if (command instanceof ForgetKey forget) {
+        } else if (command instanceof GroupCommand onGroup) { return on(onGroup.queue(), queue -> new ModelGroup(this, queue).apply(onGroup)); } else if (command instanceof ForgetKey forget) {
             return on(forget.queue(), queue -> forget(queue, forget.key()));
         } else if (command instanceof DeleteItems delete) {
             return on(delete.queue(), queue -> delete(queue, delete.ids()));
@@ -355,11 +356,11 @@ public final class QueueModel {
                 ItemReplies.items(taken.stream().map(item -> item.body).toList()));
     }
 
-    private Expected move(ModelQueue from, ModelQueue to, int count) {
+    Expected move(ModelQueue from, List<ModelItem> movable, ModelQueue to, int count) {
         if (from == to) {
             return Expected.refusal(Reason.MALFORMED);
         }
-        List<ModelItem> taken = batch(from.oldest(), count, true);
+        List<ModelItem> taken = batch(movable, count, true);
         if (!taken.isEmpty() && !(state.fits(to, taken) && to.turns.admits(taken))) {
             return Expected.refusal(Reason.LIMIT_EXCEEDED);
         }

@@ -89,7 +89,7 @@ class QueueModelTest {
                 .contains("Pause", "Resume", "ForgetKey", "Configure")
                 .contains("SetGroup", "SetGroup MALFORMED", "UnsetGroup", "ListGroups", "Configure QUEUE_NOT_EMPTY")
                 .contains("a group: its rate", "a group: its limit on leased items", "a group: would exceed its limit")
-                .contains("dropped", "dead letters of others", "Items retrying")
+                .contains("PauseGroup", "ResumeGroup", "PurgeGroup", "PurgeGroup MALFORMED", "MoveGroup").contains("dropped", "dead letters of others", "Items retrying")
                 .contains("AcknowledgeWith", "AcknowledgeUnkept", "Items with a result", "evicted", "backlog opcode 9")
                 .contains("Status ready", "Status leased", "Status delayed", "Status dead", "Status done")
                 .contains("Status NO_SUCH_ITEM", "Status ITEM_GONE", "duplicate", "replaced")

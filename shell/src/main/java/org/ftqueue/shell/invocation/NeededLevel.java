@@ -1,5 +1,6 @@
 package org.ftqueue.shell.invocation;
 
+import org.ftqueue.api.ItemFilter;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -26,7 +27,10 @@ public final class NeededLevel {
     /** Begins at level 5. Only an earlier version calls its operation unknown, so the queue need not exist. */
     private static final Query FIFTH_PROBE = new Query.ListGroups(QueueRef.of(1), 1, Optional.of(Label.of("probe")));
 
-    private final Consumer<Query> read;
+    /** Has a field of level 6, which only a lower level calls malformed. No queue has its id. */
+private static final Query SIXTH_PROBE = new Query.Items(QueueRef.of(Integer.MAX_VALUE), ItemFilter.ALL.inGroup(Label.of("probe")), Optional.empty(), 1, 0);
+
+private final Consumer<Query> read;
 
     /** @param read makes a strict read, and throws its {@link Failure} as it is */
     NeededLevel(Consumer<Query> read) {
@@ -69,17 +73,16 @@ public final class NeededLevel {
 
     private Optional<Failure> refusedProbe(Level level) {
         try {
-            read.accept(level.isAbove(Level.FOURTH) ? FIFTH_PROBE : PROBE);
+            read.accept(level.isAbove(Level.FIFTH) ? SIXTH_PROBE : level.isAbove(Level.FOURTH) ? FIFTH_PROBE : PROBE);
             return Optional.empty();
         } catch (Failure failure) {
             if (failure.code() == ExitCode.INTERRUPTED) {
                 throw failure;
             }
-            // The later probe is also malformed for a queue that is not fair.
+            // The probe of level 5 is also malformed for a queue that is not fair.
             return Optional.of(failure)
                     .filter(
-                            level.isAbove(Level.FOURTH)
-                                    ? refusal -> refusal.detail(UnknownOperation.class)
+                            level.equals(Level.FIFTH) ? refusal -> refusal.detail(UnknownOperation.class)
                                             .isPresent()
                                     : Fallback::isTooNew);
         }

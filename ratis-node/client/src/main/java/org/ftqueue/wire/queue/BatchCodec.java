@@ -19,7 +19,7 @@ public final class BatchCodec {
 
     private BatchCodec() {}
 
-    /** Writes a definition, as commands and snapshots have it. */
+    /** Writes a definition without its group, as commands and snapshots have it. */
     public static WireWriter definition(WireWriter out, BatchDefinition batch) {
         out.bytes8(batch.name().utf8())
                 .bytes8(batch.queue().utf8())
@@ -38,7 +38,17 @@ public final class BatchCodec {
                 QueueFields.optionalLabel(in));
     }
 
-    /** Returns the reply of {@link JobOps#SHOW_BATCH}. */
+    /** Writes the group of the follow-up, if it has one. It must be the last field, since nothing marks its absence. */
+public static WireWriter group(WireWriter out, BatchDefinition batch) {
+return batch.group().map(group -> out.bytes8(group.utf8())).orElse(out);
+}
+
+/** Returns the definition with the group that {@link #group} wrote. */
+public static BatchDefinition withGroup(BatchDefinition batch, WireReader in) {
+return in.remaining() == 0 ? batch : batch.inGroup(QueueFields.label(in));
+}
+
+/** Returns the reply of {@link JobOps#SHOW_BATCH}. */
     public static byte[] info(BatchInfo info) {
         return write(new WireWriter(128), info).toByteArray();
     }

@@ -1,5 +1,6 @@
 package org.ftqueue.wire.queue;
 
+import org.ftqueue.api.GroupStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,20 +30,40 @@ public final class GroupCodec {
     private static final OptionRow PRIORITY =
             OptionRow.of(3, Level.FIFTH, "priority", "priority", Kind.COUNT).atMost(Integer.MAX_VALUE);
 
-    /** In the order of their codes, from 1 on. */
+    /** Follows the overrides in a list and in a snapshot. Clients that do not know it skip it. */
+private static final OptionRow PAUSED = OptionRow.of(4, Level.SIXTH, "paused", "paused", Kind.SWITCH);
+
+/** In the order of their codes, from 1 on. */
     private static final List<GroupInfo.Limit> LIMITS = List.of(GroupInfo.Limit.MAX_LEASED, GroupInfo.Limit.RATE);
 
-    private GroupCodec() {}
+    /** All that an operator has set for one group. */
+public record Settings(GroupOverrides overrides, boolean paused) {}
+
+private GroupCodec() {}
 
     /** Writes overrides as tagged fields, and returns {@code out}. */
-    public static WireWriter overrides(WireWriter out, GroupOverrides overrides) {
+    public static WireWriter overrides(WireWriter out, GroupOverrides overrides) { return settings(out, new Settings(overrides, false)); }
+
+/** Writes overrides and a pause as tagged fields, and returns {@code out}. */
+public static WireWriter settings(WireWriter out, Settings settings) {
+GroupOverrides overrides = settings.overrides();
         overrides.maxLeased().ifPresent(most -> Tags.put(out, MAX_LEASED.tag(), most));
         overrides.rate().ifPresent(rate -> Tags.put(out, RATE.tag(), RATE.kind(), rate));
         overrides.priority().ifPresent(priority -> Tags.put(out, PRIORITY.tag(), priority));
-        return Tags.end(out);
+        if (settings.paused()) { Tags.put(out, PAUSED.tag(), PAUSED.kind(), true); }
+return Tags.end(out);
     }
 
-    /** Reads the overrides of a command or a snapshot. */
+/** Reads the settings of a group in a snapshot. */
+public static Settings settings(WireReader in) { return settings(Tags.ofCommand(in, PAUSED.tag())); }
+
+private static Settings settings(Tags tags) {
+Optional<Boolean> paused = tags.value(PAUSED, Boolean.class);
+if (!paused.orElse(true)) { throw new WireException("paused is 0; leave it out"); }
+return new Settings(overrides(tags), paused.isPresent());
+}
+
+    /** Reads the overrides of a command. */
     public static GroupOverrides overrides(WireReader in) {
         return overrides(Tags.ofCommand(in, PRIORITY.tag()));
     }
@@ -69,7 +90,7 @@ public final class GroupCodec {
             out.u64(group.ready()).u64(group.leased()).u64(group.delayed()).u32(group.maxLeased());
             out.u32(group.rate().count()).u32((int) group.rate().periodMillis());
             out.u8(group.heldBy().map(limit -> LIMITS.indexOf(limit) + 1).orElse(0));
-            overrides(out, group.overrides());
+            settings(out, new Settings(group.overrides(), group.paused()));
         }
         return out.toByteArray();
     }
@@ -93,14 +114,22 @@ public final class GroupCodec {
         if (heldBy > LIMITS.size()) {
             throw new WireException("held by is " + heldBy + ", 0 to " + LIMITS.size() + " is allowed");
         }
-        return new GroupInfo(
+        Settings settings = settings(Tags.ofReply(in, PAUSED.tag())); return new GroupInfo(
                 name,
                 ready,
                 leased,
                 delayed,
                 maxLeased,
                 rate,
-                overrides(Tags.ofReply(in, PRIORITY.tag())),
-                heldBy == 0 ? Optional.empty() : Optional.of(LIMITS.get(heldBy - 1)));
+                settings.overrides(),
+                heldBy == 0 ? Optional.empty() : Optional.of(LIMITS.get(heldBy - 1)), settings.paused());
     }
+
+/** Returns the reply of {@link GroupOps#PURGE_GROUP} and {@link GroupOps#MOVE_GROUP}. */
+public static byte[] step(GroupStep step) { return new WireWriter(24).u64(step.count()).u64(step.end()).flag(step.more()).toByteArray(); }
+
+/** Decodes what {@link #step} returned. */
+public static GroupStep decodeStep(byte[] reply) {
+return new WireReader(reply).whole("step", in -> new GroupStep(in.count64("count"), in.count64("end"), in.flag("more")));
+}
 }

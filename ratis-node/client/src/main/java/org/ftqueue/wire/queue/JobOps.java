@@ -1,5 +1,6 @@
 package org.ftqueue.wire.queue;
 
+import static org.ftqueue.api.Level.SIXTH;
 import static org.ftqueue.api.Level.FOURTH;
 import static org.ftqueue.wire.QueueFields.label;
 import static org.ftqueue.wire.QueueFields.lease;
@@ -48,7 +49,12 @@ public final class JobOps {
             (open, payload) ->
                     open.batch() + (payload ? ": " + Item.text(open.batch().item()) : ""));
 
-    public static final Op<CloseBatch, Long> CLOSE_BATCH = new Op<>(
+    public static final Op<OpenBatch, Long> OPEN_BATCH_IN_GROUP = new Op<>(new Op.Id(0x27, "open-batch", " with a group", SIXTH), OpenBatch.class,
+(out, open) -> BatchCodec.group(BatchCodec.definition(out, open.batch()), open.batch()),
+in -> new OpenBatch(BatchCodec.definition(in).inGroup(label(in))), QueueReplies::decodeNumber, OPEN_BATCH::growth,
+(open, payload) -> open.batch() + (payload ? ", group '" + open.batch().group().orElseThrow() + "': " + Item.text(open.batch().item()) : ", with a group"));
+
+public static final Op<CloseBatch, Long> CLOSE_BATCH = new Op<>(
             new Op.Id(0x23, "close-batch", FOURTH),
             CloseBatch.class,
             (out, close) -> out.bytes8(close.name().utf8()),
@@ -94,7 +100,7 @@ public final class JobOps {
             (list, payload) -> "");
 
     static final List<Op<?, ?>> ALL =
-            List.of(ACK_WITH, ACK_UNKEPT, OPEN_BATCH, CLOSE_BATCH, REMOVE_BATCH, STATUS, SHOW_BATCH, LIST_BATCHES);
+            List.of(ACK_WITH, ACK_UNKEPT, OPEN_BATCH, OPEN_BATCH_IN_GROUP, CLOSE_BATCH, REMOVE_BATCH, STATUS, SHOW_BATCH, LIST_BATCHES);
 
     private JobOps() {}
 }

@@ -109,7 +109,7 @@ public final class Pops {
             return Result.noSuchQueue(from == null ? move.from() : move.to());
         }
         if (from.id() == to.id()) {
-            return new Result.Rejected(Reason.MALFORMED, "queue '" + from.label() + "' cannot be moved to its own end");
+            return toItself(from);
         }
         Next next = cursor.openOldest(from, move.count());
         if (next != Next.ITEM && next != Next.EMPTY && next != Next.HELD_BACK) {
@@ -124,7 +124,11 @@ public final class Pops {
         });
     }
 
-    /** As {@link #removeFirst}, also from a paused queue. */
+    static Result toItself(QueueView queue) {
+return new Result.Rejected(Reason.MALFORMED, "queue '" + queue.label() + "' cannot be moved to its own end");
+}
+
+/** As {@link #removeFirst}, also from a paused queue. */
     private List<StoredItem> moveOut(Queue queue, int wanted) {
         List<StoredItem> items = new ArrayList<>(Math.min(wanted, 16));
         long bytes = 0;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param name      null for the items without a group
  * @param ready     the numbers of its ready {@link TrackedItems}
  * @param firstPart the lowest number in its {@linkplain Groups#parts parts on disk}, or {@link StoredItem#NO_NUMBER}
- * @param unready   how many items are leased or delayed
+ * @param unreadyNumbers those of its leased and delayed items
  * @param ticket    orders the beginnings of the waits of all groups. A wait begins with a delivery, or with the first ready item
  */
 public record FairGroup(
@@ -19,7 +19,7 @@ public record FairGroup(
         PackedRows ready,
         long firstPart,
         long partItems,
-        int unready,
+        PackedRows unreadyNumbers,
         int leased,
         long ticket,
         Pace pace) {
@@ -36,15 +36,17 @@ public record FairGroup(
 
     /** Returns a group without items. */
     static FairGroup named(@Nullable Label name) {
-        return new FairGroup(name, PackedRows.empty(), StoredItem.NO_NUMBER, 0, 0, 0, 0, Pace.FREE);
+        return new FairGroup(name, PackedRows.empty(), StoredItem.NO_NUMBER, 0, PackedRows.empty(), 0, 0, Pace.FREE);
     }
 
     public long readyCount() {
         return ready.size + partItems;
     }
 
-    public long itemCount() {
-        return readyCount() + unready;
+    /** Returns how many items are leased or delayed. */
+public int unready() { return unreadyNumbers.size; }
+
+public long itemCount() { return readyCount() + unready();
     }
 
     /** Returns the lowest number of a ready item, or {@link StoredItem#NO_NUMBER}. */
@@ -71,23 +73,26 @@ public record FairGroup(
     FairGroup with(StoredItem item, Standing standing, int sign) {
         if (standing == Standing.UNREADY) {
             int leases = item.leaseHolds() ? sign : 0;
-            return new FairGroup(name, ready, firstPart, partItems, unready + sign, leased + leases, ticket, pace);
+            return new FairGroup(name, ready, firstPart, partItems, changed(unreadyNumbers, item, sign), leased + leases, ticket, pace);
         }
-        PackedRows numbers = sign > 0 ? ready.plus(Row.of(item.number())) : ready.minus(item.number());
-        return new FairGroup(name, numbers, firstPart, partItems, unready, leased, ticket, pace);
+        return new FairGroup(name, changed(ready, item, sign), firstPart, partItems, unreadyNumbers, leased, ticket, pace);
     }
 
-    FairGroup withParts(long first, long moreItems) {
-        return new FairGroup(name, ready, first, partItems + moreItems, unready, leased, ticket, pace);
+    private static PackedRows changed(PackedRows numbers, StoredItem item, int sign) {
+return sign > 0 ? numbers.plus(Row.of(item.number())) : numbers.minus(item.number());
+}
+
+FairGroup withParts(long first, long moreItems) {
+        return new FairGroup(name, ready, first, partItems + moreItems, unreadyNumbers, leased, ticket, pace);
     }
 
     FairGroup withTurn(long nextTicket, Pace nextPace) {
-        return new FairGroup(name, ready, firstPart, partItems, unready, leased, nextTicket, nextPace);
+        return new FairGroup(name, ready, firstPart, partItems, unreadyNumbers, leased, nextTicket, nextPace);
     }
 
     /** Returns the bytes of heap that it takes, without its place in a line of {@link Turns}. */
     long heldBytes() {
-        return OBJECT_BYTES + Group.heldBytes(name) + ready.heldBytes() + (pace.equals(Pace.FREE) ? 0 : PACE_BYTES);
+        return OBJECT_BYTES + Group.heldBytes(name) + ready.heldBytes() + unreadyNumbers.heldBytes() + (pace.equals(Pace.FREE) ? 0 : PACE_BYTES);
     }
 
     /** Returns whether it can still be here when one of its items has left. */
@@ -102,6 +107,6 @@ public record FairGroup(
 
     /** Returns the bytes of heap that it gains when all its items have become ready. */
     long reservedBytes() {
-        return unready * NUMBER_BYTES + (unready > 0 && ready.size == 0 ? FIRST_NUMBER_BYTES : 0);
+        return unready() * NUMBER_BYTES + (unready() > 0 && ready.size == 0 ? FIRST_NUMBER_BYTES : 0);
     }
 }

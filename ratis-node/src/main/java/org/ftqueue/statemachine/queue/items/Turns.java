@@ -1,5 +1,8 @@
 package org.ftqueue.statemachine.queue.items;
 
+import java.util.stream.Stream;
+import java.util.Set;
+import java.util.List;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
@@ -30,7 +33,7 @@ public final class Turns {
         MAX_LEASED,
         /** It has ready items, and waits for its rate. In the order of time. */
         RATE,
-        /** It has no ready item, and its pace changes or is forgotten at a time. In the order of time. */
+        /** It has no ready item or is paused, and its pace changes or is forgotten at a time. In the order of time. */
         RESTING
     }
 
@@ -62,7 +65,7 @@ public final class Turns {
     private static final byte[] NO_NAME = {};
 
     private Fairness limits;
-    private TreePMap<Label, GroupOverrides> overrides = TreePMap.empty();
+    private TreePMap<Label, GroupOverrides> overrides = TreePMap.empty(); private TreePSet<Label> paused = TreePSet.empty();
     private TreePMap<byte[], FairGroup> byName = TreePMap.empty(Arrays::compareUnsigned);
     private TreePSet<Place> inTurn = TreePSet.empty();
     private TreePSet<Place> atMaxLeased = inTurn;
@@ -88,7 +91,7 @@ public final class Turns {
 
     private Turns(Turns other) {
         limits = other.limits;
-        overrides = other.overrides;
+        overrides = other.overrides; paused = other.paused;
         byName = other.byName;
         inTurn = other.inTurn;
         atMaxLeased = other.atMaxLeased;
@@ -178,7 +181,15 @@ public final class Turns {
                 : overrides.getOrDefault(group.name(), GroupOverrides.NONE);
     }
 
-    public int priorityOf(FairGroup group) {
+    /** Returns the names of the paused groups, which need not have items. */
+public Set<Label> paused() { return paused; }
+
+public boolean isPaused(FairGroup group) { return !paused.isEmpty() && group.name() != null && paused.contains(group.name()); }
+
+/** Returns the names of the groups that have overrides or are paused, in their order. */
+public List<Label> configured() { return Stream.concat(overrides.keySet().stream(), paused.stream()).sorted().distinct().toList(); }
+
+public int priorityOf(FairGroup group) {
         return overridesOf(group).priority().orElse(GroupOverrides.DEFAULT_PRIORITY);
     }
 
@@ -242,7 +253,17 @@ public final class Turns {
         return changed;
     }
 
-    long lastTicket() {
+    /** Returns them with a group paused or resumed. It keeps its ticket and its pace. */
+public Turns withPaused(Label name, boolean pause) {
+Turns changed = new Turns(this);
+changed.paused = pause ? paused.plus(name) : paused.minus(name);
+changed.overrideBytes += (changed.paused.size() - paused.size()) * (HeapSize.TREE_NODE + Group.heldBytes(name));
+FairGroup group = get(name);
+changed.replace(group, placeOf(group), group);
+return changed;
+}
+
+long lastTicket() {
         return lastTicket;
     }
 
@@ -256,7 +277,7 @@ public final class Turns {
     /** Returns them without any group, and so without any pace. */
     Turns cleared() {
         Turns empty = new Turns(limits);
-        empty.overrides = overrides;
+        empty.overrides = overrides; empty.paused = paused;
         empty.overrideBytes = overrideBytes;
         return empty;
     }
@@ -330,7 +351,7 @@ public final class Turns {
 
     private @Nullable Place placeOf(FairGroup group) {
         byte[] key = keyOf(group.name());
-        boolean hasReady = group.readyCount() > 0;
+        boolean hasReady = group.readyCount() > 0 && !isPaused(group);
         if (group.isPaced()) {
             return new Place(
                     hasReady ? Line.RATE : Line.RESTING, 0, group.pace().wakeAtNanos(), key);

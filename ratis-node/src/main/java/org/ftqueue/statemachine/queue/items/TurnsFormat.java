@@ -1,5 +1,7 @@
 package org.ftqueue.statemachine.queue.items;
 
+import org.ftqueue.api.GroupCommand;
+import java.util.List;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -19,7 +21,7 @@ import org.ftqueue.wire.queue.GroupCodec;
  * after them. All else of {@link Turns} follows from the items.
  */
 public final class TurnsFormat {
-    private static final int MAX_OVERRIDES_BYTES = 64;
+    private static final int MAX_OVERRIDES_BYTES = 64; private static final int MAX_CONFIGURED = GroupOverrides.MAX_OVERRIDDEN + GroupCommand.MAX_PAUSED;
 
     private TurnsFormat() {}
 
@@ -35,12 +37,12 @@ public final class TurnsFormat {
     }
 
     public static void writeGroups(DataOutputStream out, Turns turns) throws IOException {
-        out.writeInt(turns.overrides().size());
-        for (Map.Entry<Label, GroupOverrides> each : turns.overrides().entrySet()) {
-            SnapshotFormat.writeBytes(out, each.getKey().utf8());
-            SnapshotFormat.writeBytes(
-                    out, GroupCodec.overrides(new WireWriter(), each.getValue()).toByteArray());
-        }
+List<Label> configured = turns.configured(); out.writeInt(configured.size());
+for (Label name : configured) {
+var settings = new GroupCodec.Settings(turns.overrides().getOrDefault(name, GroupOverrides.NONE), turns.paused().contains(name));
+SnapshotFormat.writeBytes(out, name.utf8());
+SnapshotFormat.writeBytes(out, GroupCodec.settings(new WireWriter(), settings).toByteArray());
+}
         out.writeLong(turns.lastTicket());
         out.writeInt(turns.groups().size());
         for (FairGroup group : turns.groups()) {
@@ -55,11 +57,12 @@ public final class TurnsFormat {
     /** Returns the turns of a queue whose items were all read, with the stored overrides, tickets and paces. */
     public static Turns readGroups(DataInputStream in, Turns ofItems) throws IOException {
         Turns turns = ofItems;
-        for (int left = SnapshotFormat.readCount(in, "overrides", GroupOverrides.MAX_OVERRIDDEN); left > 0; left--) {
+        for (int left = SnapshotFormat.readCount(in, "overrides", MAX_CONFIGURED); left > 0; left--) {
             Label name = Label.ofUtf8(SnapshotFormat.readBytes(in, "group", Label.MAX_BYTES));
-            // No group has a pace yet, so the time has no effect.
+            GroupCodec.Settings settings = settings(SnapshotFormat.readBytes(in, "overrides", MAX_OVERRIDES_BYTES));
+// No group has a pace yet, so the time has no effect.
             turns = turns.withOverrides(
-                    name, overrides(SnapshotFormat.readBytes(in, "overrides", MAX_OVERRIDES_BYTES)), 0);
+                    name, settings.overrides(), 0).withPaused(name, settings.paused());
         }
         long lastTicket = in.readLong();
         for (int left = SnapshotFormat.readCount(in, "groups", Integer.MAX_VALUE); left > 0; left--) {
@@ -70,9 +73,9 @@ public final class TurnsFormat {
         return turns.withLastTicket(lastTicket);
     }
 
-    private static GroupOverrides overrides(byte[] bytes) throws IOException {
+    private static GroupCodec.Settings settings(byte[] bytes) throws IOException {
         try {
-            return new WireReader(bytes).whole("overrides", GroupCodec::overrides);
+            return new WireReader(bytes).whole("overrides", GroupCodec::settings);
         } catch (WireException e) {
             throw new IOException("snapshot is damaged: " + e.getMessage(), e);
         }

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue.view;
 
+import org.ftqueue.statemachine.queue.items.GroupItems;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Collections;
@@ -166,7 +167,7 @@ public final class ColdReader {
         return byNumber(
                 ready
                         ? byNumber(
-                                byNumber(from(queue.fresh(), number), from(queue.groups(), number)),
+                                byNumber(from(queue.fresh(), number), from(queue.groups().parts().values(), number)),
                                 byNumber(
                                         queue.tracked().from(Standing.DELIVERABLE, number),
                                         queue.tracked().from(Standing.HELD_BACK, number)))
@@ -174,7 +175,13 @@ public final class ColdReader {
                 unready ? queue.tracked().from(Standing.UNREADY, number) : Collections.emptyIterator());
     }
 
-    /** Returns the items of a list from this number on. A chunk is read when its first item is asked for. */
+    /** The same for one group of a fair queue. */
+Iterator<StoredItem> itemsFrom(GroupItems group, long number, boolean ready, boolean unready) {
+return byNumber(ready ? byNumber(group.ready(number), from(group.parts().toList(), number)) : Collections.emptyIterator(),
+unready ? group.unready(number) : Collections.emptyIterator());
+}
+
+/** Returns the items of a list from this number on. A chunk is read when its first item is asked for. */
     Iterator<StoredItem> from(FreshListView list, long number) {
         return new Iterator<>() {
             private Iterator<StoredItem> part = Collections.emptyIterator();
@@ -212,9 +219,9 @@ public final class ColdReader {
     }
 
     /** Returns the items in the parts of groups from this number on. A chunk is read when its first item is asked for. */
-    Iterator<StoredItem> from(Groups groups, long number) {
+    private Iterator<StoredItem> from(Collection<ColdPart> ofGroups, long number) {
         PriorityQueue<Next> parts = new PriorityQueue<>(Comparator.comparingLong(Next::number));
-        for (ColdPart part : groups.parts().values()) {
+        for (ColdPart part : ofGroups) {
             if (part.last() >= number) {
                 parts.add(new Next(part.ceiling(number), part, List.of()));
             }

@@ -40,11 +40,11 @@ record GroupListing(Turns turns) {
         if (list.only().isPresent()) {
             return Stream.of(turns.get(list.only().get()))
                     .filter(group ->
-                            group.itemCount() > 0 || !turns.overridesOf(group).equals(GroupOverrides.NONE));
+                            group.itemCount() > 0 || turns.isPaused(group) || !turns.overridesOf(group).equals(GroupOverrides.NONE));
         }
         return Stream.concat(
                 turns.groups().stream().filter(group -> group.itemCount() > 0),
-                turns.overrides().keySet().stream().map(turns::get).filter(group -> group.itemCount() == 0));
+                turns.configured().stream().map(turns::get).filter(group -> group.itemCount() == 0));
     }
 
     private GroupInfo info(FairGroup group) {
@@ -56,7 +56,7 @@ record GroupListing(Turns turns) {
                 turns.maxLeasedOf(group),
                 turns.rateOf(group),
                 turns.overridesOf(group),
-                group.readyCount() == 0 ? Optional.empty() : reached(group));
+                group.readyCount() == 0 ? Optional.empty() : reached(group), turns.isPaused(group));
     }
 
     private Optional<GroupInfo.Limit> reached(FairGroup group) {

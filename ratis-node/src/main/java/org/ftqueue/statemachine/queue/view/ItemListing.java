@@ -1,5 +1,7 @@
 package org.ftqueue.statemachine.queue.view;
 
+import org.ftqueue.api.Label;
+import org.ftqueue.statemachine.queue.command.GroupCommands;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -84,8 +86,9 @@ final class ItemListing {
         return query.filter().state().orElse(state) == state;
     }
 
-    private boolean lacksFailure(StoredItem item) {
-        return query.filter().failed() && item.extras().failure() == null;
+    private boolean isFilteredOut(StoredItem item) {
+        Optional<Label> group = query.filter().group();
+return (query.filter().failed() && item.extras().failure() == null) || (group.isPresent() && !group.get().equals(item.extras().group()));
     }
 
     /** Adds items of one queue; returns where to go on in it, if the page ends before the queue does. */
@@ -117,11 +120,10 @@ final class ItemListing {
             return (item == null || item.number() < from ? List.<StoredItem>of() : List.of(item)).iterator();
         }
         boolean all = source.id() != queue.id();
-        return reader.itemsFrom(
-                source,
-                from,
-                all || wants(ItemState.READY),
-                all || wants(ItemState.LEASED) || wants(ItemState.DELAYED));
+        boolean ready = all || wants(ItemState.READY);
+boolean unready = all || wants(ItemState.LEASED) || wants(ItemState.DELAYED);
+return query.filter().group().flatMap(group -> GroupCommands.itemsOf(source, group))
+.map(group -> reader.itemsFrom(group, from, ready, unready)).orElseGet(() -> reader.itemsFrom(source, from, ready, unready));
     }
 
     /** Returns false if the item is wanted and does not fit. */
@@ -129,7 +131,7 @@ final class ItemListing {
         if (source.holdsDone()) {
             DoneItem done = DoneItem.read(source, item, reader, store, reply.stampNanos());
             return done == null
-                    || lacksFailure(done.item())
+                    || isFilteredOut(done.item())
                     || !(search.matches(done.item(), false)
                             || done.note().result().filter(search::matches).isPresent())
                     || reply.addDone(queue, done.item(), done.note());
@@ -137,7 +139,7 @@ final class ItemListing {
         boolean dead = source.id() != queue.id();
         ItemState state = source.tracked().stateOf(item);
         ItemState shown = dead ? ItemState.DEAD : state;
-        if (!wants(shown) || lacksFailure(item) || (dead && !DeadLetters.belongsTo(queue, source, item))) {
+        if (!wants(shown) || isFilteredOut(item) || (dead && !DeadLetters.belongsTo(queue, source, item))) {
             return true;
         }
         StoredItem whole = reader.withBody(item);

@@ -57,7 +57,10 @@ final class BatchOpen extends ShellCommand {
             description = "Make the follow-up a member of this batch, from now on.")
     private @Nullable String parent;
 
-    @Override
+    @Option(names = "--group", paramLabel = "KEY", description = "Group of the follow-up: its tenant in a fair queue.")
+private @Nullable String group;
+
+@Override
     protected ExitCode run(Invocation shell) {
         Label name = argument.name();
         if (then.size() != 2) {
@@ -68,7 +71,7 @@ final class BatchOpen extends ShellCommand {
                 Label.of(then.get(0)),
                 Item.of(then.get(1)),
                 within.toMillis(),
-                Optional.ofNullable(parent).map(text -> RowOptions.key("--batch", text))));
+                Optional.ofNullable(parent).map(text -> RowOptions.key("--batch", text)), Optional.ofNullable(group).map(text -> RowOptions.key("--group", text))));
         Operations operations = new Operations(shell);
         Operations.Done done = operations.change(new QueueCommand.OpenBatch(batch));
         boolean changed = done.number() > 0;

@@ -26,9 +26,9 @@ import picocli.CommandLine.Parameters;
         name = "list",
         description = {
             "List the groups of a fair queue, the largest first, and the limit that holds each back.",
-            "'held by' is maxLeased or rate. Without either, ready items wait only for their turn, for a worker",
+            "'held by' is paused, maxLeased or rate. Otherwise ready items wait only for their turn, for a worker",
             "or for a limit of the whole queue. The items without a group are one row without a name.",
-            "A group with overrides is listed also while it has no items.",
+            "A paused group, or one with overrides, is listed also while it has no items.",
             "Plain output has five columns, separated by tabs: group, ready, leased, priority, heldBy."
         },
         footer = {
@@ -80,7 +80,7 @@ final class GroupList extends ShellCommand implements DashedWords {
                 .column(Column.notPlain("rate").rank(1), group -> group.rate().limits() ? group.rate() : Cell.ABSENT)
                 .column(
                         Column.everywhere("heldBy").titled("held by"),
-                        group -> group.heldBy().map(GroupInfo.Limit::word))
+                        GroupInfo::heldByWord)
                 .column(
                         Column.notPlain("overridden").rank(3),
                         group -> !group.overrides().equals(GroupOverrides.NONE));

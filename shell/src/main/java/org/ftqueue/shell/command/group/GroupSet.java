@@ -66,6 +66,8 @@ final class GroupSet extends ShellCommand implements DashedWords {
         if (shell.output().forPeople()) {
             shell.output().remark(argument.display() + " now has " + GroupCodec.text(overrides));
         }
-        return operations.print(done, Field.onlyData("group", argument.group()));
+        given.warnOfZero(GroupCodec.MAX_LEASED, "ftq group pause", shell.output());
+given.warnOfZero(GroupCodec.RATE, "ftq group pause", shell.output());
+return operations.print(done, Field.onlyData("group", argument.group()));
     }
 }

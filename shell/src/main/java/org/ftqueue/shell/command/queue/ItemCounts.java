@@ -1,5 +1,8 @@
 package org.ftqueue.shell.command.queue;
 
+import org.ftqueue.api.Label;
+import org.ftqueue.wire.queue.GroupOps;
+import java.util.function.Function;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,14 +16,17 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Operations;
 
 /** The items of some queues by state, for messages: a queue with delayed or leased items must not be called empty. */
-record ItemCounts(long ready, long leased, long delayed) {
+public record ItemCounts(long ready, long leased, long delayed) {
 
     /** Counts on the connected node. Returns empty if the cluster does not tell, as at level 1. */
-    static Optional<ItemCounts> of(List<QueueRef> queues, Operations operations) {
+    static Optional<ItemCounts> of(List<QueueRef> queues, Operations operations) { return of(queues, operations::glance); }
+
+/** The same, with this way to read. */
+static Optional<ItemCounts> of(List<QueueRef> queues, Function<Query, Operations.Done> read) {
         try {
             List<QueueDetails> all = queues.stream()
                     .distinct()
-                    .flatMap(queue -> details(queue, operations).stream())
+                    .flatMap(queue -> details(queue, read).stream())
                     .toList();
             return all.isEmpty()
                     ? Optional.empty()
@@ -35,15 +41,30 @@ record ItemCounts(long ready, long leased, long delayed) {
         }
     }
 
-    /** Uses a listing, since a request for details would be logged as denied for a client that may only take items. */
-    private static Optional<QueueDetails> details(QueueRef queue, Operations operations) {
+    /** Counts the items of one group of a fair queue. Returns empty if the cluster does not tell. */
+public static Optional<ItemCounts> ofGroup(QueueRef queue, Label group, Operations operations) {
+try {
+if (details(queue, operations::glance).isEmpty()) { return Optional.empty(); }
+var page = operations.readNow(new Query.ListGroups(queue, 1, Optional.of(group)));
+return Optional.of(GroupOps.LIST_GROUPS.decodeReply(page.applied().reply()).groups().stream().findFirst()
+.map(info -> new ItemCounts(info.ready(), info.leased(), info.delayed())).orElse(new ItemCounts(0, 0, 0)));
+} catch (Failure unanswered) { return Optional.empty(); }
+}
+
+/** Returns whether there is no item in any state. */
+public boolean isEmpty() { return total() == 0; }
+
+long total() { return ready + leased + delayed; }
+
+/** Uses a listing, since a request for details would be logged as denied for a client that may only take items. */
+    private static Optional<QueueDetails> details(QueueRef queue, Function<Query, Operations.Done> read) {
         int id = queue instanceof QueueRef.ByLabel named
-                ? (int) operations.glance(new Query.Id(named.label())).number()
+                ? (int) read.apply(new Query.Id(named.label())).number()
                 : ((QueueRef.ById) queue).id();
         if (id < 1) {
             return Optional.empty();
         }
-        var page = operations.glance(new Query.ListDetails(new Query.ListQueues("*", id - 1, 1)));
+        var page = read.apply(new Query.ListDetails(new Query.ListQueues("*", id - 1, 1)));
         return Replies.detailsPage(page.applied()).queues().stream()
                 .filter(listed -> listed.summary().id() == id)
                 .findFirst();

@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
     QueueImport.class,
     QueueCommands.Top.class,
     QueueCommands.Size.class,
-    QueueCommands.Purge.class,
+    QueuePurge.class,
     QueueCommands.Destroy.class,
     QueueSet.class,
     QueueLimitsCommand.class
@@ -185,28 +185,6 @@ public final class QueueCommands extends CommandGroup {
                         .ifPresent(counts -> shell.output().remark("not counted: " + counts));
             }
             return shell.print(Result.one(Field.everywhere("size", done.number()), done.position()));
-        }
-    }
-
-    @Command(
-            name = "purge",
-            description = "Delete all items of a queue, and keep the queue. Prints the number of deleted items.",
-            footer = {"", "Examples:", "  ftq queue purge jobs", "  ftq queue purge --id 1 --yes"})
-    static final class Purge extends ShellCommand implements DashedWords {
-        @Mixin
-        private QueueArgument argument;
-
-        @Override
-        protected ExitCode run(Invocation shell) {
-            var purge = new QueueCommand.Purge(argument.queue());
-            Operations operations = new Operations(shell);
-            shell.confirm(
-                    "throw away all items of the queue " + argument.display(),
-                    () -> ItemCounts.of(List.of(argument.queue()), operations)
-                            .map(counts -> " (" + counts.all() + ")")
-                            .orElse(""));
-            var done = operations.change(purge);
-            return operations.print(done, Field.everywhere("purged", done.number()));
         }
     }
 

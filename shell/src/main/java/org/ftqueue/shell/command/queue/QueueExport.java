@@ -55,13 +55,14 @@ final class QueueExport extends ShellCommand implements DashedWords {
                     "Only items that are ready, leased, delayed, retrying (delayed after a failure), dead or done.")
     private @Nullable ListedState state;
 
-    @Option(names = "--group", paramLabel = "KEY", description = "Only items of exactly this group or tenant.")
-    private @Nullable String group;
+    @Mixin private GroupOption group = new GroupOption();
+
+
 
     @Option(
             names = "--match",
             paramLabel = "TEXT",
-            description = "Only items with this text in their body, attributes, failure or holder; case-sensitive.")
+            description = "Only items with this text in their body, attributes, group, failure or holder; case-sensitive.")
     private String match = "";
 
     @Override
@@ -71,8 +72,7 @@ final class QueueExport extends ShellCommand implements DashedWords {
             throw Failure.usage("an export is JSON Lines; for a table to read, use 'ftq queue items -o csv'");
         }
         QueueRef queue = argument.queue();
-        Optional<Label> only = Optional.ofNullable(group).map(key -> RowOptions.key("--group", key));
-        ItemFilter filter = Invocation.checked(() -> (state == null ? ItemFilter.ALL : state.filter()).matching(match));
+        ItemFilter filter = Invocation.checked(() -> group.limit(state == null ? ItemFilter.ALL : state.filter()).matching(match));
         PartialWork work = new PartialWork(shell);
         Operations operations = work.operations();
         QueueDetails details = QueueDescriptions.describe(queue, query -> operations.read(query, false))
@@ -80,8 +80,8 @@ final class QueueExport extends ShellCommand implements DashedWords {
         if (state == ListedState.RETRYING || state == ListedState.DONE) {
             operations.neededLevel().requireResults("--state " + state.word());
         }
-        long most =
-                state == null ? details.summary().size() + details.leased() + details.delayed() : state.mostIn(details);
+        long most = state == null ? group.get().flatMap(only -> ItemCounts.ofGroup(queue, only, operations)).map(ItemCounts::total).orElse(details.summary().size() + details.leased() + details.delayed()) : state.mostIn(details);
+AtomicLong leased = new AtomicLong(); AtomicLong dead = new AtomicLong();
         ItemListing listing = new ItemListing(operations::readNow, Long.MAX_VALUE, Item.MAX_BYTES);
         long exported;
         try (Progress progress =
@@ -89,8 +89,8 @@ final class QueueExport extends ShellCommand implements DashedWords {
             AtomicLong seen = new AtomicLong();
             Predicate<QueuedItem> wanted = item -> {
                 progress.reached(Math.min(most, seen.incrementAndGet()));
-                return (state != null || item.state() != ItemState.DEAD)
-                        && (only.isEmpty() || only.equals(item.group()));
+                leased.addAndGet(item.state() == ItemState.LEASED ? 1 : 0); dead.addAndGet(item.state() == ItemState.DEAD ? 1 : 0);
+return state != null || item.state() != ItemState.DEAD;
             };
             exported = new PrintedPages(work)
                     .print(pages -> listing.list(queue, filter, wanted, pages), items -> write(items, output));
@@ -98,12 +98,12 @@ final class QueueExport extends ShellCommand implements DashedWords {
         if (shell.environment().terminal().error()) {
             output.remark(PartialWork.counted(exported, "item") + " exported");
         }
-        if (state == null && details.leased() > 0) {
-            output.remark("ftq: " + PartialWork.counted(details.leased(), "item")
+        if (state == null && leased.get() > 0) {
+            output.remark("ftq: " + PartialWork.counted(leased.get(), "item")
                     + " leased; a job that its worker finishes runs again after an import");
         }
-        if (state == null && details.dead() > 0) {
-            output.remark("ftq: " + PartialWork.counted(details.dead(), "dead letter") + " left out; see --state dead");
+        if (state == null && dead.get() > 0) {
+            output.remark("ftq: " + PartialWork.counted(dead.get(), "dead letter") + " left out; see --state dead");
         }
         return ExitCode.APPLIED;
     }

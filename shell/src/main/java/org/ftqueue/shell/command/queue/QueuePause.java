@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "Stop the deliveries of a queue, until 'ftq queue resume'.",
             "The queue still accepts pushes. Workers finish the items that they hold, and then wait.",
-            "Delays and times to live keep running."
+            "Delays and times to live keep running. For one tenant, use 'ftq group pause'."
         },
         footer = {"", "Examples:", "  ftq queue pause jobs", "  ftq queue pause --id 1"})
 final class QueuePause extends ShellCommand implements DashedWords {

@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  ftq queue retry jobs 3-1042",
-            "  ftq queue retry jobs --all",
+            "  ftq queue retry jobs --all", "  ftq queue retry jobs --all --group acme",
             "  ftq queue retry jobs --all --match 'timed out'"
         })
 final class QueueRetry extends ShellCommand implements DashedWords {
@@ -59,7 +59,9 @@ final class QueueRetry extends ShellCommand implements DashedWords {
             description = "With --all: only dead letters with this text in their body, attributes or failure.")
     private String match = "";
 
-    @Override
+    @Mixin private GroupOption group = new GroupOption();
+
+@Override
     protected ExitCode run(Invocation shell) {
         QueueRef queue = arguments.queue();
         if (all == !arguments.ids().isEmpty()) {
@@ -74,7 +76,8 @@ final class QueueRetry extends ShellCommand implements DashedWords {
         if (!match.isEmpty()) {
             throw Failure.usage("--match goes with --all; ids name the items already");
         }
-        ItemChanges changes =
+        if (group.get().isPresent()) { throw Failure.usage("--group goes with --all; ids name the items already"); }
+ItemChanges changes =
                 new ItemChanges("retry", arguments, ids -> new QueueCommand.RetryItems(queue, ids), shell);
         for (ItemState state : List.of(ItemState.READY, ItemState.LEASED)) {
             List<ItemId> unchanged = changes.had(Optional.of(state));
@@ -90,7 +93,7 @@ final class QueueRetry extends ShellCommand implements DashedWords {
         if (shell.options().requestId().isPresent()) {
             throw Failure.usage("--all takes many requests, so --request-id does not apply; run it again without");
         }
-        ItemFilter filter = Invocation.checked(() -> ItemFilter.ALL.matching(match));
+        ItemFilter filter = Invocation.checked(() -> group.limit(ItemFilter.ALL.matching(match)));
         PartialWork work = new PartialWork(shell);
         Retries retries = new Retries(queue, shell, work.operations());
         work.run(failure -> PartialWork.repeatable(failure, retries.count, "item", "retried"), () -> {
