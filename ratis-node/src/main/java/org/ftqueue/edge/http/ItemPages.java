@@ -43,7 +43,10 @@ final class ItemPages {
     private static final Map<String, Route> ROUTES = Map.ofEntries(
             get("/queue", ItemPages::queue),
             get("/queues", ItemPages::queues),
-            get("/items", ItemPages::items),
+            get("/items", call -> items(call, Optional.empty())),
+// A path of its own, since an older node behind the same proxy would ignore the parameter.
+get("/group-items", call -> items(call, Optional.of(GroupPages.group(call)))),
+post("/pause-group", GroupPages::pause), post("/resume-group", GroupPages::resume), post("/purge-group", GroupPages::purge), post("/move-group", GroupPages::move),
             get("/schedules", ItemPages::schedules),
             get("/item-status", ItemPages::status),
             get("/batches", BatchPages::list),
@@ -144,11 +147,11 @@ final class ItemPages {
     // ---- items
 
     /** Lists items with the beginning of each body, or shows the one with a given id. */
-    private static void items(ConsoleCall call) {
+    private static void items(ConsoleCall call, Optional<Label> group) {
         HttpRequest request = call.request();
         Optional<ItemId> id = request.optional("id").map(ItemId::parse);
         ItemFilter filter =
-                new ItemFilter(Optional.empty(), request.optional("match").orElse(""), id);
+                new ItemFilter(Optional.empty(), request.optional("match").orElse(""), id, false, group);
         Query.Items items = new Query.Items(
                 call.queue("queue"),
                 request.optional("state")

@@ -1,5 +1,5 @@
 // The changes that a user can make, one at a time. The bar at the bottom of the window says how each has ended.
-import { CONFLICT, Failure, get, post } from './requests.js';
+import { CONFLICT, Failure, getItems, post } from './requests.js';
 import { askForSecret } from './secret.js';
 import { $, counted, say, visible } from './text.js';
 
@@ -106,15 +106,15 @@ const retryWhatFits = async (queue, items, retried) => {
 };
 
 /** Retries the dead letters that contain `match`. The listing leaves out those that fail again meanwhile, so this ends. */
-export const retryAll = (queue, match) => {
-  const which = match ? ` that contain '${visible(match)}'` : '';
+export const retryAll = ({ queue, group, match }) => {
+  const which = (group ? ` in group '${visible(group)}'` : '') + (match ? ` that contain '${visible(match)}'` : '');
   if (running || !confirm(`Retry all dead letters of '${visible(queue)}'${which}?`)) return;
   let retried = 0;
   const total = () => `Retried ${counted(retried, 'item')}.`;
   run(async signal => {
     let from = null;
     do {
-      const page = await get('items', { queue, state: 'dead', match, from, count: RETRIED_AT_ONCE }, signal);
+      const page = await getItems({ queue, group, state: 'dead', match, from, count: RETRIED_AT_ONCE }, signal);
       await retryWhatFits(queue, page.items, count => { retried += count; });
       tell(`Retrying: ${counted(retried, 'item')} so far …`, 'Stop');
       from = page.next;
@@ -127,6 +127,35 @@ export const setPaused = (queue, paused) => run(async () => {
   await post(paused ? 'pause' : 'resume', { queue });
   return `${paused ? 'Paused' : 'Resumed'} the queue.`;
 });
+
+export const setGroupPaused = (queue, group, paused) => run(async () => {
+  await post(paused ? 'pause-group' : 'resume-group', { queue, group });
+  return `${paused ? 'Paused' : 'Resumed'} group '${visible(group)}'.`;
+});
+
+/** Sends the steps of a purge or a move of one group, if the user confirms the question. */
+const inSteps = (question, path, values, participle) => {
+  if (running || !confirm(question)) return;
+  let count = 0;
+  const total = () => `${participle} ${counted(count, 'item')}`;
+  run(async signal => {
+    for (let step = { more: true }; step.more;) {
+      signal.throwIfAborted();
+      step = await post(path, { ...values, end: step.end });
+      count += step.count;
+      tell(`${total()} so far …`, 'Stop');
+    }
+    return `${total()}.`;
+  }, () => count ? `${total()}.` : '');
+};
+
+export const purgeGroup = (queue, group) => inSteps(
+  `Delete all ready, delayed and leased items of group '${visible(group)}' permanently? Its dead letters stay.`,
+  'purge-group', { queue, group }, 'Deleted');
+
+export const moveGroup = (queue, group, to) => inSteps(
+  `Move all ready items of group '${visible(group)}' to '${visible(to)}'? Its delayed and leased items stay.`,
+  'move-group', { queue, group, to }, 'Moved');
 
 /** Sends one command if the user confirms the question. */
 const confirmed = (question, path, values, outcome) => {

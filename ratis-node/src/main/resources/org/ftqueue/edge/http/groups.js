@@ -1,4 +1,6 @@
-// The largest groups of a fair queue, and what holds each back.
+// The largest groups of a fair queue, what holds each back, and what a user can do with one of them.
+import { moveGroup, purgeGroup, setGroupPaused } from './actions.js';
+import { currentPlace, href } from './address.js';
 import { cell } from './items.js';
 import { Failure, get } from './requests.js';
 import { $, counted, make, named, say, whole } from './text.js';
@@ -9,6 +11,7 @@ let latest = null;
 
 /** A limit of the group comes first: it stays when the other causes end. */
 const obstacle = (group, groups, queue) => {
+  if (group.heldBy === 'paused') return ['its pause', true];
   if (!group.ready) return ['', false];
   if (group.heldBy === 'maxLeased') return [`its limit of ${counted(group.maxLeased, 'leased item')}`, true];
   if (group.heldBy === 'rate') return [`its rate of ${group.rate}`, true];
@@ -18,16 +21,24 @@ const obstacle = (group, groups, queue) => {
   return [queue.rate ? "waits for its turn, a worker or the queue's rate" : 'waits for its turn or a worker', false];
 };
 
-const row = (group, [cause, isHeld]) => make('tr', {},
-  make('th', { scope: 'row', className: 'name' },
-    group.group === null ? make('span', { className: 'note' }, 'without a group') : named(group.group)),
-  ...['ready', 'leased', 'delayed', 'priority'].map(name => cell('number', `${name} `, whole(group[name]))),
-  cell('text', isHeld ? 'held by ' : '', ...cause ? [make('span', { className: isHeld ? 'badge' : 'note' }, cause)] : []));
+const pauseButton = (queue, { group, heldBy }) => make('button', {
+  type: 'button', className: 'change', onclick: () => setGroupPaused(queue, group, heldBy !== 'paused'),
+}, heldBy === 'paused' ? 'Resume' : 'Pause');
 
-const show = ({ groups, more }, queue, wanted) => {
+/** Below level 6, `queue` is null, and the row has no link and no button. */
+const row = (group, [cause, isHeld], queue) => make('tr', {},
+  make('th', { scope: 'row', className: 'name' },
+    group.group === null ? make('span', { className: 'note' }, 'without a group')
+      : queue ? make('a', { href: href({ queue, group: group.group }) }, named(group.group)) : named(group.group)),
+  ...['ready', 'leased', 'delayed', 'priority'].map(name => cell('number', `${name} `, whole(group[name]))),
+  cell('text', isHeld ? 'held by ' : '', ...cause ? [make('span', { className: isHeld ? 'badge' : 'note' }, cause)] : []),
+  cell('buttons', '', ...queue && group.group !== null ? [pauseButton(queue, group)] : []));
+
+const show = ({ groups, more }, queue, wanted, level) => {
   const causes = groups.map(group => obstacle(group, groups, queue));
-  const now = JSON.stringify([groups, causes]);
-  if (now !== shown) $('groups').tBodies[0].replaceChildren(...groups.map((group, at) => row(group, causes[at])));
+  const label = level >= 6 ? queue.label : null;
+  const now = JSON.stringify([groups, causes, label]);
+  if (now !== shown) $('groups').tBodies[0].replaceChildren(...groups.map((group, at) => row(group, causes[at], label)));
   shown = now;
   $('groups').hidden = !groups.length;
   say($('groups-news'), more ? `These are the ${groups.length} largest. The search finds any other by its name.`
@@ -35,9 +46,9 @@ const show = ({ groups, more }, queue, wanted) => {
 };
 
 /** Asks for the groups, unless that is under way. The list of items asks for a secret, if one is missing. */
-export const showGroups = async (queue, signal) => {
+export const showGroups = async (queue, signal, level) => {
   $('groups-part').hidden = !queue?.fair;
-  latest = queue?.fair ? [queue, signal] : null;
+  latest = queue?.fair ? [queue, signal, level] : null;
   if (!queue) {
     $('groups').hidden = true;
     $('group-search').value = '';
@@ -47,7 +58,7 @@ export const showGroups = async (queue, signal) => {
   asking = signal;
   try {
     const wanted = $('group-search').value;
-    show(await get('groups', { queue: queue.label, group: wanted }, signal), queue, wanted);
+    show(await get('groups', { queue: queue.label, group: wanted }, signal), queue, wanted, level);
   } catch (failure) {
     if (signal.aborted) return;
     if (!(failure instanceof Failure)) throw failure;
@@ -58,6 +69,18 @@ export const showGroups = async (queue, signal) => {
   }
 };
 
+/** Shows which group the list of items is limited to, if any. */
+export const openGroup = ({ queue, group, state }) => {
+  $('one-group').hidden = !group;
+  $('one-group-name').replaceChildren(named(group ?? ''));
+  $('all-groups').href = href({ queue, state });
+};
+
+$('purge-group').addEventListener('click', () => purgeGroup(currentPlace().queue, currentPlace().group));
+$('move-form').addEventListener('submit', event => {
+  event.preventDefault();
+  moveGroup(currentPlace().queue, currentPlace().group, $('move-target').value);
+});
 $('group-form').addEventListener('submit', event => {
   event.preventDefault();
   if (latest) showGroups(...latest);

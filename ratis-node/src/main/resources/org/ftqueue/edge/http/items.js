@@ -2,7 +2,7 @@
 import { canBeRetried, deleteItems, retryAll, retryItems } from './actions.js';
 import { href } from './address.js';
 import { preview } from './body.js';
-import { CONFLICT, get, listItems, reportIn, upgradeNote } from './requests.js';
+import { CONFLICT, get, getItems, listItems, reportIn, upgradeNote } from './requests.js';
 import { $, counted, holderName, make, relative, say, timeOfDay, visibleLine, whole } from './text.js';
 
 const PAGE_ITEMS = 50;
@@ -32,7 +32,7 @@ const showChoice = () => {
   const count = some => some.length ? ` ${whole(some.length)}` : '';
   say($('retry-chosen'), ['delayed', 'retrying'].includes(place.state) ? `Run${count(retryable)} now` : `Retry${count(retryable)}`);
   say($('delete-chosen'), `Delete${count(items)}`);
-  say($('retry-all'), place.match ? 'Retry all that match' : 'Retry all');
+  say($('retry-all'), place.match ? 'Retry all that match' : place.group ? 'Retry all of this group' : 'Retry all');
   $('retry-chosen').hidden = ![...listed.values()].some(canBeRetried);
   $('retry-chosen').disabled = !retryable.length;
   $('delete-chosen').hidden = !listed.size || place.state === 'done';
@@ -106,7 +106,7 @@ const statusNote = async (id, signal) => {
 };
 
 const load = async (level, signal) => {
-  const { queue, state, match, from } = place;
+  const { queue, group, state, match, from } = place;
   const add = items => {
     $('items').tBodies[0].append(...items.filter(item => ![...listed.values()].some(({ id }) => id === item.id)).map(row));
     showChoice();
@@ -114,16 +114,16 @@ const load = async (level, signal) => {
   say($('items-news'), match ? 'Searching …' : 'Asking the node …');
   // An id is no text of its item, so the search would miss it.
   if (!from && ID.test(match?.trim())) {
-    add((await get('items', { queue, state, id: match }, signal)).items);
+    add((await getItems({ queue, group, state, id: match }, signal)).items);
     if (!listed.size && level >= 4) $('id-news').replaceChildren(...await statusNote(match, signal));
   }
-  let next = await listItems({ queue, state, match, from }, PAGE_ITEMS, signal, add);
+  let next = await listItems({ queue, group, state, match, from }, PAGE_ITEMS, signal, add);
   if (next) {
-    const after = await get('items', { queue, state, match, from: next, count: 1 }, signal);
+    const after = await getItems({ queue, group, state, match, from: next, count: 1 }, signal);
     next = after.items.length || after.next ? next : null;
   }
-  const nextAddress = next && href({ queue, state, match, from: next });
-  if (next) pageBefore.set(nextAddress, href({ queue, state, match, from }));
+  const nextAddress = next && href({ queue, group, state, match, from: next });
+  if (next) pageBefore.set(nextAddress, href({ queue, group, state, match, from }));
   link('next-page', nextAddress);
   const kind = state === 'dead' ? 'dead letter' : `${state ?? ''} item`.trim();
   const order = state === 'done' ? 'the earliest first' : `in the order of arrival${state ? '' : ', dead letters last'}`;
@@ -138,10 +138,10 @@ export const openItems = (newPlace, figures, signal) => {
   // The window would jump if the page were shorter while the list is empty.
   part.style.minHeight = `${part.offsetHeight}px`;
   place = newPlace;
-  const { queue, state, match, from } = place;
+  const { queue, group, state, match, from } = place;
   STATES.forEach(([each], i) => {
     tabs[i].hidden = figures.level < 4 && STATES_OF_LEVEL_4.includes(each);
-    tabs[i].href = href({ queue, state: each, match });
+    tabs[i].href = href({ queue, group, state: each, match });
     tabs[i].setAttribute('aria-current', String(each === (state ?? '')));
   });
   $('search').value = match ?? '';
@@ -152,8 +152,8 @@ export const openItems = (newPlace, figures, signal) => {
   listed.clear();
   $('items').tBodies[0].replaceChildren();
   showChoice();
-  link('first-page', from && href({ queue, state, match }));
-  link('previous-page', pageBefore.get(href({ queue, state, match, from })));
+  link('first-page', from && href({ queue, group, state, match }));
+  link('previous-page', pageBefore.get(href({ queue, group, state, match, from })));
   link('next-page', null);
   const note = STATES_OF_LEVEL_4.includes(state) && upgradeNote(figures, 'This list needs', 4);
   if (note) say($('items-news'), note);
@@ -162,7 +162,7 @@ export const openItems = (newPlace, figures, signal) => {
 
 $('search-form').addEventListener('submit', event => {
   event.preventDefault();
-  const address = href({ queue: place.queue, state: place.state, match: $('search').value });
+  const address = href({ queue: place.queue, group: place.group, state: place.state, match: $('search').value });
   if (address === location.hash) $('items-refresh').click(); else location.hash = address;
 });
 $('items').addEventListener('change', event => {
@@ -171,4 +171,4 @@ $('items').addEventListener('change', event => {
 });
 $('retry-chosen').addEventListener('click', () => retryItems(place.queue, chosen().filter(canBeRetried)));
 $('delete-chosen').addEventListener('click', () => deleteItems(place.queue, chosen()));
-$('retry-all').addEventListener('click', () => retryAll(place.queue, place.match));
+$('retry-all').addEventListener('click', () => retryAll(place));

@@ -2,7 +2,7 @@
 import { changes, setPaused } from './actions.js';
 import { charts, OF_ONE_QUEUE } from './chart.js';
 import { openFirstItem, updateFirstItem } from './first-item.js';
-import { showGroups } from './groups.js';
+import { openGroup, showGroups } from './groups.js';
 import { openItems } from './items.js';
 import { showKeepDone } from './keep-done.js';
 import { figureClass, FIGURES, figureText } from './queues.js';
@@ -65,7 +65,7 @@ const show = (queue, level) => {
   $('outcomes').hidden = $('queue-charts').lastElementChild.hidden = level < 4;
   describe($('outcomes'), entries(OUTCOMES, queue));
   showKeepDone(queue);
-  showGroups(queue, signal);
+  showGroups(queue, signal, level);
   showCharts(queue.id);
   if (level < 3) updateFirstItem(queue);
 };
@@ -115,6 +115,7 @@ export const queueView = {
     $('items-part').hidden = figures.level < 3;
     $('first-part').hidden = figures.level >= 3;
     say($('first-part').querySelector('.upgrade'), upgradeNote(figures, 'Lists of items, search, failures, retry by id and pause need'));
+    openGroup(place);
     if (figures.level < 3) openFirstItem(place); else openItems(place, figures, signal);
   },
 

@@ -62,6 +62,9 @@ export const get = async (path, values, signal) => {
   }
 };
 
+/** Returns one page of items: of the queue, or of `values.group`. */
+export const getItems = (values, signal) => get(values.group ? 'group-items' : 'items', values, signal);
+
 /**
  * Lists items until there are `wanted` or the listing ends; one answer of the node can be short or empty although more follow.
  * Calls `found` with the items of each answer, and returns the cursor of the rest, or null.
@@ -70,7 +73,7 @@ export const listItems = async (values, wanted, signal, found) => {
   let { from } = values;
   let missing = wanted;
   do {
-    const page = await get('items', { ...values, from, count: missing }, signal);
+    const page = await getItems({ ...values, from, count: missing }, signal);
     found(page.items);
     missing -= page.items.length;
     from = page.next;

@@ -212,7 +212,7 @@ class ItemPagesTest {
                 "/batches?",
                 "/batch?",
                 "/close-batch?",
-                "/remove-batch?",
+                "/remove-batch?", "/purge-group?queue=jobs", "/purge-group?queue=jobs&group=a&end=x", "/move-group?queue=jobs&group=a",
                 "/item-status?",
                 "/keep-done?time=1h&",
                 "/items?state=done&",
