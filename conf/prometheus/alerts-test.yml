@@ -246,6 +246,28 @@ tests:
       - {eval_time: 25m, alertname: FtqueueItemsWaitLong, exp_alerts: []}
   - interval: 1m
     input_series:
+      - {series: 'ftqueue_queue_oldest_ready_seconds{job="ftqueue", instance="n1:7301", queue="fair"}', values: '7200x40'}
+      - {series: 'ftqueue_queue_oldest_deliverable_seconds{job="ftqueue", instance="n1:7301", queue="fair"}', values: '0x7 7200x2 0x9 7200x20'}
+      - {series: 'ftqueue_queue_oldest_paused_seconds{job="ftqueue", instance="n1:7301", queue="fair"}', values: '7200x20 0x20'}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: FtqueueItemsWaitLong, exp_alerts: []}
+      - eval_time: 10m
+        alertname: FtqueuePausedGroupWaits
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', queue: 'fair', severity: 'warning'}
+            exp_annotations:
+              summary: 'A group of queue ''fair'' is paused, and an item has been ready for 2h 0m 0s'
+              description: 'Find it with ''ftq group list LABEL'', and if the pause is no longer needed, end it with ''ftq group resume LABEL KEY''.'
+      - {eval_time: 30m, alertname: FtqueuePausedGroupWaits, exp_alerts: []}
+      - eval_time: 30m
+        alertname: FtqueueItemsWaitLong
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', queue: 'fair', severity: 'warning'}
+            exp_annotations:
+              summary: 'An item of queue ''fair'' has been ready for 2h 0m 0s'
+              description: 'Check whether its workers run, and start more if they do; ''ftq queue show'' tells what they have and how fast they are.'
+  - interval: 1m
+    input_series:
       - {series: 'ftqueue_queue_dead_items{job="ftqueue", instance="n1:7301", queue="jobs"}', values: '3x4 4x40'}
       - {series: 'ftqueue_queue_dead_items{job="ftqueue", instance="n2:7301", queue="jobs"}', values: '3x4 4x40'}
       - {series: 'ftqueue_queue_dead_items{job="ftqueue", instance="n1:7301", queue="old"}', values: '7x40'}

@@ -154,10 +154,12 @@ groups:
 
   - name: ftqueue-queues
     rules:
-      # Items in dead-letter queues wait for a person; nodes before 0.4.0 do not mark these queues. A paused queue has the next alert.
+      # Items in dead-letter queues wait for a person; nodes before 0.4.0 do not mark these queues. A pause has the next alerts.
+      # More workers do not help a tenant that its own limit holds back. Such a tenant is deliverable only for moments.
       - alert: FtqueueItemsWaitLong
         expr: >-
-          max by (job, queue) (ftqueue_queue_oldest_ready_seconds{queue!~".+[.]dead"}) > 3600
+          (max by (job, queue) (min_over_time(ftqueue_queue_oldest_deliverable_seconds{queue!~".+[.]dead"}[5m]))
+          or max by (job, queue) (ftqueue_queue_oldest_ready_seconds{queue!~".+[.]dead"})) > 3600
           unless on (job, queue) ftqueue_queue_paused == 1
           unless on (job, queue) ftqueue_queue_for_dead_letters == 1
         for: 1m
@@ -165,6 +167,14 @@ groups:
         annotations:
           summary: An item of queue '{{ $labels.queue }}' has been ready for {{ $value | humanizeDuration }}
           description: Check whether its workers run, and start more if they do; 'ftq queue show' tells what they have and how fast they are.
+
+      - alert: FtqueuePausedGroupWaits
+        expr: max by (job, queue) (ftqueue_queue_oldest_paused_seconds) > 3600
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: A group of queue '{{ $labels.queue }}' is paused, and an item has been ready for {{ $value | humanizeDuration }}
+          description: Find it with 'ftq group list LABEL', and if the pause is no longer needed, end it with 'ftq group resume LABEL KEY'.
 
       - alert: FtqueuePausedQueueWaits
         expr: >-

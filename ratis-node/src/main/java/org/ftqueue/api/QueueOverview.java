@@ -1,5 +1,6 @@
 package org.ftqueue.api;
 
+import java.util.Optional;
 import java.util.List;
 
 /**
@@ -19,7 +20,19 @@ public record QueueOverview(
      *
      * @param forDeadLetters whether its items wait for a person, so that their age is no fault
      */
-    public record Ranked(QueueDetails details, RecentOutcomes recent, boolean forDeadLetters) {}
+    public record Ranked(QueueDetails details, RecentOutcomes recent, boolean forDeadLetters, Optional<GroupWaits> groupWaits) {
+
+/** A queue that is not fair. */
+public Ranked(QueueDetails details, RecentOutcomes recent, boolean forDeadLetters) { this(details, recent, forDeadLetters, Optional.empty()); }
+}
+
+/**
+ * For how long the oldest items of a fair queue have been ready; 0 if there are none.
+ *
+ * @param deliverableMillis in the groups that are neither paused nor at a limit of their own
+ * @param pausedMillis      in the paused groups
+ */
+public record GroupWaits(long deliverableMillis, long pausedMillis) {}
 
     /**
      * What queues hold together that are not told apart.

@@ -43,7 +43,8 @@ final class QueueMetrics implements MultiCollector {
                 gauge("ftqueue_queue_paused", "1 while the queue is paused and delivers nothing");
         private final GaugeSnapshot.Builder groups =
                 gauge("ftqueue_queue_groups", "Groups of a fair queue that have items");
-        private final CounterSnapshot.Builder pushed =
+        private final GaugeSnapshot.Builder oldestDeliverable = gauge("ftqueue_queue_oldest_deliverable_seconds", "For how long the oldest item of a fair queue has been ready that its own group does not hold back");
+private final GaugeSnapshot.Builder oldestPaused = gauge("ftqueue_queue_oldest_paused_seconds", "For how long the oldest item of a paused group has been ready"); private final CounterSnapshot.Builder pushed =
                 counter("ftqueue_queue_pushed_items", "Items pushed since the queue was created");
         private final CounterSnapshot.Builder popped = counter(
                 "ftqueue_queue_popped_items", "Items popped, acknowledged or moved away since the queue was created");
@@ -56,7 +57,7 @@ final class QueueMetrics implements MultiCollector {
             return CounterSnapshot.builder().name(name).help(help);
         }
 
-        void add(QueueDetails queue) {
+        void add(QueueOverview.Ranked ranked) { QueueDetails queue = ranked.details();
             String label = queue.summary().label().toString();
             states(label, queue.summary().size(), queue.leased(), queue.delayed());
             add(dead, queue.dead(), QUEUE, label);
@@ -66,7 +67,8 @@ final class QueueMetrics implements MultiCollector {
             if (queue.settings().fairness().fair()) {
                 add(groups, queue.groups(), QUEUE, label);
             }
-            add(pushed, queue.summary().pushed(), QUEUE, label);
+            ranked.groupWaits().ifPresent(waits -> { add(oldestDeliverable, waits.deliverableMillis() / MILLIS_PER_SECOND, QUEUE, label);
+add(oldestPaused, waits.pausedMillis() / MILLIS_PER_SECOND, QUEUE, label); }); add(pushed, queue.summary().pushed(), QUEUE, label);
             add(popped, queue.summary().popped(), QUEUE, label);
         }
 
@@ -111,7 +113,7 @@ final class QueueMetrics implements MultiCollector {
                     oldest.build(),
                     waiting.build(),
                     paused.build(),
-                    groups.build(),
+                    groups.build(), oldestDeliverable.build(), oldestPaused.build(),
                     pushed.build(),
                     popped.build(),
                     allPushed.build(),
@@ -126,7 +128,7 @@ final class QueueMetrics implements MultiCollector {
 
     private static MetricSnapshots samples(QueueOverview overview) {
         Samples samples = new Samples();
-        overview.queues().forEach(queue -> samples.add(queue.details()));
+        overview.queues().forEach(samples::add);
         if (overview.others().count() > 0) {
             samples.add(overview.others());
         }

@@ -25,4 +25,10 @@ return group.name() == null ? Stream.empty() : groups.get(group.name()).parts().
 
 /** Returns the lowest number of an item in any state, or {@link StoredItem#NO_NUMBER}. */
 public long first() { return Math.min(group.first(), group.unreadyNumbers().first); }
+
+/** Returns since when its first ready items have been ready, tracked or on disk; {@link Deadline#NEVER} if it has none. */
+public long readySinceNanos() {
+StoredItem first = ready(0).peek();
+return Math.min(first == null ? Deadline.NEVER : first.readyAtNanos(), parts().findFirst().map(ColdPart::sinceNanos).orElse(Deadline.NEVER));
+}
 }
