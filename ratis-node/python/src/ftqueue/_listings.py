@@ -42,19 +42,25 @@ def queues(pattern: str = "*") -> Command[Page[QueueDetails]]:
 
 
 def items(
-    queue: Queue, *, state: ItemState | Literal["retrying"] | None = None, match: str = "", body_bytes: int = 1 << 20
+    queue: Queue,
+    *,
+    state: ItemState | Literal["retrying"] | None = None,
+    match: str = "",
+    body_bytes: int = 1 << 20,
+    group: str | None = None,
 ) -> Command[Page[QueuedItem]]:
     """Iterates over the items of a queue and then its dead letters, and leaves them there. It holds one page at a time.
 
     Done items are listed only for the state "done". "retrying" lists the delayed items that have a failure. `match` is a text
     that the body, an attribute, the failure or the holder contains. Each body is cut after `body_bytes`.
+    With `group`, it lists exactly that group.
     """
     by_code = (None, *_record_replies.ITEM_STATES)
     if state not in (*by_code, "retrying"):
         raise ValueError(f"state must be {', '.join(_record_replies.ITEM_STATES)} or retrying, not {state!r}")
     sizes = struct.pack(">HI", _PAGE_ROWS, commands._within("body_bytes", body_bytes, 0, 1 << 20))
     code, failed = (by_code.index("delayed"), b"\x01") if state == "retrying" else (by_code.index(state), b"")
-    wanted = bytes([code]) + commands._tags((_bounded("match", match, 255), b"", failed))
+    wanted = bytes([code]) + commands._tags((_bounded("match", match, 255), b"", failed, commands._optional(group, "group")))
 
     def query(cursor: bytes) -> Command[Page[QueuedItem]]:
         return Command(b"\x4a" + commands._reference(queue) + sizes + bytes([bool(cursor)]) + cursor + wanted, decode)

@@ -32,7 +32,7 @@ class MemoryJobs:
         #: The options of each job that has not run, by its id.
         self._waiting: dict[str, Mapping[str, Any]] = {}
         #: The queue and the body of the follow-up of each unfinished batch.
-        self._follow_ups: dict[str, tuple[str, bytes]] = {}
+        self._follow_ups: dict[str, tuple[str, bytes, str | None]] = {}
         self._closed: set[str] = set()
 
     @property
@@ -81,8 +81,8 @@ class MemoryJobs:
             self.run()
         return self._items[id]
 
-    def open_batch(self, name: str, queue: str, body: bytes) -> None:
-        self._follow_ups[name] = queue, body
+    def open_batch(self, name: str, queue: str, body: bytes, group: str | None) -> None:
+        self._follow_ups[name] = queue, body, group
 
     def close_batch(self, name: str) -> None:
         self._closed.add(name)
@@ -93,7 +93,8 @@ class MemoryJobs:
                 name = self._closed.pop()
                 states = [item.state for item in self._items.values() if item.batch == name]
                 counts = {"batch": name, "done": str(states.count("done")), "failed": str(states.count("dead"))}
-                self.push(*self._follow_ups.pop(name), {"attributes": counts})
+                queue, body, group = self._follow_ups.pop(name)
+                self.push(queue, body, {"attributes": counts, "group": group})
             if not self._waiting:
                 return None
             del self._waiting[id := next(iter(self._waiting))]

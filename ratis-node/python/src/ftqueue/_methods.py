@@ -100,6 +100,22 @@ def _awaitable_list(first: Callable[P, Command[Page[T]]]) -> Callable[Concatenat
     return method
 
 
+def _blocking_sum(first: Callable[P, Command[Page[int]]]) -> Callable[Concatenate[Blocking, P], int]:
+    @_like(first)
+    def method(client: Blocking, /, *args: P.args, **kwargs: P.kwargs) -> int:
+        return sum(_rows(client, first(*args, **kwargs)))
+
+    return method
+
+
+def _awaitable_sum(first: Callable[P, Command[Page[int]]]) -> Callable[Concatenate[Awaiting, P], Coroutine[Any, Any, int]]:
+    @_like(first)
+    async def method(client: Awaiting, /, *args: P.args, **kwargs: P.kwargs) -> int:
+        return sum([count async for count in _async_rows(client, first(*args, **kwargs))])
+
+    return method
+
+
 def _completion(queue: Queue, **given: Any) -> Command[Command[None]] | None:
     """Returns the read that completes a change, if that has one of the two settings that the protocol only changes together."""
     missing = {name: example for name, example in (("max_deliveries", 0), ("dead_letters", "")) if given.get(name) is None}

@@ -23,7 +23,7 @@ _MAX_ITEMS, _MAX_BYTES, _RATE, _MAX_LEASED, _KEEP_DONE, _OUTCOMES = 1, 2, 3, 4, 
 _FAIR, _GROUP_MAX_LEASED, _GROUP_RATE, _GROUP_MAX_ITEMS, _GROUPS = 6, 7, 8, 9, 33
 _PUSHED_AT, _DUE_AT, _EXPIRES_AT, _HOLDER, _FAILURE, _GROUP, _BATCH, _DONE_AT, _RESULT_BYTES = range(1, 10)
 _FOLLOW_UP, _WHY_BLOCKED = 1, 2
-_PRIORITY = 3
+_PRIORITY, _GROUP_PAUSED = 3, 4
 
 
 def details(reply: bytes) -> QueueDetails:
@@ -141,6 +141,7 @@ def read_batch(reader: Reader) -> BatchInfo:
 def _group(reader: Reader) -> GroupInfo:
     name, (ready, leased, delayed, max_leased, rate, period_millis, held_by) = reader.text(), reader.fields(_GROUP_COUNTS)
     overrides = reader.tags()
+    paused = overrides.pop(_GROUP_PAUSED, None)
     return GroupInfo(
         group=name or None,
         ready=ready,
@@ -150,7 +151,7 @@ def _group(reader: Reader) -> GroupInfo:
         max_leased=max_leased,
         rate=rate,
         per=timedelta(milliseconds=period_millis),
-        held_by=_HELD_BY[held_by],
+        held_by="paused" if paused else _HELD_BY[held_by],
         overridden=bool(overrides),
     )
 

@@ -57,9 +57,9 @@ class TaskQueues:
     def status(self, queue: str, id: str, wait: Duration) -> QueuedItem:
         return self.client.status(queue, id, wait=wait)
 
-    def open_batch(self, name: str, queue: str, body: bytes) -> None:
+    def open_batch(self, name: str, queue: str, body: bytes, group: str | None) -> None:
         self._create_if_missing(queue)
-        self.client.batches.open(name, queue, body)
+        self.client.batches.open(name, queue, body, group=group)
 
     def close_batch(self, name: str) -> None:
         self.client.batches.close(name)

@@ -29,6 +29,7 @@ def add_flags(parser: ArgumentParser) -> None:
     add("--timeout", type=_seconds, metavar="TIME", help="timeout for each run (default: 1h)")
     add("--lease", type=_seconds, metavar="TIME", help="time until a dead worker's jobs are redelivered (default: 30s)")
     add("--backoff", type=_range, metavar="FIRST..LONGEST", help="delays of retries (default: 1s..10m)")
+    add("--same-group", action="store_true", help="jobs that a job enqueues keep its group, unless they name their own")
     add("--name", help="shown as the holder of its jobs (default: HOST:PID)")
     add("--count", type=int, metavar="N", help="exit after so many deliveries")
     add("--until-empty", action="store_true", help="exit when no job is ready")
@@ -38,7 +39,7 @@ def work_options(flags: Mapping[str, Any]) -> dict[str, Any]:
     """Returns the options of `Client.work` for the parsed flags."""
     if flags["preload"] and flags["processes"] is None:
         raise ValueError("--preload is for handlers in processes; give --processes too")
-    options = {name: flags[name] for name in _OPTIONS if flags[name] is not None}
+    options = {name: flags[name] for name in (*_OPTIONS, "same_group") if flags[name] is not None}
     return {**options, "fair": False} if flags["in_order"] else options
 
 

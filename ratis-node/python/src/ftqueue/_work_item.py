@@ -1,6 +1,6 @@
 """The item that a handler gets, with what the handler adds to its acknowledgement."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec
@@ -18,6 +18,7 @@ P = ParamSpec("P")
 def _push(build: Callable[P, Command[Any]]) -> Callable[Concatenate["WorkItem", P], Added]:
     def push(item: "WorkItem", /, *args: P.args, **kwargs: P.kwargs) -> Added:
         """Pushes like `Client.push`, in the transaction that acknowledges this item. Nothing is pushed if the handler raises."""
+        kwargs.update(item._inherited(kwargs))
         added = item._results.add(item.id, _tracing.traced(item.attributes, build, *args, **kwargs))
         item._results.batches.add(kwargs.get("batch"))
         return added
@@ -28,6 +29,7 @@ def _push(build: Callable[P, Command[Any]]) -> Callable[Concatenate["WorkItem", 
 def _open_batch(build: Callable[P, Command[Any]]) -> Callable[Concatenate["WorkItem", P], Added]:
     def open_batch(item: "WorkItem", /, *args: P.args, **kwargs: P.kwargs) -> Added:
         """Opens a batch like `Batches.open`, in the transaction that acknowledges this item, and in order with its pushes."""
+        kwargs.update(item._inherited(kwargs))
         return item._results.add(item.id, build(*args, **kwargs))
 
     return open_batch
@@ -50,6 +52,8 @@ class WorkItem(Item):
     _interrupt_pending = False
     #: False in a test that runs the job only once. There `once` needs no table.
     _may_repeat = True
+    #: The option `same_group` of its worker.
+    _same_group = False
 
     push = _push(commands.push)
     open_batch = _open_batch(commands.open_batch)
@@ -73,6 +77,9 @@ class WorkItem(Item):
         """
         return once(self, connection, name, function, key, keep)
 
+    def _inherited(self, options: Mapping[str, Any]) -> dict[str, Any]:
+        return {"group": self.group} if self._same_group and self.group and options.get("group") is None else {}
+
     def _ack(self) -> Command[bool | None]:
         return commands.ack(self, result=self._results.value)
 
@@ -90,6 +97,12 @@ if not TYPE_CHECKING:
 
 #: The item of the handler that runs in this thread or task.
 handled: ContextVar[WorkItem | None] = ContextVar("ftqueue item", default=None)
+
+
+def with_inherited_group(options: Mapping[str, Any]) -> dict[str, Any]:
+    """Returns the options of a push. In a job of a worker with `same_group`, they have that job's group unless they name one."""
+    item = handled.get()
+    return {**options, **(item._inherited(options) if item else {})}
 
 
 def check_close(batch: str) -> None:

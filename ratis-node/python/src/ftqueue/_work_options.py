@@ -62,6 +62,7 @@ class WorkOptions:
         grace: Duration | None = None,
         initializer: Callable[[], object] | None = None,
         jobs_per_process: int | None = None,
+        same_group: bool = False,
         _application: Application | None = None,
     ) -> None:
         self.application = _application or Application()
@@ -82,7 +83,7 @@ class WorkOptions:
         self.lease = commands._within("lease in milliseconds", commands._millis("lease", lease), 1000, 604_800_000) / 1000
         self.timeout, self.backoff = timeout_seconds(timeout), backoff_seconds(backoff)
         self.count = _limit("count", count)
-        self.until_empty, self.stop = until_empty, stop
+        self.until_empty, self.stop, self.same_group = until_empty, stop, same_group
         commands.take(queues, name=name)
         if not callable(handler):
             raise TypeError(f"the handler must be a function that takes an item, not {type(handler).__name__}")

@@ -13,7 +13,7 @@ from contextlib import contextmanager, nullcontext
 from functools import partial, wraps
 from typing import Any, Concatenate, Generic, ParamSpec, TypeVar
 
-from . import _ends, _listings, commands
+from . import _ends, _group_steps, _listings, commands
 from ._deadlines import Deadline, LoopCalls
 from ._engine import Engine, Waiting
 from ._handlers import HandlerTasks, HandlerThreads, stop_signals
@@ -22,10 +22,12 @@ from ._methods import (
     _awaitable,
     _awaitable_change,
     _awaitable_list,
+    _awaitable_sum,
     _blocking,
     _blocking_change,
     _blocking_iterator,
     _blocking_list,
+    _blocking_sum,
     _like,
 )
 from ._processes import HandlerProcesses
@@ -225,6 +227,11 @@ class Client(_BaseClient):
     configure = _blocking_change(commands.configure)
     set_group = _blocking(commands.set_group)
     unset_group = _blocking(commands.unset_group)
+    pause_group = _blocking(commands.pause_group)
+    resume_group = _blocking(commands.resume_group)
+    purge_group = _blocking_sum(_group_steps.purge_group)
+    move_group = _blocking_sum(_group_steps.move_group)
+    retry_group = _blocking_sum(_group_steps.retry_group)
     groups = _blocking(commands.groups)
     queues = _blocking_list(_listings.queues)
     schedules = _blocking_list(_listings.schedules)
@@ -353,6 +360,11 @@ class AsyncClient(_BaseClient):
     configure = _awaitable_change(commands.configure)
     set_group = _awaitable(commands.set_group)
     unset_group = _awaitable(commands.unset_group)
+    pause_group = _awaitable(commands.pause_group)
+    resume_group = _awaitable(commands.resume_group)
+    purge_group = _awaitable_sum(_group_steps.purge_group)
+    move_group = _awaitable_sum(_group_steps.move_group)
+    retry_group = _awaitable_sum(_group_steps.retry_group)
     groups = _awaitable(commands.groups)
     queues = _awaitable_list(_listings.queues)
     schedules = _awaitable_list(_listings.schedules)

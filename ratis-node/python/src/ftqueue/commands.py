@@ -231,8 +231,18 @@ def unset_group(queue: Queue, group: str) -> Command[bool]:
     return Command(b"\x26" + _reference(queue) + _label(group, "group"), _replies.changed)
 
 
+def pause_group(queue: Queue, group: str) -> Command[bool]:
+    """Stops the deliveries of one group of a fair queue; pushes and leases go on. Returns False if it was paused already."""
+    return Command(b"\x1c" + _reference(queue) + _label(group, "group"), _replies.changed)
+
+
+def resume_group(queue: Queue, group: str) -> Command[bool]:
+    """Ends the pause of a group. Returns False if it was not paused."""
+    return Command(b"\x1d" + _reference(queue) + _label(group, "group"), _replies.changed)
+
+
 def groups(queue: Queue, count: int = 20, *, group: str | None = None) -> Command[list[GroupInfo]]:
-    """Returns up to `count` groups of a fair queue that have items or overrides, the largest first; or only `group`."""
+    """Returns up to `count` groups of a fair queue with items, overrides or a pause, the largest first; or only `group`."""
     fields = struct.pack(">H", _within("count", count, 1, 1000)) + sized(1, _optional(group, "group"))
     return Command(b"\x52" + _reference(queue) + fields, _record_replies.groups)
 
@@ -374,17 +384,25 @@ def schedule_page(after: str = "") -> Command[tuple[list[Schedule], bool]]:
 
 
 def open_batch(
-    name: str, label: str, item: bytes | str, *, within: Duration = timedelta(days=30), parent: str | None = None
+    name: str,
+    label: str,
+    item: bytes | str,
+    *,
+    within: Duration = timedelta(days=30),
+    parent: str | None = None,
+    group: str | None = None,
 ) -> Command[bool]:
     """Opens a batch. When it is closed and no member is pending, or after `within`, the cluster pushes `item` to `label`, once.
 
-    That follow-up is a member of `parent`. Returns False if an equal batch exists; a different one gives BATCH_CONFLICT.
+    That follow-up is a member of `parent`, and has the tenant `group`.
+    Returns False if an equal batch exists; a different one gives BATCH_CONFLICT.
     """
     if parent == name:
         raise ValueError("a batch cannot be its own parent; name another batch")
     millis = _within("within in milliseconds", _millis("within", within), 1, 366 * 86_400_000)
     fields = _label(name, "batch name") + _label(label) + _small_item(item) + struct.pack(">Q", millis)
-    return Command(b"\x22" + fields + sized(1, _optional(parent, "batch name")), _replies.changed)
+    fields += sized(1, _optional(parent, "batch name"))
+    return Command(b"\x22" + fields if group is None else b"\x27" + fields + _label(group, "group"), _replies.changed)
 
 
 def close_batch(name: str) -> Command[bool]:

@@ -88,8 +88,8 @@ class GroupInfo:
     max_leased: int
     rate: int
     per: timedelta
-    #: The limit of the group that holds back its ready items.
-    held_by: Literal["max_leased", "rate"] | None
+    #: Its pause, or else the limit of the group that holds back its ready items.
+    held_by: Literal["max_leased", "rate", "paused"] | None
     #: Whether `set_group` has given it settings of its own.
     overridden: bool
 

@@ -20,7 +20,7 @@ from ._run import Limits
 from ._task_bodies import Call, UnknownTaskError
 from ._task_queues import TaskQueues
 from ._task_worker import Definition, TaskWorker
-from ._work_item import WorkItem, handled
+from ._work_item import WorkItem, handled, with_inherited_group
 from .client import AsyncTransaction, Client, Transaction
 from .commands import Duration
 from .errors import FtqError, PermanentFailureError
@@ -40,7 +40,7 @@ class _Store(Protocol):
 
     def status(self, queue: str, id: str, wait: Duration) -> QueuedItem: ...
 
-    def open_batch(self, name: str, queue: str, body: bytes) -> None: ...
+    def open_batch(self, name: str, queue: str, body: bytes, group: str | None) -> None: ...
 
     def close_batch(self, name: str) -> None: ...
 
@@ -251,7 +251,7 @@ class Task(Generic[P, R]):
     def enqueue(self, /, *args: P.args, **kwargs: P.kwargs) -> Job[R]:
         """Returns when the job is stored, and creates its queue if that is missing. Raises like `body` and `Client.push`."""
         store = self._tasks._store
-        pushed = store.push(self.queue, self.body(*args, **kwargs), self._options)
+        pushed = store.push(self.queue, self.body(*args, **kwargs), with_inherited_group(self._options))
         return Job(store.status, self.queue, pushed.ids[0], pushed.stored)
 
     async def enqueue_async(self, /, *args: P.args, **kwargs: P.kwargs) -> Job[R]:
@@ -260,15 +260,15 @@ class Task(Generic[P, R]):
 
     def enqueue_with(self, commit: WorkItem | Transaction | AsyncTransaction, /, *args: P.args, **kwargs: P.kwargs) -> None:
         """Enqueues together with the acknowledgement of an item, or with a transaction. The queue must exist."""
-        commit.push(self.queue, self.body(*args, **kwargs), **self._options)
+        commit.push(self.queue, self.body(*args, **kwargs), **with_inherited_group(self._options))
 
     @contextmanager
     def after_batch(self, batch: str, /, *args: P.args, **kwargs: P.kwargs) -> Iterator[str]:
         """Opens a batch whose follow-up is this call, and yields its name. The block closes it, unless the block raises."""
-        if self._options:
-            raise ValueError("the follow-up of a batch has no options; call after_batch without using")
+        if self._options.keys() - {"group"}:
+            raise ValueError("the follow-up of a batch has no options but its group; leave the others out of using")
         store = self._tasks._store
-        store.open_batch(batch, self.queue, self.body(*args, **kwargs))
+        store.open_batch(batch, self.queue, self.body(*args, **kwargs), with_inherited_group(self._options).get("group"))
         yield batch
         store.close_batch(batch)
 

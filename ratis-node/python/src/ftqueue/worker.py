@@ -14,16 +14,15 @@ from . import _deaths, _exits, _task_bodies, _tracing, commands
 from ._engine import Engine, ItemWait, complete
 from ._excuses import Excuses, uncounted_deliveries
 from ._failures import DescribedError, describe, retry_delay, stack_of, with_frames
+from ._refused_results import FULL_GROUP_DELAYS, OVERSIZED_DELAYS, can_wait, doubled, ends_the_wait, is_of_one_group
 from ._task_bodies import NO_VALUE
 from ._work_item import WorkItem as WorkItem
 from ._work_options import WorkOptions as WorkOptions
 from .commands import Command
 from .errors import (
     FtqError,
-    GroupFull,
     OutcomeUnknownError,
     PermanentFailureError,
-    QueueFull,
     Reason,
     RejectedError,
     UnavailableError,
@@ -37,8 +36,6 @@ T = TypeVar("T")
 GRACE_SECONDS = 5.0
 #: So long after its timeout, a handler is no longer expected to end.
 _STUCK_SECONDS = 60.0
-#: Oversized results fail in the same way until a limit is raised, so their delay doubles from the first to the longest.
-_FIRST_OVERSIZED_DELAY, _LONGEST_OVERSIZED_DELAY = 60, 86_400
 _MOST_FAULTS_IN_A_ROW = 3
 _TICK_SECONDS = 0.1
 #: So long before its certificate expires a worker takes no more items, and then interrupts its handlers.
@@ -93,6 +90,7 @@ class _Held:
     lost: bool = False
     #: The last deadline that its run has asked for.
     restarted: float | None = None
+    started_at: float = 0
 
 
 class Worker:
@@ -367,7 +365,8 @@ class Worker:
     def _begin(self, held: _Held) -> None:
         self._busy += 1
         self._held[held] = None
-        held.item._run.cluster = self._options.cluster
+        held.started_at, held.item._run.cluster = self._now(), self._options.cluster
+        held.item._same_group = self._options.same_group
         if self._stopped:
             self._ended(held, _TakenBackError("the worker stops"))
         else:
@@ -431,7 +430,7 @@ class Worker:
         item = held.item
         try:
             done = _tracing.transaction([item._ack(), *item._results]) if item._results else item._ack()
-            await self._acknowledge(item, done)
+            await self._acknowledge(item, done, self._now() - held.started_at)
         except ValueError as too_large:
             await self._failed(held, too_large)
         except RejectedError as error:
@@ -443,11 +442,11 @@ class Worker:
                 await self._succeeded(held)
             elif error.reason in _FAULTS_OF_THE_ITEM:
                 await self._failed(held, error)
-            elif error.reason is Reason.LIMIT_EXCEEDED and not _can_wait(item, error):
-                # A redelivered item keeps its place. With delays shorter than their runs, two items would take turns for ever.
-                doubled = _FIRST_OVERSIZED_DELAY << min(uncounted_deliveries(item), 32)
-                await self._postpone_or_count(held, error, min(doubled, _LONGEST_OVERSIZED_DELAY))
-            elif _can_wait(item, error):
+            elif error.reason is Reason.LIMIT_EXCEEDED and not can_wait(item, error):
+                await self._postpone_or_count(held, error, doubled(item, OVERSIZED_DELAYS))
+            elif is_of_one_group(error):
+                await self._return_uncounted(item, error, delayed=True, shortest=doubled(item, FULL_GROUP_DELAYS))
+            elif can_wait(item, error):
                 await self._return_uncounted(item, error, delayed=False)
             else:
                 await self._postpone_or_count(held, error)
@@ -455,9 +454,9 @@ class Worker:
             self._excuses.succeeded(item, held.take)
             self._worked()
 
-    async def _acknowledge(self, item: WorkItem, done: Command[Any]) -> None:
+    async def _acknowledge(self, item: WorkItem, done: Command[Any], run_seconds: float) -> None:
         """While results are refused for lack of space or a right, keeps them and a handler's place, and tries again."""
-        pause = 0.0
+        pause = waited = 0.0
         try:
             while True:
                 try:
@@ -465,10 +464,12 @@ class Worker:
                     self._note_result(item, reply[0] if item._results else reply)
                     return
                 except RejectedError as error:
-                    if not _can_wait(item, error) or self._now() > min(self._hurried_at, self._stopped_at + GRACE_SECONDS):
+                    leaves = self._now() > min(self._hurried_at, self._stopped_at + GRACE_SECONDS)
+                    if leaves or not can_wait(item, error) or ends_the_wait(error, waited, run_seconds):
                         raise
                     self._busy += not pause
                     pause = min(2 * pause or 0.1, 3.2)
+                    waited += pause
                     if pause == 1.6:
                         log.warning("the results of item %s cannot be pushed yet: %s", _name(item), error)
                 await asyncio.sleep(pause)
@@ -601,14 +602,3 @@ def _name(item: Item) -> str:
 
 def _is_passing(error: RejectedError) -> bool:
     return error.reason.retryable or error.reason is Reason.OUT_OF_ORDER
-
-
-def _can_wait(item: WorkItem, error: RejectedError) -> bool:
-    """Tells whether the results were refused for lack of space or a right, and would fit into empty queues."""
-    if isinstance(full := error.detail, QueueFull):
-        added = sum(each.adds[2] if full.in_bytes else each.adds[1] for each in item._results if each.adds[0] == full.label)
-        return max(added, full.added) <= full.limit
-    if isinstance(full, GroupFull):
-        added = sum(each.adds[1] for each in item._results if (each.adds[0], each.group) == (full.label, full.group))
-        return max(added, full.added) <= full.limit
-    return error.reason in (Reason.LIMIT_EXCEEDED, Reason.NO_SPACE, Reason.ACCESS_DENIED)

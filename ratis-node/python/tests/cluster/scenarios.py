@@ -27,7 +27,7 @@ def work(mode, address, does):
             time.sleep(0.01)
         if does in FAILURES:
             raise FAILURES[does]("on purpose")
-        for result in "abc" if does == "pushes" else "":
+        for result in "abc" if does in ("pushes", "inherits") else "":
             item.push("results", result)
 
     async def handle_async(item):
@@ -44,6 +44,7 @@ def work(mode, address, does):
 
     timeout = 0.1 if does in ("hangs", "swallows") else 3600
     options = {"count": count, "until_empty": does != "waits", "backoff": (2, 600), "timeout": timeout, "grace": 0.1}
+    options["same_group"] = does == "inherits"
     if mode == "tasks":
         asyncio.run(work_async())
     else:

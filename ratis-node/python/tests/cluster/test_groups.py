@@ -39,6 +39,43 @@ class FairQueueTest(WithNodes):
         self.start_worker(jobs, handler)
         self.assertEqual(self.client.pop(results, 9, wait=LIMIT), [b"good"] * 3)
 
+    def test_one_tenant_is_paused_listed_retried_moved_and_purged(self):
+        client, jobs, parked = self.client, self.queue(), self.queue()
+        client.configure(jobs, fair=True)
+        client.push(jobs, *map(str, range(600)), group="t1")
+        client.push(jobs, "t1", "other", group="t12")
+        for item in client.take(jobs, 2):
+            client.reject(item)
+        self.assertEqual([client.pause_group(jobs, "t1") for _ in range(2)], [True, False])
+        self.assertEqual([(each.held_by, each.overridden) for each in client.groups(jobs)], [("paused", False), (None, False)])
+        self.assertEqual([item.text for item in client.take(jobs, 9)], ["other"])
+        self.assertEqual([item.group for item in client.items(jobs, group="t1")], ["t1"] * 600)
+        self.assertEqual(client.retry_group(jobs, "t1"), 1)
+        self.assertEqual(client.move_group(jobs, "t1", to=parked), 600)
+        client.push(jobs, *["later"] * 300, group="t1", delay=3600)
+        self.assertEqual(client.purge_group(jobs, "t1"), 300)
+        self.assertTrue(client.resume_group(jobs, "t1"))
+        self.assertEqual([(item.group, item.state) for item in client.items(jobs)], [("t12", "leased"), ("t12", "dead")])
+
+    def test_tasks_that_a_task_enqueues_keep_its_tenant(self):
+        jobs, seen = self.queue(), []
+        self.client.configure(jobs, fair=True, keep_done=60)
+        tasks = ftqueue.Tasks(self.client)
+
+        @tasks.task(queue=jobs, name="step")
+        def step(name):
+            seen.append(name)
+            if name == "first":
+                with step.after_batch(jobs, "follow-up") as batch:
+                    step.using(batch=batch).enqueue("member")
+                step.using(group="bob").enqueue("own")
+
+        step.using(group="ann").enqueue("first")
+        tasks.work(count=4, same_group=True)
+        groups = [item.group for item in self.client.items(jobs, state="done")]
+        expected = {"first": "ann", "member": "ann", "follow-up": "ann", "own": "bob"}
+        self.assertEqual(dict(zip(seen, groups, strict=True)), expected)
+
     def test_in_the_example_a_quiet_tenant_overtakes_the_flood_only_in_a_fair_queue(self):
         example = runpy.run_path(str(REPOSITORY / "conf/python/tenants.py"))
         plain, fair = (example["measure"](self.client, fair, flood=80, rounds=1) for fair in (False, True))
@@ -57,6 +94,8 @@ class FairQueueTest(WithNodes):
                 (group,) = await client.groups(jobs, group="é")
                 self.assertEqual((group.rate, group.per, group.priority, group.overridden), (3, timedelta(minutes=1), 1, True))
                 self.assertEqual([await client.unset_group(jobs, "é") for _ in range(2)], [True, False])
+                await client.push(jobs, *["a"] * 300, group="é")
+                self.assertEqual(await client.purge_group(jobs, "é"), 300)
                 self.assertEqual(await client.groups(jobs), [])
 
         asyncio.run(run())

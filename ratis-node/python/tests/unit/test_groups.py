@@ -3,7 +3,7 @@
 import unittest
 from datetime import timedelta
 
-from ftqueue import commands
+from ftqueue import _group_steps, commands
 from tests.unit.test_bytes import golden
 
 
@@ -13,6 +13,11 @@ class GroupBytesTest(unittest.TestCase):
             "command-configure-fair": commands.configure(1, fair=True, group_max_leased=5, group_rate=10, group_max_items=1000),
             "command-set-group": commands.set_group(1, "acme", max_leased=2, rate=10, priority=1),
             "command-unset-group": commands.unset_group(1, "acme"),
+            "command-pause-group": commands.pause_group(1, "acme"),
+            "command-resume-group": commands.resume_group(1, "acme"),
+            "command-purge-group": _group_steps.purge_group(1, "acme"),
+            "command-move-group": _group_steps.move_group(1, "acme", to=2).decode(golden("reply-group-step")).next,
+            "command-open-batch-in-group": commands.open_batch("b", "jobs", "ok", within=60, group="acme"),
             "query-groups": commands.groups(1),
         }.items():
             self.assertEqual(command.encoded, golden(name), name)
@@ -38,6 +43,8 @@ class GroupBytesTest(unittest.TestCase):
             ("priority must be 1 to 5, not 0", lambda: commands.set_group("q", "g", priority=0)),
             ("give max_leased, rate or priority", lambda: commands.set_group("q", "g")),
             ("a group must have 1 to 255 bytes", lambda: commands.unset_group("q", "")),
+            ("a group must be a str", lambda: _group_steps.purge_group("q", None)),
+            ("a group must be a str", lambda: _group_steps.retry_group("q", None)),
             ("count must be 1 to 1,000", lambda: commands.groups("q", 1001)),
         ):
             self.assertRaisesRegex((ValueError, TypeError), message, call)

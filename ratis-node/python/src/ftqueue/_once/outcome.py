@@ -10,7 +10,8 @@ from ..commands import Command, Queue
 
 _FORMAT = 1
 _MOST_VALUE_BYTES = 1 << 20
-_PLAIN_PUSH, _DELAYED_PUSH, _PUSH_FOR_IDS, _OPEN_BATCH, _CLOSE_BATCH = 0x03, 0x08, 0x11, 0x22, 0x23
+_PLAIN_PUSH, _DELAYED_PUSH, _PUSH_FOR_IDS, _CLOSE_BATCH = 0x03, 0x08, 0x11, 0x23
+_OPEN_BATCH = (0x22, 0x27)
 _TAGGED_PUSHES = (0x10, _PUSH_FOR_IDS)
 _ATTRIBUTES_TAG, _GROUP_TAG, _BATCH_TAG = 4, 7, 10
 
@@ -100,11 +101,11 @@ def _step(encoded: bytes, former: bytes, batch: bytes) -> Command[Any]:
         return Command(
             encoded, _replies.pushed, (push.queue, len(push.bodies), size), group=push.tags.get(_GROUP_TAG, b"").decode()
         )
-    if encoded[0] == _OPEN_BATCH:
+    if encoded[0] in _OPEN_BATCH:
         reader = Reader(encoded, 1)
         _name, _queue, _follow_up, _within = reader.sized(1), reader.sized(1), reader.sized(4), reader.take(8)
-        if former and encoded[reader.at :] == sized(1, former):
-            encoded = encoded[: reader.at] + sized(1, batch)
+        if former and encoded[reader.at :].startswith(parent := sized(1, former)):
+            encoded = encoded[: reader.at] + sized(1, batch) + encoded[reader.at + len(parent) :]
     elif encoded[0] != _CLOSE_BATCH:
         raise ValueError("a handler cannot add this command")
     return Command(encoded, _replies.changed)

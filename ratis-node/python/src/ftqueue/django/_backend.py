@@ -19,6 +19,7 @@ from django.utils import timezone
 
 from .. import commands
 from .._task_bodies import Call
+from .._work_item import with_inherited_group
 from ..client import Client
 from ..errors import PermanentFailureError, Reason, RejectedError
 from ..records import QueuedItem
@@ -69,7 +70,7 @@ class Backend(BaseTaskBackend):
         run_after = task.run_after
         if run_after and timezone.is_naive(run_after):
             run_after = timezone.make_aware(run_after)
-        body, options = _values.for_body(call).encode(), push_options(task, run_after)
+        body, options = _values.for_body(call).encode(), with_inherited_group(push_options(task, run_after))
         commands.push(queue, body, **options)
 
         def push() -> None:

@@ -85,7 +85,7 @@ class WorkerScenariosIT {
                 .withCount(count(handler))
                 .withDelays(Duration.ofSeconds(2), Duration.ofMinutes(10))
                 .withLimit(TIME_OUT.contains(handler) ? Duration.ofMillis(100) : Duration.ofHours(1));
-        List<String> told = new CopyOnWriteArrayList<>();
+        options = handler.equals("inherits") ? options.withSameGroup() : options; List<String> told = new CopyOnWriteArrayList<>();
         Logger log = Logger.getLogger(Worker.class.getName());
         log.setFilter(line -> !told.add(line.getMessage() + ": " + line.getThrown()));
         try (FtqClient client = FtqClient.connect(ClientOptions.of(List.of(node)))) {
@@ -107,7 +107,7 @@ class WorkerScenariosIT {
 
     private static void handle(String handler, WorkItem item) throws InterruptedException {
         switch (handler) {
-            case "pushes" -> List.of("a", "b", "c").forEach(result -> item.push("results", result));
+            case "pushes", "inherits" -> List.of("a", "b", "c").forEach(result -> item.push("results", result));
             case "fails" -> throw new IllegalStateException("on purpose");
             case "rejects" -> throw new PermanentFailureException("on purpose");
             case "broken" -> throw new WorkerFaultException("on purpose");
@@ -130,7 +130,7 @@ class WorkerScenariosIT {
             String options = "work jobs --count " + count(handler)
                     + " --grace 100ms --backoff 2s..10m --reject-on 9 --to results --lines --connect "
                     + node + (handler.equals("waits") ? "" : " --until-empty")
-                    + (TIME_OUT.contains(handler) ? " --limit 1s" : "");
+                    + (handler.equals("inherits") ? " --same-group" : "") + (TIME_OUT.contains(handler) ? " --limit 1s" : "");
             List<String> words = new ArrayList<>(List.of(options.split(" ")));
             words.addAll(List.of(
                     "--", "sh", "-c", "[ $(cat) = good ] && exit; " + program(handler.replace(AFTER_GOOD, ""))));
@@ -144,7 +144,7 @@ class WorkerScenariosIT {
 
     private static String program(String handler) {
         return switch (handler) {
-            case "pushes" -> "echo a; echo b; echo c";
+            case "pushes", "inherits" -> "echo a; echo b; echo c";
             case "fails" -> "exit 1";
             case "rejects" -> "exit 9";
             case "broken" -> "exit 127";

@@ -66,7 +66,7 @@ public record Rate(int count, long periodMillis) {
         BigDecimal count = new BigDecimal(form.group(1));
         if (count.signum() == 0) {
             throw new IllegalArgumentException(
-                    "a rate is at least 1 in its period; to deliver nothing, pause the queue");
+                    "a rate is at least 1 in its period; to deliver nothing, pause the queue or the group");
         }
         // A fraction becomes a whole count in several periods: 2.5/s is 5/2s.
         BigInteger denominator = BigInteger.TEN.pow(count.scale());

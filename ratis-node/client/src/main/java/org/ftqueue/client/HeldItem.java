@@ -1,5 +1,6 @@
 package org.ftqueue.client;
 
+import java.util.concurrent.TimeUnit;
 import static org.ftqueue.client.Answers.isRefused;
 
 import java.time.Duration;
@@ -81,7 +82,7 @@ final class HeldItem {
     /** Why the item is blocked or a suspect. */
     private Optional<RuntimeException> obstacle = Optional.empty();
 
-    private long pauseMillis;
+    private long startedNanos; private long runMillis; private long pauseMillis; private long pausedMillis;
     private long pausedSinceStopMillis;
 
     HeldItem(WorkLoop loop, EventThread thread, WorkItem item, long take) {
@@ -96,7 +97,7 @@ final class HeldItem {
         return item;
     }
 
-    void start(Executor handlers) {
+    void start(Executor handlers) { if (loop.options().sameGroup()) { item.passGroupOn(); } startedNanos = loop.client().dispatcher().nowNanos();
         extendLater();
         timer = thread.schedule(loop.options().limit().toMillis(), this::takesTooLong);
         call.ended().whenCompleteAsync(this::handled, thread);
@@ -183,7 +184,7 @@ final class HeldItem {
         handled = true;
         extension.cancel();
         timer.cancel();
-        if (state == State.RUNNING && thrown == null) {
+        if (state == State.RUNNING && thrown == null) { runMillis = TimeUnit.NANOSECONDS.toMillis(loop.client().dispatcher().nowNanos() - startedNanos);
             state = State.SETTLING;
             loop.acknowledge(acknowledgement, outcome -> acknowledged(acknowledgement, outcome));
         } else if (state == State.RUNNING) {
@@ -316,11 +317,10 @@ final class HeldItem {
             case LIMIT_EXCEEDED -> {
                 if (OversizedResults.neverFit(acknowledgement, refusal)) {
                     postponeOrCount(why, oversizedDelay());
-                } else {
-                    block(acknowledgement, why);
+                } else { blockOrPostpone(acknowledgement, refusal, why);
                 }
             }
-            case NO_SPACE, ACCESS_DENIED -> block(acknowledgement, why);
+            case NO_SPACE, ACCESS_DENIED -> blockOrPostpone(acknowledgement, refusal, why);
             case TOO_LARGE, NO_SUCH_BATCH, BATCH_CLOSED, BATCH_CONFLICT -> count(How.RELEASE, why);
             case NOT_YET, MALFORMED ->
                 KeptResults.withoutResult(acknowledgement)
@@ -335,7 +335,11 @@ final class HeldItem {
         return doubled.compareTo(LONGEST_OVERSIZED_DELAY) < 0 ? doubled : LONGEST_OVERSIZED_DELAY;
     }
 
-    /** Keeps the lease and the results, so that the work is not done twice. A worker that stops waits only a moment longer. */
+    private void blockOrPostpone(QueueCommand acknowledgement, Outcome.Rejected refusal, RuntimeException why) {
+if (FullGroups.endsTheWait(refusal, pausedMillis, runMillis)) { postpone(why, FullGroups.delayOf(item)); } else { block(acknowledgement, why); }
+}
+
+/** Keeps the lease and the results, so that the work is not done twice. A worker that stops waits only a moment longer. */
     private void block(QueueCommand acknowledgement, RuntimeException why) {
         if (denied.isPresent() || loop.isLeaving() || pausedSinceStopMillis >= WorkLoop.GRACE_MILLIS) {
             returnUncounted(denied.orElse(why));
@@ -348,7 +352,7 @@ final class HeldItem {
         state = State.BLOCKED;
         obstacle = Optional.of(why);
         pauseMillis = Math.min(Math.max(2 * pauseMillis, FIRST_PAUSE_MILLIS), LONGEST_PAUSE_MILLIS);
-        pausedSinceStopMillis += loop.isStopped() ? pauseMillis : 0;
+        pausedMillis += pauseMillis; pausedSinceStopMillis += loop.isStopped() ? pauseMillis : 0;
         if (pauseMillis == TOLD_PAUSE_MILLIS) {
             loop.tell(listener -> listener.blocked(item, why));
         }

@@ -41,6 +41,9 @@ public final class WorkItem {
     private volatile Executor resultGate = Runnable::run;
     private volatile boolean interrupted;
 
+/** The group for results that name none. */
+private volatile Optional<Label> inherited = Optional.empty();
+
     WorkItem(LeasedItem leased, QueueRef queue, Requests client) {
         this.run = new JobRun(this, client);
         this.leased = leased;
@@ -144,7 +147,9 @@ public final class WorkItem {
      * @throws IllegalStateException if the handler has ended
      */
     public void push(QueueCommand.Push push) {
-        whileHandling("pushed", () -> results.add(push));
+        QueueCommand grouped = inherited.filter(group -> push.options().group().isEmpty())
+.map(group -> new QueueCommand.Push(push.queue(), push.items(), push.options().inGroup(group))).orElse(push);
+whileHandling("pushed", () -> results.add(grouped));
     }
 
     /**
@@ -166,7 +171,8 @@ public final class WorkItem {
      * @throws IllegalStateException if the handler has ended
      */
     public void openBatch(BatchDefinition batch) {
-        whileHandling("stored", () -> results.add(new QueueCommand.OpenBatch(batch)));
+        BatchDefinition grouped = batch.group().or(() -> inherited).map(batch::inGroup).orElse(batch);
+whileHandling("stored", () -> results.add(new QueueCommand.OpenBatch(grouped)));
     }
 
     /**
@@ -217,7 +223,10 @@ public final class WorkItem {
         return interrupted;
     }
 
-    void interrupted() {
+    /** Applies {@link WorkOptions#sameGroup}; before the handler starts. */
+void passGroupOn() { inherited = group(); }
+
+void interrupted() {
         interrupted = true;
     }
 

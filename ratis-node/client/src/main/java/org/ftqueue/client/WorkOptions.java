@@ -25,6 +25,7 @@ import org.ftqueue.env.Randomness;
  * @param untilEmpty   it ends when nothing is ready and none of its handlers runs; a rate or a limit on leased items does not end it
  * @param fair         it serves its queues in turn
  * @param name         how listings show it as the holder of an item; 1 to 128 bytes of UTF-8 (default: {@code HOST:PID})
+ * @param sameGroup    results and follow-ups without a group get that of their item
  */
 public record WorkOptions(
         List<QueueRef> queues,
@@ -35,8 +36,7 @@ public record WorkOptions(
         Duration longestDelay,
         long count,
         boolean untilEmpty,
-        boolean fair,
-        String name) {
+        boolean fair, String name, boolean sameGroup) {
 
     public static final int MAX_PARALLEL = 1_000;
 
@@ -78,7 +78,12 @@ public record WorkOptions(
         }
     }
 
-    /** For a worker that serves its queues by priority, and is named after its host and process. */
+    /** For a worker whose results have only the groups that its handler gives them. */
+public WorkOptions(List<QueueRef> queues, int parallel, Duration lease, Duration limit, Duration firstDelay, Duration longestDelay, long count, boolean untilEmpty, boolean fair, String name) {
+this(queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, fair, name, false);
+}
+
+/** For a worker that serves its queues by priority, and is named after its host and process. */
     public WorkOptions(
             List<QueueRef> queues,
             int parallel,
@@ -111,44 +116,47 @@ public record WorkOptions(
 
     public WorkOptions withParallel(int newParallel) {
         return new WorkOptions(
-                queues, newParallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, fair, name);
+                queues, newParallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, fair, name, sameGroup);
     }
 
     public WorkOptions withLease(Duration newLease) {
         return new WorkOptions(
-                queues, parallel, newLease, limit, firstDelay, longestDelay, count, untilEmpty, fair, name);
+                queues, parallel, newLease, limit, firstDelay, longestDelay, count, untilEmpty, fair, name, sameGroup);
     }
 
     public WorkOptions withLimit(Duration newLimit) {
         return new WorkOptions(
-                queues, parallel, lease, newLimit, firstDelay, longestDelay, count, untilEmpty, fair, name);
+                queues, parallel, lease, newLimit, firstDelay, longestDelay, count, untilEmpty, fair, name, sameGroup);
     }
 
     public WorkOptions withDelays(Duration first, Duration longest) {
-        return new WorkOptions(queues, parallel, lease, limit, first, longest, count, untilEmpty, fair, name);
+        return new WorkOptions(queues, parallel, lease, limit, first, longest, count, untilEmpty, fair, name, sameGroup);
     }
 
     public WorkOptions withCount(long newCount) {
         return new WorkOptions(
-                queues, parallel, lease, limit, firstDelay, longestDelay, newCount, untilEmpty, fair, name);
+                queues, parallel, lease, limit, firstDelay, longestDelay, newCount, untilEmpty, fair, name, sameGroup);
     }
 
     public WorkOptions withUntilEmpty() {
-        return new WorkOptions(queues, parallel, lease, limit, firstDelay, longestDelay, count, true, fair, name);
+        return new WorkOptions(queues, parallel, lease, limit, firstDelay, longestDelay, count, true, fair, name, sameGroup);
     }
 
     /** Returns these options for a worker that serves its queues in turn, so that a full one starves no other. */
     public WorkOptions withFair() {
-        return new WorkOptions(queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, true, name);
+        return new WorkOptions(queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, true, name, sameGroup);
     }
 
     /** Returns these options with another name for the worker. */
     public WorkOptions withName(String newName) {
         return new WorkOptions(
-                queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, fair, newName);
+                queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, fair, newName, sameGroup);
     }
 
-    /** Returns the backoff after so many deliveries. It is within both bounds, and also has jitter at the upper one. */
+    /** Returns these options for a worker whose results and follow-ups keep the group of their item, unless they name their own. */
+public WorkOptions withSameGroup() { return new WorkOptions(queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, fair, name, true); }
+
+/** Returns the backoff after so many deliveries. It is within both bounds, and also has jitter at the upper one. */
     Duration delayAfter(int deliveries, Randomness jitter) {
         long first = millis(firstDelay);
         long longest = millis(longestDelay);

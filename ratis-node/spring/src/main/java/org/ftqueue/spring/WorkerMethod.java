@@ -137,16 +137,17 @@ record WorkerMethod(
         if (!worker.once() && !worker.onceKey().isEmpty()) {
             throw new IllegalArgumentException("onceKey needs once = true");
         }
-        return new WorkerMethod(
+        WorkOptions options = WorkOptions.of(queue)
+                        .withParallel(worker.parallel())
+                        .withLease(duration.apply(worker.lease()))
+                        .withLimit(duration.apply(worker.timeout()))
+                        .withDelays(duration.apply(worker.backoff()), duration.apply(worker.maxBackoff()));
+return new WorkerMethod(
                 bean,
                 method,
                 parameters,
                 Label.of(queue),
-                WorkOptions.of(queue)
-                        .withParallel(worker.parallel())
-                        .withLease(duration.apply(worker.lease()))
-                        .withLimit(duration.apply(worker.timeout()))
-                        .withDelays(duration.apply(worker.backoff()), duration.apply(worker.maxBackoff())),
+                worker.sameGroup() ? options.withSameGroup() : options,
                 worker.once() ? Optional.of(resolve.apply(worker.onceKey())) : Optional.empty());
     }
 

@@ -1,5 +1,6 @@
 package org.ftqueue.spring;
 
+import org.ftqueue.api.PushOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -92,4 +93,22 @@ class FairQueueTest {
             assertThat(fairness(ftq).fair()).isTrue();
         });
     }
+
+record Fetcher(FtqTemplate jobs) {
+@FtqWorker(value = "fetch", sameGroup = true)
+void fetch(String row, WorkItem item) {
+jobs.pushResult(item, "imports", "-result", jobs.openBatch(item, row, "imports", "-follow-up"));
+jobs.pushResult(item, "imports", "-own", PushOptions.NONE.inGroup(Label.of("bob")));
+jobs.closeBatch(item, row);
+}
+}
+
+@Test void resultsAndFollowUpsKeepTheTenantUnlessTheyNameTheirOwn() {
+application().withBean(Fetcher.class).run(context -> {
+InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
+ftq.pushInGroup("fetch", "ann", "1");
+ftq.runDueJobs();
+assertThat(context.getBean(Importer.class).seen).containsExactlyInAnyOrder("ann-result", "ann-follow-up", "bob-own");
+});
+}
 }

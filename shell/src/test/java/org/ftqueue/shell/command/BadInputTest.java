@@ -82,7 +82,10 @@ class BadInputTest {
             2 | --ttl 0 leaves no time | schedule add s --every 1m q x --ttl 0
             2 | the cluster sets the attributes | schedule add s --every 1m q x --attr schedule=other
             2 | --count is 0; it must be at least 1 | queue items q --count 0
-            2 | leave out --state, --count and --match | queue items q 1-0 --state dead
+            2 | leave out --group, --state, --count and --match | queue items q 1-0 --state dead
+            2 | --group takes 1 to 255 bytes | queue purge q --yes --group=
+            2 | --group goes with --all | queue retry q 1-0 --group a
+            2 | --same-group goes with --to | work q --same-group -- true
             2 | 'first' is not an item id; one looks like 3-1042 | queue delete q first
             2 | '3-1042-1' is a lease, not an item id | queue retry q 3-1042-1
             2 | which item? | queue delete q
