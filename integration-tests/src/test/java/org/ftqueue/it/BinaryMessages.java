@@ -1,9 +1,5 @@
 package org.ftqueue.it;
 
-import org.ftqueue.api.GroupCommand.MoveGroup;
-import org.ftqueue.api.GroupCommand.PurgeGroup;
-import org.ftqueue.api.GroupCommand.PauseGroup;
-import org.ftqueue.api.GroupCommand.ResumeGroup;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +15,10 @@ import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.GroupCommand.MoveGroup;
+import org.ftqueue.api.GroupCommand.PauseGroup;
+import org.ftqueue.api.GroupCommand.PurgeGroup;
+import org.ftqueue.api.GroupCommand.ResumeGroup;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.Identity;
@@ -124,7 +124,11 @@ final class BinaryMessages {
                         NO_QUEUE,
                         Label.of("g"),
                         GroupOverrides.NONE.withMaxLeased(2).withPriority(1)),
-                new QueueCommand.UnsetGroup(NO_QUEUE, Label.of("g")), new PauseGroup(NO_QUEUE, Label.of("g")), new ResumeGroup(NO_QUEUE, Label.of("g")), new PurgeGroup(NO_QUEUE, Label.of("g"), 7), new MoveGroup(NO_QUEUE, Label.of("g"), NO_QUEUE, 3, 7),
+                new QueueCommand.UnsetGroup(NO_QUEUE, Label.of("g")),
+                new PauseGroup(NO_QUEUE, Label.of("g")),
+                new ResumeGroup(NO_QUEUE, Label.of("g")),
+                new PurgeGroup(NO_QUEUE, Label.of("g"), 7),
+                new MoveGroup(NO_QUEUE, Label.of("g"), NO_QUEUE, 3, 7),
                 new SqsCommands.SqsSetQueue(
                         Label.of("no such queue"),
                         "t",

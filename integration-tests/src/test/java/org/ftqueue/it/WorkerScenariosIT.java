@@ -85,7 +85,8 @@ class WorkerScenariosIT {
                 .withCount(count(handler))
                 .withDelays(Duration.ofSeconds(2), Duration.ofMinutes(10))
                 .withLimit(TIME_OUT.contains(handler) ? Duration.ofMillis(100) : Duration.ofHours(1));
-        options = handler.equals("inherits") ? options.withSameGroup() : options; List<String> told = new CopyOnWriteArrayList<>();
+        options = handler.equals("inherits") ? options.withSameGroup() : options;
+        List<String> told = new CopyOnWriteArrayList<>();
         Logger log = Logger.getLogger(Worker.class.getName());
         log.setFilter(line -> !told.add(line.getMessage() + ": " + line.getThrown()));
         try (FtqClient client = FtqClient.connect(ClientOptions.of(List.of(node)))) {
@@ -130,7 +131,8 @@ class WorkerScenariosIT {
             String options = "work jobs --count " + count(handler)
                     + " --grace 100ms --backoff 2s..10m --reject-on 9 --to results --lines --connect "
                     + node + (handler.equals("waits") ? "" : " --until-empty")
-                    + (handler.equals("inherits") ? " --same-group" : "") + (TIME_OUT.contains(handler) ? " --limit 1s" : "");
+                    + (handler.equals("inherits") ? " --same-group" : "")
+                    + (TIME_OUT.contains(handler) ? " --limit 1s" : "");
             List<String> words = new ArrayList<>(List.of(options.split(" ")));
             words.addAll(List.of(
                     "--", "sh", "-c", "[ $(cat) = good ] && exit; " + program(handler.replace(AFTER_GOOD, ""))));

@@ -1,7 +1,7 @@
 package org.ftqueue.api;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * All queues as one node has them, at a length that does not grow with their number.
@@ -20,19 +20,22 @@ public record QueueOverview(
      *
      * @param forDeadLetters whether its items wait for a person, so that their age is no fault
      */
-    public record Ranked(QueueDetails details, RecentOutcomes recent, boolean forDeadLetters, Optional<GroupWaits> groupWaits) {
+    public record Ranked(
+            QueueDetails details, RecentOutcomes recent, boolean forDeadLetters, Optional<GroupWaits> groupWaits) {
 
-/** A queue that is not fair. */
-public Ranked(QueueDetails details, RecentOutcomes recent, boolean forDeadLetters) { this(details, recent, forDeadLetters, Optional.empty()); }
-}
+        /** A queue that is not fair. */
+        public Ranked(QueueDetails details, RecentOutcomes recent, boolean forDeadLetters) {
+            this(details, recent, forDeadLetters, Optional.empty());
+        }
+    }
 
-/**
- * For how long the oldest items of a fair queue have been ready; 0 if there are none.
- *
- * @param deliverableMillis in the groups that are neither paused nor at a limit of their own
- * @param pausedMillis      in the paused groups
- */
-public record GroupWaits(long deliverableMillis, long pausedMillis) {}
+    /**
+     * For how long the oldest items of a fair queue have been ready; 0 if there are none.
+     *
+     * @param deliverableMillis in the groups that are neither paused nor at a limit of their own
+     * @param pausedMillis      in the paused groups
+     */
+    public record GroupWaits(long deliverableMillis, long pausedMillis) {}
 
     /**
      * What queues hold together that are not told apart.

@@ -43,8 +43,12 @@ final class QueueMetrics implements MultiCollector {
                 gauge("ftqueue_queue_paused", "1 while the queue is paused and delivers nothing");
         private final GaugeSnapshot.Builder groups =
                 gauge("ftqueue_queue_groups", "Groups of a fair queue that have items");
-        private final GaugeSnapshot.Builder oldestDeliverable = gauge("ftqueue_queue_oldest_deliverable_seconds", "For how long the oldest item of a fair queue has been ready that its own group does not hold back");
-private final GaugeSnapshot.Builder oldestPaused = gauge("ftqueue_queue_oldest_paused_seconds", "For how long the oldest item of a paused group has been ready"); private final CounterSnapshot.Builder pushed =
+        private final GaugeSnapshot.Builder oldestDeliverable = gauge(
+                "ftqueue_queue_oldest_deliverable_seconds",
+                "For how long the oldest item of a fair queue has been ready that its own group does not hold back");
+        private final GaugeSnapshot.Builder oldestPaused = gauge(
+                "ftqueue_queue_oldest_paused_seconds", "For how long the oldest item of a paused group has been ready");
+        private final CounterSnapshot.Builder pushed =
                 counter("ftqueue_queue_pushed_items", "Items pushed since the queue was created");
         private final CounterSnapshot.Builder popped = counter(
                 "ftqueue_queue_popped_items", "Items popped, acknowledged or moved away since the queue was created");
@@ -57,7 +61,8 @@ private final GaugeSnapshot.Builder oldestPaused = gauge("ftqueue_queue_oldest_p
             return CounterSnapshot.builder().name(name).help(help);
         }
 
-        void add(QueueOverview.Ranked ranked) { QueueDetails queue = ranked.details();
+        void add(QueueOverview.Ranked ranked) {
+            QueueDetails queue = ranked.details();
             String label = queue.summary().label().toString();
             states(label, queue.summary().size(), queue.leased(), queue.delayed());
             add(dead, queue.dead(), QUEUE, label);
@@ -67,8 +72,11 @@ private final GaugeSnapshot.Builder oldestPaused = gauge("ftqueue_queue_oldest_p
             if (queue.settings().fairness().fair()) {
                 add(groups, queue.groups(), QUEUE, label);
             }
-            ranked.groupWaits().ifPresent(waits -> { add(oldestDeliverable, waits.deliverableMillis() / MILLIS_PER_SECOND, QUEUE, label);
-add(oldestPaused, waits.pausedMillis() / MILLIS_PER_SECOND, QUEUE, label); }); add(pushed, queue.summary().pushed(), QUEUE, label);
+            ranked.groupWaits().ifPresent(waits -> {
+                add(oldestDeliverable, waits.deliverableMillis() / MILLIS_PER_SECOND, QUEUE, label);
+                add(oldestPaused, waits.pausedMillis() / MILLIS_PER_SECOND, QUEUE, label);
+            });
+            add(pushed, queue.summary().pushed(), QUEUE, label);
             add(popped, queue.summary().popped(), QUEUE, label);
         }
 
@@ -113,7 +121,9 @@ add(oldestPaused, waits.pausedMillis() / MILLIS_PER_SECOND, QUEUE, label); }); a
                     oldest.build(),
                     waiting.build(),
                     paused.build(),
-                    groups.build(), oldestDeliverable.build(), oldestPaused.build(),
+                    groups.build(),
+                    oldestDeliverable.build(),
+                    oldestPaused.build(),
                     pushed.build(),
                     popped.build(),
                     allPushed.build(),

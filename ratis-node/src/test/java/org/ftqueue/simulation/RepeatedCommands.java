@@ -1,10 +1,5 @@
 package org.ftqueue.simulation;
 
-import org.ftqueue.api.GroupCommand.PurgeGroup;
-import org.ftqueue.api.GroupStep;
-import org.ftqueue.api.GroupCommand.ResumeGroup;
-import org.ftqueue.api.GroupCommand.MoveGroup;
-import org.ftqueue.api.GroupCommand.PauseGroup;
 import static org.ftqueue.simulation.FullCluster.BATCH;
 import static org.ftqueue.simulation.FullCluster.DEAD;
 import static org.ftqueue.simulation.FullCluster.HOLD_MILLIS;
@@ -26,7 +21,12 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Fairness;
+import org.ftqueue.api.GroupCommand.MoveGroup;
+import org.ftqueue.api.GroupCommand.PauseGroup;
+import org.ftqueue.api.GroupCommand.PurgeGroup;
+import org.ftqueue.api.GroupCommand.ResumeGroup;
 import org.ftqueue.api.GroupOverrides;
+import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -97,8 +97,10 @@ final class RepeatedCommands {
         plain(round -> new QueueCommand.RemoveBatch(Label.of(round)));
         ROUNDS.put(QueueCommand.SetGroup.class, RepeatedCommands::addGroups);
         plain(round -> new QueueCommand.UnsetGroup(OTHER, longName(round)));
-onNewGroups(group -> new PauseGroup(OTHER, group)); onNewGroups(group -> new ResumeGroup(OTHER, group));
-onNewGroups(group -> new PurgeGroup(OTHER, group, GroupStep.FIRST)); onNewGroups(group -> new MoveGroup(OTHER, group, JOBS, BATCH, GroupStep.FIRST));
+        onNewGroups(group -> new PauseGroup(OTHER, group));
+        onNewGroups(group -> new ResumeGroup(OTHER, group));
+        onNewGroups(group -> new PurgeGroup(OTHER, group, GroupStep.FIRST));
+        onNewGroups(group -> new MoveGroup(OTHER, group, JOBS, BATCH, GroupStep.FIRST));
         ROUNDS.put(
                 QueueCommand.Transaction.class,
                 (full, round) -> full.settle(
@@ -185,13 +187,13 @@ onNewGroups(group -> new PurgeGroup(OTHER, group, GroupStep.FIRST)); onNewGroups
     }
 
     private static void onNewGroups(Function<Label, QueueCommand> command) {
-ROUNDS.put(command.apply(longName(0)).getClass(), (full, round) -> {
-addGroups(full, round);
-full.succeeds(command.apply(longName(5 * round)));
-});
-}
+        ROUNDS.put(command.apply(longName(0)).getClass(), (full, round) -> {
+            addGroups(full, round);
+            full.succeeds(command.apply(longName(5 * round)));
+        });
+    }
 
-private static Label longName(int number) {
+    private static Label longName(int number) {
         return Label.of(number + "g".repeat(250));
     }
 

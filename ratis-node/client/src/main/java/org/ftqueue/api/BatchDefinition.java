@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param group        of the follow-up: its tenant in a fair queue. From level 6 on
  */
 @SuppressWarnings("ArrayRecordComponent") // See equals.
-public record BatchDefinition(Label name, Label queue, byte[] item, long withinMillis, Optional<Label> parent, Optional<Label> group) {
+public record BatchDefinition(
+        Label name, Label queue, byte[] item, long withinMillis, Optional<Label> parent, Optional<Label> group) {
     /** Most unfinished batches of a cluster, and most finished ones that it remembers. */
     public static final int MAX_BATCHES = 100_000;
 
@@ -53,11 +54,11 @@ public record BatchDefinition(Label name, Label queue, byte[] item, long withinM
     }
 
     /** A batch whose follow-up has no group. */
-public BatchDefinition(Label name, Label queue, byte[] item, long withinMillis, Optional<Label> parent) {
-this(name, queue, item, withinMillis, parent, Optional.empty());
-}
+    public BatchDefinition(Label name, Label queue, byte[] item, long withinMillis, Optional<Label> parent) {
+        this(name, queue, item, withinMillis, parent, Optional.empty());
+    }
 
-/** A batch without a parent that ends within 30 days. */
+    /** A batch without a parent that ends within 30 days. */
     public BatchDefinition(Label name, Label queue, byte[] item) {
         this(name, queue, item, DEFAULT_WITHIN_MILLIS, Optional.empty());
     }
@@ -69,10 +70,13 @@ this(name, queue, item, withinMillis, parent, Optional.empty());
 
     /** Returns it with its follow-up as a member of another batch. */
     public BatchDefinition inBatch(Label other) {
-        return new BatchDefinition(name, queue, item, withinMillis, Optional.of(other), group); }
+        return new BatchDefinition(name, queue, item, withinMillis, Optional.of(other), group);
+    }
 
-/** Returns it with its follow-up in a group. */
-public BatchDefinition inGroup(Label key) { return new BatchDefinition(name, queue, item, withinMillis, parent, Optional.of(key)); }
+    /** Returns it with its follow-up in a group. */
+    public BatchDefinition inGroup(Label key) {
+        return new BatchDefinition(name, queue, item, withinMillis, parent, Optional.of(key));
+    }
 
     @Override
     public boolean equals(Object other) {
@@ -81,7 +85,8 @@ public BatchDefinition inGroup(Label key) { return new BatchDefinition(name, que
                 && queue.equals(that.queue)
                 && Arrays.equals(item, that.item)
                 && withinMillis == that.withinMillis
-                && parent.equals(that.parent) && group.equals(that.group);
+                && parent.equals(that.parent)
+                && group.equals(that.group);
     }
 
     @Override

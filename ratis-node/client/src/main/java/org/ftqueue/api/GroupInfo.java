@@ -20,12 +20,21 @@ public record GroupInfo(
         int maxLeased,
         Rate rate,
         GroupOverrides overrides,
-        Optional<Limit> heldBy, boolean paused) {
+        Optional<Limit> heldBy,
+        boolean paused) {
 
-/** A group that is not paused. */
-public GroupInfo(Optional<Label> group, long ready, long leased, long delayed, int maxLeased, Rate rate, GroupOverrides overrides, Optional<Limit> heldBy) {
-this(group, ready, leased, delayed, maxLeased, rate, overrides, heldBy, false);
-}
+    /** A group that is not paused. */
+    public GroupInfo(
+            Optional<Label> group,
+            long ready,
+            long leased,
+            long delayed,
+            int maxLeased,
+            Rate rate,
+            GroupOverrides overrides,
+            Optional<Limit> heldBy) {
+        this(group, ready, leased, delayed, maxLeased, rate, overrides, heldBy, false);
+    }
     /** A limit of a group. A group that has reached both is held by {@link #MAX_LEASED}. */
     public enum Limit {
         /** The limit on leased items. */
@@ -46,11 +55,11 @@ this(group, ready, leased, delayed, maxLeased, rate, overrides, heldBy, false);
     }
 
     /** Returns {@code heldBy} as JSON and tables show it: {@code paused}, or else the word of its limit; empty if nothing holds it. */
-public Optional<String> heldByWord() {
-return paused ? Optional.of("paused") : heldBy.map(Limit::word);
-}
+    public Optional<String> heldByWord() {
+        return paused ? Optional.of("paused") : heldBy.map(Limit::word);
+    }
 
-/** Returns its priority; 1 is first. */
+    /** Returns its priority; 1 is first. */
     public int priority() {
         return overrides.priority().orElse(GroupOverrides.DEFAULT_PRIORITY);
     }

@@ -9,15 +9,16 @@ package org.ftqueue.api;
  */
 public record GroupStep(long count, long end, boolean more) {
 
-/** The {@code end} in the request for a first step. */
-public static final long FIRST = 0;
+    /** The {@code end} in the request for a first step. */
+    public static final long FIRST = 0;
 
-/** Most items of one step. In a purge, a run of items on disk counts as one. Replicas must agree on it. */
-public static final int MAX_ITEMS = 250;
+    /** Most items of one step. In a purge, a run of items on disk counts as one. Replicas must agree on it. */
+    public static final int MAX_ITEMS = 250;
 
-static void requireEnd(long end) {
-if (end < 0) {
-throw new IllegalArgumentException("the end is 0, or comes from the answer to the previous step; not " + end);
-}
-}
+    static void requireEnd(long end) {
+        if (end < 0) {
+            throw new IllegalArgumentException(
+                    "the end is 0, or comes from the answer to the previous step; not " + end);
+        }
+    }
 }

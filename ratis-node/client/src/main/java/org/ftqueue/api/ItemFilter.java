@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param failed only items that have a failure. From level 4 on
  * @param group only the items of exactly this group, which a fair queue finds without a search. From level 6 on
  */
-public record ItemFilter(Optional<ItemState> state, String match, Optional<ItemId> id, boolean failed, Optional<Label> group) {
+public record ItemFilter(
+        Optional<ItemState> state, String match, Optional<ItemId> id, boolean failed, Optional<Label> group) {
     /** Longest {@code match} in bytes of UTF-8. */
     public static final int MAX_MATCH_BYTES = 255;
 
@@ -30,11 +31,11 @@ public record ItemFilter(Optional<ItemState> state, String match, Optional<ItemI
     }
 
     /** A filter that passes the items of all groups. */
-public ItemFilter(Optional<ItemState> state, String match, Optional<ItemId> id, boolean failed) {
-this(state, match, id, failed, Optional.empty());
-}
+    public ItemFilter(Optional<ItemState> state, String match, Optional<ItemId> id, boolean failed) {
+        this(state, match, id, failed, Optional.empty());
+    }
 
-/** A filter that passes items with and without a failure. */
+    /** A filter that passes items with and without a failure. */
     public ItemFilter(Optional<ItemState> state, String match, Optional<ItemId> id) {
         this(state, match, id, false);
     }
@@ -59,6 +60,8 @@ this(state, match, id, failed, Optional.empty());
         return new ItemFilter(state, match, Optional.of(only), failed, group);
     }
 
-/** Returns this filter for the items of exactly one group. */
-public ItemFilter inGroup(Label only) { return new ItemFilter(state, match, id, failed, Optional.of(only)); }
+    /** Returns this filter for the items of exactly one group. */
+    public ItemFilter inGroup(Label only) {
+        return new ItemFilter(state, match, id, failed, Optional.of(only));
+    }
 }

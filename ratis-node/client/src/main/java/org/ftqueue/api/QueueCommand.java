@@ -464,9 +464,9 @@ public sealed interface QueueCommand {
     record UnsetGroup(QueueRef queue, Label group) implements QueueCommand {}
 
     /** Admits the records of {@link GroupCommand}, which are in another file. */
-sealed interface OnGroup extends QueueCommand permits GroupCommand {}
+    sealed interface OnGroup extends QueueCommand permits GroupCommand {}
 
-/** One of {@link SqsCommands}. */
+    /** One of {@link SqsCommands}. */
     sealed interface Sqs extends QueueCommand
             permits SqsCommands.SqsSetQueue,
                     SqsCommands.SqsClear,

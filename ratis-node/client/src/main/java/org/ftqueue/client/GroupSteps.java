@@ -1,67 +1,80 @@
 package org.ftqueue.client;
 
-import java.util.function.Consumer;
-import java.util.concurrent.CompletableFuture;
 import java.util.Collections;
-import java.util.Objects;
-import org.ftqueue.wire.queue.ItemOps;
-import org.ftqueue.api.QueueCommand;
-import java.util.function.LongFunction;
-import org.ftqueue.api.ItemId;
-import org.ftqueue.api.QueuedItem;
-import org.ftqueue.api.GroupStep;
-import org.ftqueue.api.QueueCommand.Query;
-import java.util.Optional;
-import org.ftqueue.api.ItemState;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import org.ftqueue.api.GroupStep;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.wire.queue.ItemOps;
+
 /** Sends the requests of one operation on a whole group, each after the answer to the one before, and adds up their counts. Used once. */
 final class GroupSteps {
 
-private final FtqClient client;
-private final WatchedFuture<Long> total;
+    private final FtqClient client;
+    private final WatchedFuture<Long> total;
 
-/** Only the callback of the one request in flight changes it. */
-private long count;
+    /** Only the callback of the one request in flight changes it. */
+    private long count;
 
-GroupSteps(FtqClient client) {
-this.client = client;
-this.total = WatchedFuture.ofValue(client.dispatcher().unread());
-}
+    GroupSteps(FtqClient client) {
+        this.client = client;
+        this.total = WatchedFuture.ofValue(client.dispatcher().unread());
+    }
 
-/** Runs a purge or a move; {@code send} makes the request for a {@link GroupStep#end}. */
-CompletableFuture<Long> repeat(LongFunction<CompletableFuture<GroupStep>> send) {
-step(send, GroupStep.FIRST);
-return total;
-}
+    /** Runs a purge or a move; {@code send} makes the request for a {@link GroupStep#end}. */
+    CompletableFuture<Long> repeat(LongFunction<CompletableFuture<GroupStep>> send) {
+        step(send, GroupStep.FIRST);
+        return total;
+    }
 
-private void step(LongFunction<CompletableFuture<GroupStep>> send, long end) {
-after(send.apply(end), step -> {
-count += step.count();
-if (step.more()) { step(send, step.end()); } else { total.complete(count); }
-});
-}
+    private void step(LongFunction<CompletableFuture<GroupStep>> send, long end) {
+        after(send.apply(end), step -> {
+            count += step.count();
+            if (step.more()) {
+                step(send, step.end());
+            } else {
+                total.complete(count);
+            }
+        });
+    }
 
-/** Retries the items of all pages of a listing. */
-CompletableFuture<Long> retry(Query.Items listing) {
-retryPage(listing);
-return total;
-}
+    /** Retries the items of all pages of a listing. */
+    CompletableFuture<Long> retry(Query.Items listing) {
+        retryPage(listing);
+        return total;
+    }
 
-private void retryPage(Query.Items listing) {
-after(client.query(ItemOps.ITEMS, listing), page -> {
-List<ItemId> ids = page.items().stream().map(QueuedItem::id).toList();
-CompletableFuture<List<Optional<ItemState>>> retried = ids.isEmpty() ? CompletableFuture.completedFuture(List.of())
-: client.call(ItemOps.RETRY, new QueueCommand.RetryItems(listing.queue(), ids));
-after(retried, states -> {
-count += Collections.frequency(states, Optional.of(ItemState.DEAD));
-page.next().map(listing::at).ifPresentOrElse(this::retryPage, () -> total.complete(count));
-});
-});
-}
+    private void retryPage(Query.Items listing) {
+        after(client.query(ItemOps.ITEMS, listing), page -> {
+            List<ItemId> ids = page.items().stream().map(QueuedItem::id).toList();
+            CompletableFuture<List<Optional<ItemState>>> retried = ids.isEmpty()
+                    ? CompletableFuture.completedFuture(List.of())
+                    : client.call(ItemOps.RETRY, new QueueCommand.RetryItems(listing.queue(), ids));
+            after(retried, states -> {
+                count += Collections.frequency(states, Optional.of(ItemState.DEAD));
+                page.next().map(listing::at).ifPresentOrElse(this::retryPage, () -> total.complete(count));
+            });
+        });
+    }
 
-/** Goes on unless the request fails, or the caller has cancelled the operation. */
-private <T> void after(CompletableFuture<T> request, Consumer<T> next) {
-var unused = request.thenAccept(reply -> { if (!total.isDone()) { next.accept(reply); } })
-.exceptionally(failure -> { total.fail(Objects.requireNonNullElse(failure.getCause(), failure)); return null; });
-}
+    /** Goes on unless the request fails, or the caller has cancelled the operation. */
+    private <T> void after(CompletableFuture<T> request, Consumer<T> next) {
+        var unused = request.thenAccept(reply -> {
+                    if (!total.isDone()) {
+                        next.accept(reply);
+                    }
+                })
+                .exceptionally(failure -> {
+                    total.fail(Objects.requireNonNullElse(failure.getCause(), failure));
+                    return null;
+                });
+    }
 }

@@ -1,17 +1,17 @@
 package org.ftqueue.client;
 
-import org.ftqueue.api.GroupCommand.PauseGroup;
-import org.ftqueue.api.GroupCommand.PurgeGroup;
-import org.ftqueue.api.GroupStep;
-import org.ftqueue.api.ItemFilter;
-import org.ftqueue.api.GroupCommand.ResumeGroup;
-import org.ftqueue.api.GroupCommand.MoveGroup;
-import org.ftqueue.api.ItemState;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.Fairness;
+import org.ftqueue.api.GroupCommand.MoveGroup;
+import org.ftqueue.api.GroupCommand.PauseGroup;
+import org.ftqueue.api.GroupCommand.PurgeGroup;
+import org.ftqueue.api.GroupCommand.ResumeGroup;
 import org.ftqueue.api.GroupInfo;
 import org.ftqueue.api.GroupOverrides;
+import org.ftqueue.api.GroupStep;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
@@ -61,34 +61,45 @@ public final class Groups {
     }
 
     /** Stops the deliveries of a group until {@link #resume}; it still accepts pushes. Returns false if it was paused already. Level 6. */
-public CompletableFuture<Boolean> pause(Label group) {
-return TypedCalls.call(client, new PauseGroup(queue, group), reply -> GroupOps.PAUSE_GROUP.decodeReply(reply) > 0);
-}
+    public CompletableFuture<Boolean> pause(Label group) {
+        return TypedCalls.call(
+                client, new PauseGroup(queue, group), reply -> GroupOps.PAUSE_GROUP.decodeReply(reply) > 0);
+    }
 
-/** Ends a {@link #pause}; returns false if the group was not paused. Level 6. */
-public CompletableFuture<Boolean> resume(Label group) {
-return TypedCalls.call(client, new ResumeGroup(queue, group), reply -> GroupOps.RESUME_GROUP.decodeReply(reply) > 0);
-}
+    /** Ends a {@link #pause}; returns false if the group was not paused. Level 6. */
+    public CompletableFuture<Boolean> resume(Label group) {
+        return TypedCalls.call(
+                client, new ResumeGroup(queue, group), reply -> GroupOps.RESUME_GROUP.decodeReply(reply) > 0);
+    }
 
-/**
- * Deletes the ready, delayed and leased items that a group has now, and returns their number. Dead letters stay. This takes many
- * requests: after a failure or a cancellation, some items are deleted, and another call deletes the rest. Level 6.
- */
-public CompletableFuture<Long> purge(Label group) {
-return new GroupSteps(client).repeat(end -> client.call(GroupOps.PURGE_GROUP, new PurgeGroup(queue, group, end)));
-}
+    /**
+     * Deletes the ready, delayed and leased items that a group has now, and returns their number. Dead letters stay. This takes many
+     * requests: after a failure or a cancellation, some items are deleted, and another call deletes the rest. Level 6.
+     */
+    public CompletableFuture<Long> purge(Label group) {
+        return new GroupSteps(client)
+                .repeat(end -> client.call(GroupOps.PURGE_GROUP, new PurgeGroup(queue, group, end)));
+    }
 
-/** Moves the ready items that a group has now to the end of another queue, in their order. Otherwise as {@link #purge}. */
-public CompletableFuture<Long> move(Label group, QueueRef to) {
-return new GroupSteps(client).repeat(end -> client.call(GroupOps.MOVE_GROUP, new MoveGroup(queue, group, to, GroupStep.MAX_ITEMS, end)));
-}
+    /** Moves the ready items that a group has now to the end of another queue, in their order. Otherwise as {@link #purge}. */
+    public CompletableFuture<Long> move(Label group, QueueRef to) {
+        return new GroupSteps(client)
+                .repeat(end ->
+                        client.call(GroupOps.MOVE_GROUP, new MoveGroup(queue, group, to, GroupStep.MAX_ITEMS, end)));
+    }
 
-/** Returns the dead letters that a group has now to this queue, which need not be fair. Otherwise as {@link #purge}. */
-public CompletableFuture<Long> retry(Label group) {
-return new GroupSteps(client).retry(new Query.Items(queue, ItemFilter.ALL.in(ItemState.DEAD).inGroup(group), Optional.empty(), GroupStep.MAX_ITEMS, 0));
-}
+    /** Returns the dead letters that a group has now to this queue, which need not be fair. Otherwise as {@link #purge}. */
+    public CompletableFuture<Long> retry(Label group) {
+        return new GroupSteps(client)
+                .retry(new Query.Items(
+                        queue,
+                        ItemFilter.ALL.in(ItemState.DEAD).inGroup(group),
+                        Optional.empty(),
+                        GroupStep.MAX_ITEMS,
+                        0));
+    }
 
-/** Lists up to {@code count} groups, at most 1,000, the largest first. */
+    /** Lists up to {@code count} groups, at most 1,000, the largest first. */
     public CompletableFuture<GroupInfo.Page> largest(int count) {
         return client.query(GroupOps.LIST_GROUPS, new Query.ListGroups(queue, count, Optional.empty()));
     }

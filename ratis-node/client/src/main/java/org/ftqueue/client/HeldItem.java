@@ -1,11 +1,11 @@
 package org.ftqueue.client;
 
-import java.util.concurrent.TimeUnit;
 import static org.ftqueue.client.Answers.isRefused;
 
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.ftqueue.api.ItemState;
@@ -82,7 +82,10 @@ final class HeldItem {
     /** Why the item is blocked or a suspect. */
     private Optional<RuntimeException> obstacle = Optional.empty();
 
-    private long startedNanos; private long runMillis; private long pauseMillis; private long pausedMillis;
+    private long startedNanos;
+    private long runMillis;
+    private long pauseMillis;
+    private long pausedMillis;
     private long pausedSinceStopMillis;
 
     HeldItem(WorkLoop loop, EventThread thread, WorkItem item, long take) {
@@ -97,7 +100,11 @@ final class HeldItem {
         return item;
     }
 
-    void start(Executor handlers) { if (loop.options().sameGroup()) { item.passGroupOn(); } startedNanos = loop.client().dispatcher().nowNanos();
+    void start(Executor handlers) {
+        if (loop.options().sameGroup()) {
+            item.passGroupOn();
+        }
+        startedNanos = loop.client().dispatcher().nowNanos();
         extendLater();
         timer = thread.schedule(loop.options().limit().toMillis(), this::takesTooLong);
         call.ended().whenCompleteAsync(this::handled, thread);
@@ -184,7 +191,8 @@ final class HeldItem {
         handled = true;
         extension.cancel();
         timer.cancel();
-        if (state == State.RUNNING && thrown == null) { runMillis = TimeUnit.NANOSECONDS.toMillis(loop.client().dispatcher().nowNanos() - startedNanos);
+        if (state == State.RUNNING && thrown == null) {
+            runMillis = TimeUnit.NANOSECONDS.toMillis(loop.client().dispatcher().nowNanos() - startedNanos);
             state = State.SETTLING;
             loop.acknowledge(acknowledgement, outcome -> acknowledged(acknowledgement, outcome));
         } else if (state == State.RUNNING) {
@@ -317,7 +325,8 @@ final class HeldItem {
             case LIMIT_EXCEEDED -> {
                 if (OversizedResults.neverFit(acknowledgement, refusal)) {
                     postponeOrCount(why, oversizedDelay());
-                } else { blockOrPostpone(acknowledgement, refusal, why);
+                } else {
+                    blockOrPostpone(acknowledgement, refusal, why);
                 }
             }
             case NO_SPACE, ACCESS_DENIED -> blockOrPostpone(acknowledgement, refusal, why);
@@ -336,10 +345,14 @@ final class HeldItem {
     }
 
     private void blockOrPostpone(QueueCommand acknowledgement, Outcome.Rejected refusal, RuntimeException why) {
-if (FullGroups.endsTheWait(refusal, pausedMillis, runMillis)) { postpone(why, FullGroups.delayOf(item)); } else { block(acknowledgement, why); }
-}
+        if (FullGroups.endsTheWait(refusal, pausedMillis, runMillis)) {
+            postpone(why, FullGroups.delayOf(item));
+        } else {
+            block(acknowledgement, why);
+        }
+    }
 
-/** Keeps the lease and the results, so that the work is not done twice. A worker that stops waits only a moment longer. */
+    /** Keeps the lease and the results, so that the work is not done twice. A worker that stops waits only a moment longer. */
     private void block(QueueCommand acknowledgement, RuntimeException why) {
         if (denied.isPresent() || loop.isLeaving() || pausedSinceStopMillis >= WorkLoop.GRACE_MILLIS) {
             returnUncounted(denied.orElse(why));
@@ -352,7 +365,8 @@ if (FullGroups.endsTheWait(refusal, pausedMillis, runMillis)) { postpone(why, Fu
         state = State.BLOCKED;
         obstacle = Optional.of(why);
         pauseMillis = Math.min(Math.max(2 * pauseMillis, FIRST_PAUSE_MILLIS), LONGEST_PAUSE_MILLIS);
-        pausedMillis += pauseMillis; pausedSinceStopMillis += loop.isStopped() ? pauseMillis : 0;
+        pausedMillis += pauseMillis;
+        pausedSinceStopMillis += loop.isStopped() ? pauseMillis : 0;
         if (pauseMillis == TOLD_PAUSE_MILLIS) {
             loop.tell(listener -> listener.blocked(item, why));
         }

@@ -41,8 +41,8 @@ public final class WorkItem {
     private volatile Executor resultGate = Runnable::run;
     private volatile boolean interrupted;
 
-/** The group for results that name none. */
-private volatile Optional<Label> inherited = Optional.empty();
+    /** The group for results that name none. */
+    private volatile Optional<Label> inherited = Optional.empty();
 
     WorkItem(LeasedItem leased, QueueRef queue, Requests client) {
         this.run = new JobRun(this, client);
@@ -147,9 +147,12 @@ private volatile Optional<Label> inherited = Optional.empty();
      * @throws IllegalStateException if the handler has ended
      */
     public void push(QueueCommand.Push push) {
-        QueueCommand grouped = inherited.filter(group -> push.options().group().isEmpty())
-.map(group -> new QueueCommand.Push(push.queue(), push.items(), push.options().inGroup(group))).orElse(push);
-whileHandling("pushed", () -> results.add(grouped));
+        QueueCommand grouped = inherited
+                .filter(group -> push.options().group().isEmpty())
+                .map(group -> new QueueCommand.Push(
+                        push.queue(), push.items(), push.options().inGroup(group)))
+                .orElse(push);
+        whileHandling("pushed", () -> results.add(grouped));
     }
 
     /**
@@ -171,8 +174,9 @@ whileHandling("pushed", () -> results.add(grouped));
      * @throws IllegalStateException if the handler has ended
      */
     public void openBatch(BatchDefinition batch) {
-        BatchDefinition grouped = batch.group().or(() -> inherited).map(batch::inGroup).orElse(batch);
-whileHandling("stored", () -> results.add(new QueueCommand.OpenBatch(grouped)));
+        BatchDefinition grouped =
+                batch.group().or(() -> inherited).map(batch::inGroup).orElse(batch);
+        whileHandling("stored", () -> results.add(new QueueCommand.OpenBatch(grouped)));
     }
 
     /**
@@ -224,9 +228,11 @@ whileHandling("stored", () -> results.add(new QueueCommand.OpenBatch(grouped)));
     }
 
     /** Applies {@link WorkOptions#sameGroup}; before the handler starts. */
-void passGroupOn() { inherited = group(); }
+    void passGroupOn() {
+        inherited = group();
+    }
 
-void interrupted() {
+    void interrupted() {
         interrupted = true;
     }
 

@@ -36,7 +36,9 @@ public record WorkOptions(
         Duration longestDelay,
         long count,
         boolean untilEmpty,
-        boolean fair, String name, boolean sameGroup) {
+        boolean fair,
+        String name,
+        boolean sameGroup) {
 
     public static final int MAX_PARALLEL = 1_000;
 
@@ -79,11 +81,21 @@ public record WorkOptions(
     }
 
     /** For a worker whose results have only the groups that its handler gives them. */
-public WorkOptions(List<QueueRef> queues, int parallel, Duration lease, Duration limit, Duration firstDelay, Duration longestDelay, long count, boolean untilEmpty, boolean fair, String name) {
-this(queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, fair, name, false);
-}
+    public WorkOptions(
+            List<QueueRef> queues,
+            int parallel,
+            Duration lease,
+            Duration limit,
+            Duration firstDelay,
+            Duration longestDelay,
+            long count,
+            boolean untilEmpty,
+            boolean fair,
+            String name) {
+        this(queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, fair, name, false);
+    }
 
-/** For a worker that serves its queues by priority, and is named after its host and process. */
+    /** For a worker that serves its queues by priority, and is named after its host and process. */
     public WorkOptions(
             List<QueueRef> queues,
             int parallel,
@@ -130,7 +142,8 @@ this(queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty
     }
 
     public WorkOptions withDelays(Duration first, Duration longest) {
-        return new WorkOptions(queues, parallel, lease, limit, first, longest, count, untilEmpty, fair, name, sameGroup);
+        return new WorkOptions(
+                queues, parallel, lease, limit, first, longest, count, untilEmpty, fair, name, sameGroup);
     }
 
     public WorkOptions withCount(long newCount) {
@@ -139,12 +152,14 @@ this(queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty
     }
 
     public WorkOptions withUntilEmpty() {
-        return new WorkOptions(queues, parallel, lease, limit, firstDelay, longestDelay, count, true, fair, name, sameGroup);
+        return new WorkOptions(
+                queues, parallel, lease, limit, firstDelay, longestDelay, count, true, fair, name, sameGroup);
     }
 
     /** Returns these options for a worker that serves its queues in turn, so that a full one starves no other. */
     public WorkOptions withFair() {
-        return new WorkOptions(queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, true, name, sameGroup);
+        return new WorkOptions(
+                queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, true, name, sameGroup);
     }
 
     /** Returns these options with another name for the worker. */
@@ -154,9 +169,12 @@ this(queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty
     }
 
     /** Returns these options for a worker whose results and follow-ups keep the group of their item, unless they name their own. */
-public WorkOptions withSameGroup() { return new WorkOptions(queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, fair, name, true); }
+    public WorkOptions withSameGroup() {
+        return new WorkOptions(
+                queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, fair, name, true);
+    }
 
-/** Returns the backoff after so many deliveries. It is within both bounds, and also has jitter at the upper one. */
+    /** Returns the backoff after so many deliveries. It is within both bounds, and also has jitter at the upper one. */
     Duration delayAfter(int deliveries, Randomness jitter) {
         long first = millis(firstDelay);
         long longest = millis(longestDelay);

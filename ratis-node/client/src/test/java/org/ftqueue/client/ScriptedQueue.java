@@ -1,7 +1,5 @@
 package org.ftqueue.client;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,6 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.Item;
@@ -106,7 +106,13 @@ public final class ScriptedQueue implements AutoCloseable {
                 new Outcome.Applied(AT, item(1, "a", Integer.parseInt(words[1]), Integer.parseInt(words[2])));
             case "good" -> new Outcome.Applied(AT, item(2, "good", 1, 0));
             case "full" -> full(3);
-            case "group" -> Outcome.rejected(AT, Reason.LIMIT_EXCEEDED, "operation 2 of 4: group 'ann' of queue 'results' has 9 items, and 1 more would exceed its limit of 9;" + " push again when workers have finished some, or raise --group-max-items"); case "oversized" -> full(2);
+            case "group" ->
+                Outcome.rejected(
+                        AT,
+                        Reason.LIMIT_EXCEEDED,
+                        "operation 2 of 4: group 'ann' of queue 'results' has 9 items, and 1 more would exceed its limit of 9;"
+                                + " push again when workers have finished some, or raise --group-max-items");
+            case "oversized" -> full(2);
             case "PAUSED", "RATE", "MAX_LEASED", "SEARCHING", "GROUPS", "STALLED" ->
                 Outcome.rejected(
                         AT, Reason.QUEUE_EMPTY, RejectionHints.of(Obstacle.valueOf(words[0]), Label.of("jobs"), "1"));
@@ -144,9 +150,13 @@ public final class ScriptedQueue implements AutoCloseable {
                             ? push.items().size()
                             : 0)
                     .sum();
-            String groups = all.operations().stream().flatMap(step -> step instanceof QueueCommand.Push push ? push.options().group().stream() : Stream.empty())
-.distinct().map(group -> " of " + group).collect(Collectors.joining());
-return (pushed == 3 ? "results" : pushed + " results") + groups;
+            String groups = all.operations().stream()
+                    .flatMap(step ->
+                            step instanceof QueueCommand.Push push ? push.options().group().stream() : Stream.empty())
+                    .distinct()
+                    .map(group -> " of " + group)
+                    .collect(Collectors.joining());
+            return (pushed == 3 ? "results" : pushed + " results") + groups;
         }
         return command instanceof QueueCommand.TakeItems ? "take" : command.toString();
     }
@@ -191,7 +201,8 @@ return (pushed == 3 ? "results" : pushed + " results") + groups;
                         0,
                         0,
                         holder,
-                        failure, Optional.of(Label.of("ann")),
+                        failure,
+                        Optional.of(Label.of("ann")),
                         0,
                         body.length())
                 .writeTo(reply, body.length())

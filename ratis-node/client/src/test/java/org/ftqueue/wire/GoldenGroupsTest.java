@@ -1,23 +1,23 @@
 package org.ftqueue.wire;
 
-import org.ftqueue.api.GroupCommand.PurgeGroup;
-import org.ftqueue.api.Item;
-import java.time.Duration;
-import org.ftqueue.api.GroupStep;
-import org.ftqueue.api.ItemFilter;
-import org.ftqueue.api.GroupCommand.ResumeGroup;
-import org.ftqueue.api.GroupCommand.MoveGroup;
-import org.ftqueue.api.BatchDefinition;
-import org.ftqueue.api.GroupCommand.PauseGroup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Fairness;
+import org.ftqueue.api.GroupCommand.MoveGroup;
+import org.ftqueue.api.GroupCommand.PauseGroup;
+import org.ftqueue.api.GroupCommand.PurgeGroup;
+import org.ftqueue.api.GroupCommand.ResumeGroup;
 import org.ftqueue.api.GroupInfo;
 import org.ftqueue.api.GroupOverrides;
+import org.ftqueue.api.GroupStep;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
@@ -50,13 +50,27 @@ class GoldenGroupsTest {
                 "command-set-group",
                 new QueueCommand.SetGroup(QUEUE, ACME, TWO.withRate(RATE).withPriority(1)),
                 "command-unset-group",
-                new QueueCommand.UnsetGroup(QUEUE, ACME), "command-pause-group", new PauseGroup(QUEUE, ACME), "command-resume-group", new ResumeGroup(QUEUE, ACME),
-"command-purge-group", new PurgeGroup(QUEUE, ACME, GroupStep.FIRST), "command-move-group", new MoveGroup(QUEUE, ACME, QueueRef.of(2), 250, 1_000),
-"command-open-batch-in-group", new QueueCommand.OpenBatch(new BatchDefinition(Label.of("b"), Label.of("jobs"), Item.of("ok")).inGroup(ACME).within(Duration.ofMinutes(1))));
+                new QueueCommand.UnsetGroup(QUEUE, ACME),
+                "command-pause-group",
+                new PauseGroup(QUEUE, ACME),
+                "command-resume-group",
+                new ResumeGroup(QUEUE, ACME),
+                "command-purge-group",
+                new PurgeGroup(QUEUE, ACME, GroupStep.FIRST),
+                "command-move-group",
+                new MoveGroup(QUEUE, ACME, QueueRef.of(2), 250, 1_000),
+                "command-open-batch-in-group",
+                new QueueCommand.OpenBatch(new BatchDefinition(Label.of("b"), Label.of("jobs"), Item.of("ok"))
+                        .inGroup(ACME)
+                        .within(Duration.ofMinutes(1))));
     }
 
     static Map<String, Query> queries() {
-        return Map.of("query-groups", new Query.ListGroups(QUEUE, 20, Optional.empty()), "query-items-of-group", new Query.Items(QUEUE, ItemFilter.ALL.inGroup(ACME), Optional.empty(), 10, 0));
+        return Map.of(
+                "query-groups",
+                new Query.ListGroups(QUEUE, 20, Optional.empty()),
+                "query-items-of-group",
+                new Query.Items(QUEUE, ItemFilter.ALL.inGroup(ACME), Optional.empty(), 10, 0));
     }
 
     @Test
@@ -96,13 +110,22 @@ class GoldenGroupsTest {
         assertThatThrownBy(() -> TWO.withPriority(0)).hasMessage("a priority is 1 (first) to 5 (last), not 0");
     }
 
-@Test void repliesAboutOneGroup() {
-GroupInfo paused = new GroupInfo(Optional.of(ACME), 7, 0, 0, 0, RATE, GroupOverrides.NONE, Optional.empty(), true);
-Golden.assertGolden("reply-groups-paused", new GroupInfo.Page(List.of(paused), false), GroupCodec::page, GroupCodec::decodePage);
-Golden.assertGolden("reply-group-step", new GroupStep(250, 1_000, true), GroupCodec::step, GroupCodec::decodeStep);
-}
+    @Test
+    void repliesAboutOneGroup() {
+        GroupInfo paused =
+                new GroupInfo(Optional.of(ACME), 7, 0, 0, 0, RATE, GroupOverrides.NONE, Optional.empty(), true);
+        Golden.assertGolden(
+                "reply-groups-paused",
+                new GroupInfo.Page(List.of(paused), false),
+                GroupCodec::page,
+                GroupCodec::decodePage);
+        Golden.assertGolden(
+                "reply-group-step", new GroupStep(250, 1_000, true), GroupCodec::step, GroupCodec::decodeStep);
+    }
 
-@Test void atLevelFiveTheGroupOfAListingIsMalformedInTheWordsOfThatRelease() {
-assertThatThrownBy(() -> QueueOps.decodeQuery(Golden.bytes("query-items-of-group"), Level.FIFTH)).hasMessage("tag 4 is unknown; 1 to 3 are allowed");
-}
+    @Test
+    void atLevelFiveTheGroupOfAListingIsMalformedInTheWordsOfThatRelease() {
+        assertThatThrownBy(() -> QueueOps.decodeQuery(Golden.bytes("query-items-of-group"), Level.FIFTH))
+                .hasMessage("tag 4 is unknown; 1 to 3 are allowed");
+    }
 }

@@ -34,8 +34,8 @@ public @interface FtqWorker {
     /** The longest delay after a failure. */
     String maxBackoff() default "10m";
 
-/** Whether the results and follow-ups that are added through its WorkItem keep the job's group, unless they name their own. */
-boolean sameGroup() default false;
+    /** Whether the results and follow-ups that are added through its WorkItem keep the job's group, unless they name their own. */
+    boolean sameGroup() default false;
 
     /**
      * Whether the method runs in a transaction of the primary DataSource that commits once for each job. A later run of the job skips the

@@ -138,11 +138,11 @@ record WorkerMethod(
             throw new IllegalArgumentException("onceKey needs once = true");
         }
         WorkOptions options = WorkOptions.of(queue)
-                        .withParallel(worker.parallel())
-                        .withLease(duration.apply(worker.lease()))
-                        .withLimit(duration.apply(worker.timeout()))
-                        .withDelays(duration.apply(worker.backoff()), duration.apply(worker.maxBackoff()));
-return new WorkerMethod(
+                .withParallel(worker.parallel())
+                .withLease(duration.apply(worker.lease()))
+                .withLimit(duration.apply(worker.timeout()))
+                .withDelays(duration.apply(worker.backoff()), duration.apply(worker.maxBackoff()));
+        return new WorkerMethod(
                 bean,
                 method,
                 parameters,

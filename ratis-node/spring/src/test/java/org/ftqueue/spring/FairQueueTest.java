@@ -1,6 +1,5 @@
 package org.ftqueue.spring;
 
-import org.ftqueue.api.PushOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rate;
 import org.ftqueue.client.WorkItem;
@@ -94,21 +94,23 @@ class FairQueueTest {
         });
     }
 
-record Fetcher(FtqTemplate jobs) {
-@FtqWorker(value = "fetch", sameGroup = true)
-void fetch(String row, WorkItem item) {
-jobs.pushResult(item, "imports", "-result", jobs.openBatch(item, row, "imports", "-follow-up"));
-jobs.pushResult(item, "imports", "-own", PushOptions.NONE.inGroup(Label.of("bob")));
-jobs.closeBatch(item, row);
-}
-}
+    record Fetcher(FtqTemplate jobs) {
+        @FtqWorker(value = "fetch", sameGroup = true)
+        void fetch(String row, WorkItem item) {
+            jobs.pushResult(item, "imports", "-result", jobs.openBatch(item, row, "imports", "-follow-up"));
+            jobs.pushResult(item, "imports", "-own", PushOptions.NONE.inGroup(Label.of("bob")));
+            jobs.closeBatch(item, row);
+        }
+    }
 
-@Test void resultsAndFollowUpsKeepTheTenantUnlessTheyNameTheirOwn() {
-application().withBean(Fetcher.class).run(context -> {
-InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
-ftq.pushInGroup("fetch", "ann", "1");
-ftq.runDueJobs();
-assertThat(context.getBean(Importer.class).seen).containsExactlyInAnyOrder("ann-result", "ann-follow-up", "bob-own");
-});
-}
+    @Test
+    void resultsAndFollowUpsKeepTheTenantUnlessTheyNameTheirOwn() {
+        application().withBean(Fetcher.class).run(context -> {
+            InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
+            ftq.pushInGroup("fetch", "ann", "1");
+            ftq.runDueJobs();
+            assertThat(context.getBean(Importer.class).seen)
+                    .containsExactlyInAnyOrder("ann-result", "ann-follow-up", "bob-own");
+        });
+    }
 }

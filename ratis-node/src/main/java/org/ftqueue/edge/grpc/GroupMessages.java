@@ -1,33 +1,33 @@
 package org.ftqueue.edge.grpc;
 
-import org.ftqueue.api.GroupCommand.PurgeGroup;
-import org.ftqueue.api.GroupStep;
-import org.ftqueue.api.GroupCommand.MoveGroup;
-import org.ftqueue.api.GroupCommand.ResumeGroup;
-import org.ftqueue.wire.queue.GroupCodec;
-import org.ftqueue.api.GroupCommand.PauseGroup;
-import org.ftqueue.grpc.v1.PauseGroupRequest;
-import org.ftqueue.grpc.v1.PurgeGroupRequest;
-import org.ftqueue.grpc.v1.MoveGroupRequest;
-import org.ftqueue.grpc.v1.GroupStepResponse;
-import org.ftqueue.grpc.v1.ListGroupItemsRequest;
-import org.ftqueue.grpc.v1.OpenBatchInGroupRequest;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.ftqueue.api.Fairness;
+import org.ftqueue.api.GroupCommand.MoveGroup;
+import org.ftqueue.api.GroupCommand.PauseGroup;
+import org.ftqueue.api.GroupCommand.PurgeGroup;
+import org.ftqueue.api.GroupCommand.ResumeGroup;
 import org.ftqueue.api.GroupInfo;
 import org.ftqueue.api.GroupOverrides;
+import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.grpc.v1.ConfigureFairnessRequest;
 import org.ftqueue.grpc.v1.Group;
+import org.ftqueue.grpc.v1.GroupStepResponse;
+import org.ftqueue.grpc.v1.ListGroupItemsRequest;
 import org.ftqueue.grpc.v1.ListGroupsRequest;
 import org.ftqueue.grpc.v1.ListGroupsResponse;
+import org.ftqueue.grpc.v1.MoveGroupRequest;
+import org.ftqueue.grpc.v1.OpenBatchInGroupRequest;
+import org.ftqueue.grpc.v1.PauseGroupRequest;
+import org.ftqueue.grpc.v1.PurgeGroupRequest;
 import org.ftqueue.grpc.v1.SetGroupRequest;
 import org.ftqueue.grpc.v1.UnsetGroupRequest;
+import org.ftqueue.wire.queue.GroupCodec;
 import org.ftqueue.wire.queue.GroupOps;
 
 /** Converts the messages of {@link WorkService} about fair queues. Throws as {@link Requests} does. */
@@ -64,35 +64,51 @@ final class GroupMessages {
         return new QueueCommand.UnsetGroup(Requests.queue(request.getQueue()), group(request.getGroup()));
     }
 
-    static QueueCommand pause(PauseGroupRequest request) { return new PauseGroup(Requests.queue(request.getQueue()), group(request.getGroup())); }
+    static QueueCommand pause(PauseGroupRequest request) {
+        return new PauseGroup(Requests.queue(request.getQueue()), group(request.getGroup()));
+    }
 
-static QueueCommand resume(PauseGroupRequest request) { return new ResumeGroup(Requests.queue(request.getQueue()), group(request.getGroup())); }
+    static QueueCommand resume(PauseGroupRequest request) {
+        return new ResumeGroup(Requests.queue(request.getQueue()), group(request.getGroup()));
+    }
 
-static QueueCommand purge(PurgeGroupRequest request) { return new PurgeGroup(Requests.queue(request.getQueue()), group(request.getGroup()), request.getEnd()); }
+    static QueueCommand purge(PurgeGroupRequest request) {
+        return new PurgeGroup(Requests.queue(request.getQueue()), group(request.getGroup()), request.getEnd());
+    }
 
-static QueueCommand move(MoveGroupRequest request) { return new MoveGroup(Requests.queue(request.getSource()), group(request.getGroup()), Requests.queue(request.getTarget()),
-request.getCount() == 0 ? GroupStep.MAX_ITEMS : request.getCount(), request.getEnd()); }
+    static QueueCommand move(MoveGroupRequest request) {
+        return new MoveGroup(
+                Requests.queue(request.getSource()),
+                group(request.getGroup()),
+                Requests.queue(request.getTarget()),
+                request.getCount() == 0 ? GroupStep.MAX_ITEMS : request.getCount(),
+                request.getEnd());
+    }
 
-static GroupStepResponse step(Outcome outcome) {
-return Responses.of(outcome, GroupStepResponse.getDefaultInstance(), done -> {
-GroupStep step = GroupCodec.decodeStep(done.reply());
-return GroupStepResponse.Applied.newBuilder().setCount(step.count()).setEnd(step.end()).setMore(step.more());
-});
-}
+    static GroupStepResponse step(Outcome outcome) {
+        return Responses.of(outcome, GroupStepResponse.getDefaultInstance(), done -> {
+            GroupStep step = GroupCodec.decodeStep(done.reply());
+            return GroupStepResponse.Applied.newBuilder()
+                    .setCount(step.count())
+                    .setEnd(step.end())
+                    .setMore(step.more());
+        });
+    }
 
-static Query items(ListGroupItemsRequest request) {
-Query.Items all = ItemRequests.list(request.getList());
-return new Query.Items(all.queue(), all.filter().inGroup(group(request.getGroup())), all.from(), all.count(), all.bodyBytes());
-}
+    static Query items(ListGroupItemsRequest request) {
+        Query.Items all = ItemRequests.list(request.getList());
+        return new Query.Items(
+                all.queue(), all.filter().inGroup(group(request.getGroup())), all.from(), all.count(), all.bodyBytes());
+    }
 
-static QueueCommand openBatch(OpenBatchInGroupRequest request) {
-return new QueueCommand.OpenBatch(JobRequests.open(request.getBatch()).batch().inGroup(group(request.getGroup())));
-}
+    static QueueCommand openBatch(OpenBatchInGroupRequest request) {
+        return new QueueCommand.OpenBatch(
+                JobRequests.open(request.getBatch()).batch().inGroup(group(request.getGroup())));
+    }
 
-private static Label group(String name) {
+    private static Label group(String name) {
         return WorkRequests.label(name)
-                .orElseThrow(
-                        () -> new IllegalArgumentException("group is empty; give the key of one group"));
+                .orElseThrow(() -> new IllegalArgumentException("group is empty; give the key of one group"));
     }
 
     static Query list(ListGroupsRequest request) {
@@ -118,7 +134,8 @@ private static Label group(String name) {
                 .setReady(group.ready())
                 .setLeased(group.leased())
                 .setDelayed(group.delayed())
-                .setPriority(group.priority()).setPaused(group.paused())
+                .setPriority(group.priority())
+                .setPaused(group.paused())
                 .setMaxLeased(group.maxLeased());
         if (group.rate().limits()) {
             message.setRate(SettingFields.message(group.rate()));

@@ -1,11 +1,5 @@
 package org.ftqueue.edge.grpc;
 
-import org.ftqueue.grpc.v1.PauseGroupRequest;
-import org.ftqueue.grpc.v1.PurgeGroupRequest;
-import org.ftqueue.grpc.v1.MoveGroupRequest;
-import org.ftqueue.grpc.v1.GroupStepResponse;
-import org.ftqueue.grpc.v1.ListGroupItemsRequest;
-import org.ftqueue.grpc.v1.OpenBatchInGroupRequest;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import org.ftqueue.api.Envelope;
@@ -38,11 +32,13 @@ import org.ftqueue.grpc.v1.GetQueueRequest;
 import org.ftqueue.grpc.v1.GetQueueResponse;
 import org.ftqueue.grpc.v1.GiveBackRequest;
 import org.ftqueue.grpc.v1.GiveBackResponse;
+import org.ftqueue.grpc.v1.GroupStepResponse;
 import org.ftqueue.grpc.v1.ItemIdsRequest;
 import org.ftqueue.grpc.v1.ItemStatesResponse;
 import org.ftqueue.grpc.v1.KeepDoneRequest;
 import org.ftqueue.grpc.v1.ListBatchesRequest;
 import org.ftqueue.grpc.v1.ListBatchesResponse;
+import org.ftqueue.grpc.v1.ListGroupItemsRequest;
 import org.ftqueue.grpc.v1.ListGroupsRequest;
 import org.ftqueue.grpc.v1.ListGroupsResponse;
 import org.ftqueue.grpc.v1.ListItemsRequest;
@@ -51,10 +47,14 @@ import org.ftqueue.grpc.v1.ListQueuesRequest;
 import org.ftqueue.grpc.v1.ListQueuesResponse;
 import org.ftqueue.grpc.v1.ListSchedulesRequest;
 import org.ftqueue.grpc.v1.ListSchedulesResponse;
+import org.ftqueue.grpc.v1.MoveGroupRequest;
 import org.ftqueue.grpc.v1.MoveRequest;
 import org.ftqueue.grpc.v1.MoveResponse;
+import org.ftqueue.grpc.v1.OpenBatchInGroupRequest;
 import org.ftqueue.grpc.v1.OpenBatchRequest;
+import org.ftqueue.grpc.v1.PauseGroupRequest;
 import org.ftqueue.grpc.v1.PauseRequest;
+import org.ftqueue.grpc.v1.PurgeGroupRequest;
 import org.ftqueue.grpc.v1.PushItemsRequest;
 import org.ftqueue.grpc.v1.PushItemsResponse;
 import org.ftqueue.grpc.v1.PushJobsRequest;
@@ -434,15 +434,45 @@ final class WorkService extends WorkGrpc.WorkImplBase {
         calls.read(call, Machine.QUEUE, false, () -> QueueOps.encode(GroupMessages.list(request)), GroupMessages::page);
     }
 
-@Override public void pauseGroup(PauseGroupRequest request, StreamObserver<ChangedResponse> call) { calls.order(call, () -> Requests.command(request.getCommand(), GroupMessages.pause(request)), ItemResponses::changed); }
+    @Override
+    public void pauseGroup(PauseGroupRequest request, StreamObserver<ChangedResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), GroupMessages.pause(request)),
+                ItemResponses::changed);
+    }
 
-@Override public void resumeGroup(PauseGroupRequest request, StreamObserver<ChangedResponse> call) { calls.order(call, () -> Requests.command(request.getCommand(), GroupMessages.resume(request)), ItemResponses::changed); }
+    @Override
+    public void resumeGroup(PauseGroupRequest request, StreamObserver<ChangedResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), GroupMessages.resume(request)),
+                ItemResponses::changed);
+    }
 
-@Override public void purgeGroup(PurgeGroupRequest request, StreamObserver<GroupStepResponse> call) { calls.order(call, () -> Requests.command(request.getCommand(), GroupMessages.purge(request)), GroupMessages::step); }
+    @Override
+    public void purgeGroup(PurgeGroupRequest request, StreamObserver<GroupStepResponse> call) {
+        calls.order(
+                call, () -> Requests.command(request.getCommand(), GroupMessages.purge(request)), GroupMessages::step);
+    }
 
-@Override public void moveGroup(MoveGroupRequest request, StreamObserver<GroupStepResponse> call) { calls.order(call, () -> Requests.command(request.getCommand(), GroupMessages.move(request)), GroupMessages::step); }
+    @Override
+    public void moveGroup(MoveGroupRequest request, StreamObserver<GroupStepResponse> call) {
+        calls.order(
+                call, () -> Requests.command(request.getCommand(), GroupMessages.move(request)), GroupMessages::step);
+    }
 
-@Override public void openBatchInGroup(OpenBatchInGroupRequest request, StreamObserver<ChangedResponse> call) { calls.order(call, () -> Requests.command(request.getCommand(), GroupMessages.openBatch(request)), ItemResponses::changed); }
+    @Override
+    public void openBatchInGroup(OpenBatchInGroupRequest request, StreamObserver<ChangedResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), GroupMessages.openBatch(request)),
+                ItemResponses::changed);
+    }
 
-@Override public void listGroupItems(ListGroupItemsRequest request, StreamObserver<ListItemsResponse> call) { calls.read(call, Machine.QUEUE, false, () -> QueueOps.encode(GroupMessages.items(request)), ItemResponses::page); }
+    @Override
+    public void listGroupItems(ListGroupItemsRequest request, StreamObserver<ListItemsResponse> call) {
+        calls.read(
+                call, Machine.QUEUE, false, () -> QueueOps.encode(GroupMessages.items(request)), ItemResponses::page);
+    }
 }

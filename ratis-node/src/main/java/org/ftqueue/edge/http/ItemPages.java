@@ -44,9 +44,12 @@ final class ItemPages {
             get("/queue", ItemPages::queue),
             get("/queues", ItemPages::queues),
             get("/items", call -> items(call, Optional.empty())),
-// A path of its own, since an older node behind the same proxy would ignore the parameter.
-get("/group-items", call -> items(call, Optional.of(GroupPages.group(call)))),
-post("/pause-group", GroupPages::pause), post("/resume-group", GroupPages::resume), post("/purge-group", GroupPages::purge), post("/move-group", GroupPages::move),
+            // A path of its own, since an older node behind the same proxy would ignore the parameter.
+            get("/group-items", call -> items(call, Optional.of(GroupPages.group(call)))),
+            post("/pause-group", GroupPages::pause),
+            post("/resume-group", GroupPages::resume),
+            post("/purge-group", GroupPages::purge),
+            post("/move-group", GroupPages::move),
             get("/schedules", ItemPages::schedules),
             get("/item-status", ItemPages::status),
             get("/batches", BatchPages::list),

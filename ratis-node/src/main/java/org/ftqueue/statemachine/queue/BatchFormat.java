@@ -66,11 +66,18 @@ final class BatchFormat {
     }
 
     private static Batch batch(WireReader in, Identity creator) {
-long id = in.count64("id"); BatchDefinition definition = BatchCodec.definition(in); int itemCrc = in.i32("checksum"); long parentId = in.count64("parent");
-boolean closed = in.flag("closed"); long pending = in.count64("pending"); long done = in.count64("done"); long failed = in.count64("failed"); long endNanos = in.i64("end");
-Batch.Ending ending = in.flag("ended") ? ending(in) : null;
-Batch.Plan plan = new Batch.Plan(id, BatchCodec.withGroup(definition, in), itemCrc, parentId);
-return new Batch(plan, creator, closed, pending, done, failed, endNanos, ending);
+        long id = in.count64("id");
+        BatchDefinition definition = BatchCodec.definition(in);
+        int itemCrc = in.i32("checksum");
+        long parentId = in.count64("parent");
+        boolean closed = in.flag("closed");
+        long pending = in.count64("pending");
+        long done = in.count64("done");
+        long failed = in.count64("failed");
+        long endNanos = in.i64("end");
+        Batch.Ending ending = in.flag("ended") ? ending(in) : null;
+        Batch.Plan plan = new Batch.Plan(id, BatchCodec.withGroup(definition, in), itemCrc, parentId);
+        return new Batch(plan, creator, closed, pending, done, failed, endNanos, ending);
     }
 
     private static Batch.Ending ending(WireReader in) {

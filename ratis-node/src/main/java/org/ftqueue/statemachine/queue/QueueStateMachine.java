@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.statemachine.queue.command.GroupCommands;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Collection;
@@ -45,6 +44,7 @@ import org.ftqueue.statemachine.queue.command.Deliveries;
 import org.ftqueue.statemachine.queue.command.Expiries;
 import org.ftqueue.statemachine.queue.command.Failures;
 import org.ftqueue.statemachine.queue.command.FollowUps;
+import org.ftqueue.statemachine.queue.command.GroupCommands;
 import org.ftqueue.statemachine.queue.command.Handler;
 import org.ftqueue.statemachine.queue.command.Handlers;
 import org.ftqueue.statemachine.queue.command.ItemCommands;
@@ -168,7 +168,8 @@ public final class QueueStateMachine implements StateMachine {
                 deletes.handlers(),
                 deliveries.handlers(),
                 new Pops(queues, pushes, cursor).handlers(),
-                new ItemCommands(queues, pushes).handlers(), new GroupCommands(queues, pushes).handlers(),
+                new ItemCommands(queues, pushes).handlers(),
+                new GroupCommands(queues, pushes).handlers(),
                 new LostChunks(queues).handlers(),
                 new Transactions(queues, cursor, handlers, batches).handlers(),
                 batches.handlers(),

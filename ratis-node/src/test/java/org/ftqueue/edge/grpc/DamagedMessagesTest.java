@@ -54,7 +54,8 @@ class DamagedMessagesTest {
                         ChatRequests.class,
                         WorkRequests.class,
                         ItemRequests.class,
-                        JobRequests.class, GroupMessages.class,
+                        JobRequests.class,
+                        GroupMessages.class,
                         WorkService.class,
                         ScheduleMessages.class)
                 .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))

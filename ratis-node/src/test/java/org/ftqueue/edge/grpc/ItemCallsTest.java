@@ -103,26 +103,31 @@ class ItemCallsTest {
         assertThat(answer("UnsetGroup" + JOBS + "group: 'bob'")).isEmpty();
     }
 
-    @Test void oneGroupIsPausedListedMovedAndPurged() {
-answer("Purge" + JOBS);
-answer("Create label: 'parked'");
-answer("ConfigureFairness" + JOBS + "fair: true");
-answer("PushItems" + JOBS + "items: 'first' items: 'second' items: 'third' group: 't1'");
-answer("PushItems" + JOBS + "items: 'other' group: 't12'");
+    @Test
+    void oneGroupIsPausedListedMovedAndPurged() {
+        answer("Purge" + JOBS);
+        answer("Create label: 'parked'");
+        answer("ConfigureFairness" + JOBS + "fair: true");
+        answer("PushItems" + JOBS + "items: 'first' items: 'second' items: 'third' group: 't1'");
+        answer("PushItems" + JOBS + "items: 'other' group: 't12'");
 
-assertThat(answer("PauseGroup" + JOBS + "group: 't1'")).isEqualTo("changed: true");
-assertThat(answer("ListGroups" + JOBS + "group: 't1'")).contains("paused: true");
-assertThat(answer("Take queues { id: 1 } count: 9")).contains("other").doesNotContain("first");
-assertThat(answer("ListGroupItems list { queue { id: 1 } } group: 't1'")).contains("first", "third").doesNotContain("other");
-assertThat(answer("MoveGroup source { id: 1 } target { label: 'parked' } group: 't1' count: 1")).isEqualTo("count: 1 end: 5 more: true");
-assertThat(answer("PurgeGroup" + JOBS + "group: 't1'")).isEqualTo("count: 2 end: 5");
-assertThat(answer("ResumeGroup" + JOBS + "group: 't1'")).isEqualTo("changed: true");
-answer("OpenBatchInGroup batch { name: 'b' queue: 'jobs' item: 'report' } group: 't1'");
-answer("CloseBatch name: 'b'");
-assertThat(answer("ListGroupItems list { queue { id: 1 } } group: 't1'")).contains("report");
-}
+        assertThat(answer("PauseGroup" + JOBS + "group: 't1'")).isEqualTo("changed: true");
+        assertThat(answer("ListGroups" + JOBS + "group: 't1'")).contains("paused: true");
+        assertThat(answer("Take queues { id: 1 } count: 9")).contains("other").doesNotContain("first");
+        assertThat(answer("ListGroupItems list { queue { id: 1 } } group: 't1'"))
+                .contains("first", "third")
+                .doesNotContain("other");
+        assertThat(answer("MoveGroup source { id: 1 } target { label: 'parked' } group: 't1' count: 1"))
+                .isEqualTo("count: 1 end: 5 more: true");
+        assertThat(answer("PurgeGroup" + JOBS + "group: 't1'")).isEqualTo("count: 2 end: 5");
+        assertThat(answer("ResumeGroup" + JOBS + "group: 't1'")).isEqualTo("changed: true");
+        answer("OpenBatchInGroup batch { name: 'b' queue: 'jobs' item: 'report' } group: 't1'");
+        answer("CloseBatch name: 'b'");
+        assertThat(answer("ListGroupItems list { queue { id: 1 } } group: 't1'"))
+                .contains("report");
+    }
 
-@Test
+    @Test
     void aResultIsKeptAndOutcomesAreCounted() {
         node.withSchedule();
         answer("PushItems" + JOBS + "items: 'b' items: 'c'");

@@ -1,7 +1,5 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.api.GroupCommand.MoveGroup;
-import org.ftqueue.api.GroupCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.statemachine.queue.QueueModelTest.write;
 
@@ -20,6 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
+import org.ftqueue.api.GroupCommand;
+import org.ftqueue.api.GroupCommand.MoveGroup;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
@@ -368,8 +368,11 @@ final class AccessRun {
             return batches.has(caller, Right.MANAGE, remove.name());
         } else if (command instanceof QueueCommand.SetGroup set) {
             return has(caller, Right.MANAGE, set.queue());
-        } else if (command instanceof MoveGroup move) { return has(caller, Right.TAKE, move.queue()) && has(caller, Right.PUSH, move.to());
-} else if (command instanceof GroupCommand onGroup) { return has(caller, Right.MANAGE, onGroup.queue()); } else if (command instanceof QueueCommand.UnsetGroup unset) {
+        } else if (command instanceof MoveGroup move) {
+            return has(caller, Right.TAKE, move.queue()) && has(caller, Right.PUSH, move.to());
+        } else if (command instanceof GroupCommand onGroup) {
+            return has(caller, Right.MANAGE, onGroup.queue());
+        } else if (command instanceof QueueCommand.UnsetGroup unset) {
             return has(caller, Right.MANAGE, unset.queue());
         } else if (command instanceof QueueCommand.ForgetKey forget) {
             return has(caller, Right.PUSH, forget.queue());

@@ -1,7 +1,5 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.api.GroupCommand.MoveGroup;
-import org.ftqueue.wire.queue.GroupCodec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -17,6 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ftqueue.api.GroupCommand.MoveGroup;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
@@ -42,6 +41,7 @@ import org.ftqueue.statemachine.queue.QueueModel.Expected;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.wire.ItemReplies;
+import org.ftqueue.wire.queue.GroupCodec;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -156,8 +156,10 @@ public final class FollowingModel {
                             false),
                     pop.intOnly()));
         } else if (step instanceof MoveGroup move) {
-int moved = (int) GroupCodec.decodeStep(reply).count();
-return Optional.of(new MoveGroup(move.queue(), move.group(), move.to(), Math.max(1, Math.min(moved, move.count())), move.end())); } else if (step instanceof Move move) {
+            int moved = (int) GroupCodec.decodeStep(reply).count();
+            return Optional.of(new MoveGroup(
+                    move.queue(), move.group(), move.to(), Math.max(1, Math.min(moved, move.count())), move.end()));
+        } else if (step instanceof Move move) {
             ModelQueue from = existing(move.from());
             int moved = (int) QueueReplies.decodeNumber(reply);
             return moved == 0 && mayWithhold(from)

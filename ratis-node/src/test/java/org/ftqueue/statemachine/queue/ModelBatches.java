@@ -153,7 +153,10 @@ final class ModelBatches {
             batch.pendingAtEnd = pending(batch);
         }
         BatchInfo info = info(batch);
-        PushOptions options = batch.definition.group().map(PushOptions.NONE::inGroup).orElse(PushOptions.NONE)
+        PushOptions options = batch.definition
+                .group()
+                .map(PushOptions.NONE::inGroup)
+                .orElse(PushOptions.NONE)
                 .withAttribute("batch", info.name().toString())
                 .withAttribute("done", "" + info.done())
                 .withAttribute("failed", "" + info.failed());

@@ -144,7 +144,8 @@ final class ModelRecords {
     private static boolean passes(ItemFilter filter, ModelItem item, ItemState shownAs) {
         return filter.state().orElse(shownAs) == shownAs
                 && (!filter.failed() || item.failure.isPresent())
-                && (filter.group().isEmpty() || filter.group().equals(item.group)) && filter.id().orElse(item.id).equals(item.id)
+                && (filter.group().isEmpty() || filter.group().equals(item.group))
+                && filter.id().orElse(item.id).equals(item.id)
                 && (filter.match().isEmpty() || texts(item).stream().anyMatch(text -> text.contains(filter.match())));
     }
 

@@ -65,7 +65,8 @@ record ModelSettings(ModelState state) {
         }
         queue.settings = queue.settings.withFairness(wanted);
         if (!fair) {
-            queue.turns.overrides.clear(); queue.turns.paused.clear();
+            queue.turns.overrides.clear();
+            queue.turns.paused.clear();
             queue.turns.forgetPaces();
         }
         queue.turns.limitsChanged(state.nowNanos);

@@ -1,7 +1,5 @@
 package org.ftqueue.statemachine.queue;
 
-import java.util.stream.Stream;
-import java.util.HashSet;
 import static org.ftqueue.statemachine.queue.ModelQueue.BUCKET_NANOS;
 
 import java.util.ArrayDeque;
@@ -9,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ftqueue.api.GroupInfo;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.ItemState;
@@ -26,7 +26,8 @@ import org.ftqueue.api.SqsCommands;
 
 /** The groups of a fair {@link ModelQueue}. Leases and items are counted anew for each decision; an empty name is that of no group. */
 final class ModelTurns {
-    final Map<Label, GroupOverrides> overrides = new HashMap<>(); final Set<Label> paused = new HashSet<>();
+    final Map<Label, GroupOverrides> overrides = new HashMap<>();
+    final Set<Label> paused = new HashSet<>();
     private final ModelQueue queue;
 
     /** The groups that have ready items, the one with the longest wait first. */
@@ -40,7 +41,8 @@ final class ModelTurns {
     }
 
     void copyFrom(ModelTurns other) {
-        overrides.putAll(other.overrides); paused.addAll(other.paused);
+        overrides.putAll(other.overrides);
+        paused.addAll(other.paused);
         waiting.addAll(other.waiting);
         fullAtNanos.putAll(other.fullAtNanos);
     }
@@ -132,7 +134,8 @@ final class ModelTurns {
         while (items.size() < most) {
             // Of equal groups, min returns the first.
             Optional<Optional<Label>> first = trial.waiting.stream()
-                    .filter(group -> !ready.get(group).isEmpty() && group.filter(paused::contains).isEmpty())
+                    .filter(group -> !ready.get(group).isEmpty()
+                            && group.filter(paused::contains).isEmpty())
                     .filter(group -> !isFull(group, leased.get(group)) && !trial.isInDebt(group, nowNanos))
                     .min(Comparator.<Optional<Label>>comparingInt(
                                     group -> own(group).priority().orElse(3))
@@ -175,7 +178,8 @@ final class ModelTurns {
     GroupInfo.Page list(Query.ListGroups list, long nowNanos) {
         Map<Optional<Label>, GroupInfo> all = new LinkedHashMap<>();
         queue.items.forEach(item -> all.computeIfAbsent(item.group, group -> info(group, nowNanos)));
-        Stream.concat(overrides.keySet().stream(), paused.stream()).forEach(name -> all.computeIfAbsent(Optional.of(name), group -> info(group, nowNanos)));
+        Stream.concat(overrides.keySet().stream(), paused.stream())
+                .forEach(name -> all.computeIfAbsent(Optional.of(name), group -> info(group, nowNanos)));
         List<GroupInfo> sorted = all.values().stream()
                 .filter(info -> list.only().isEmpty() || info.group().equals(list.only()))
                 .sorted(Comparator.<GroupInfo>comparingLong(info -> -info.items())
@@ -198,6 +202,7 @@ final class ModelTurns {
                 maxLeased(group),
                 rate(group),
                 own(group),
-                limit.filter(reached -> ready > 0), group.filter(paused::contains).isPresent());
+                limit.filter(reached -> ready > 0),
+                group.filter(paused::contains).isPresent());
     }
 }

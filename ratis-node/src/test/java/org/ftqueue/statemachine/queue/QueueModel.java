@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.api.GroupCommand;
 import static org.ftqueue.statemachine.queue.ModelItem.NEVER;
 
 import java.time.Instant;
@@ -14,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.ftqueue.api.GivenBack;
+import org.ftqueue.api.GroupCommand;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
@@ -202,7 +202,9 @@ public final class QueueModel {
             return settings.set(set);
         } else if (command instanceof QueueCommand.UnsetGroup unset) {
             return settings.unset(unset);
-        } else if (command instanceof GroupCommand onGroup) { return on(onGroup.queue(), queue -> new ModelGroup(this, queue).apply(onGroup)); } else if (command instanceof ForgetKey forget) {
+        } else if (command instanceof GroupCommand onGroup) {
+            return on(onGroup.queue(), queue -> new ModelGroup(this, queue).apply(onGroup));
+        } else if (command instanceof ForgetKey forget) {
             return on(forget.queue(), queue -> forget(queue, forget.key()));
         } else if (command instanceof DeleteItems delete) {
             return on(delete.queue(), queue -> delete(queue, delete.ids()));

@@ -173,12 +173,20 @@ public final class RandomCommands {
         }
         if (level.isAtLeast(Level.FIFTH) && grouped > 0 && (fairness.goesOn() || random.nextInt(20) == 0)) {
             return fairness.command();
-        } if (level.isAtLeast(Level.SIXTH) && grouped > 0 && random.nextInt(25) == 0) { return fairness.onOneGroup(); }
+        }
+        if (level.isAtLeast(Level.SIXTH) && grouped > 0 && random.nextInt(25) == 0) {
+            return fairness.onOneGroup();
+        }
         if (level.isAtLeast(Level.FOURTH) && random.nextInt(3) == 0) {
             QueueCommand command = jobs.command();
-// Not random, so that opening a batch again gives an equal one.
-return level.isAtLeast(Level.SIXTH) && grouped > 0 && command instanceof QueueCommand.OpenBatch open && open.batch().item().length % 2 == 0
-? new QueueCommand.OpenBatch(open.batch().inGroup(open.batch().name())) : command;
+            // Not random, so that opening a batch again gives an equal one.
+            return level.isAtLeast(Level.SIXTH)
+                            && grouped > 0
+                            && command instanceof QueueCommand.OpenBatch open
+                            && open.batch().item().length % 2 == 0
+                    ? new QueueCommand.OpenBatch(
+                            open.batch().inGroup(open.batch().name()))
+                    : command;
         }
         boolean records = level.isAtLeast(Level.THIRD);
         int dice = random.nextInt(records ? 120 : 100);
@@ -361,7 +369,8 @@ return level.isAtLeast(Level.SIXTH) && grouped > 0 && command instanceof QueueCo
                 sometimes(oneOf(List.of(ItemState.READY, ItemState.LEASED, ItemState.DELAYED, ItemState.DEAD))),
                 random.nextInt(3) == 0 ? word() : "",
                 byId ? Optional.of(one.id()) : Optional.empty());
-        filter = level.isAtLeast(Level.SIXTH) && random.nextInt(3) == 0 ? filter.inGroup(group()) : filter; return new Query.Items(
+        filter = level.isAtLeast(Level.SIXTH) && random.nextInt(3) == 0 ? filter.inGroup(group()) : filter;
+        return new Query.Items(
                 byId ? one.queue() : queue(),
                 level.isAtLeast(Level.FOURTH) ? jobs.varied(filter) : filter,
                 Optional.empty(),

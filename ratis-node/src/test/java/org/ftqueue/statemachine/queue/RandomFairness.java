@@ -1,18 +1,18 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.api.Label;
-import org.ftqueue.api.GroupCommand.PurgeGroup;
-import org.ftqueue.api.GroupStep;
-import org.ftqueue.api.GroupCommand.ResumeGroup;
-import org.ftqueue.api.GroupCommand.MoveGroup;
-import org.ftqueue.api.GroupCommand.PauseGroup;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
 import org.ftqueue.api.Fairness;
+import org.ftqueue.api.GroupCommand.MoveGroup;
+import org.ftqueue.api.GroupCommand.PauseGroup;
+import org.ftqueue.api.GroupCommand.PurgeGroup;
+import org.ftqueue.api.GroupCommand.ResumeGroup;
 import org.ftqueue.api.GroupOverrides;
+import org.ftqueue.api.GroupStep;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Configure;
 import org.ftqueue.api.QueueCommand.Query;
@@ -68,18 +68,24 @@ final class RandomFairness {
     }
 
     /** Returns a command of level 6. Most pauses end soon, or few items would be delivered. */
-QueueCommand onOneGroup() {
-QueueRef queue = queue();
-Label group = commands.group();
-return switch (random.nextInt(8)) {
-case 0 -> new PauseGroup(queue, group);
-case 1 -> new PurgeGroup(queue, group, GroupStep.FIRST);
-case 2, 3 -> new MoveGroup(queue, group, commands.queue(), 1 + random.nextInt(4), random.nextBoolean() ? GroupStep.FIRST : random.nextInt(40));
-default -> new ResumeGroup(queue, group);
-};
-}
+    QueueCommand onOneGroup() {
+        QueueRef queue = queue();
+        Label group = commands.group();
+        return switch (random.nextInt(8)) {
+            case 0 -> new PauseGroup(queue, group);
+            case 1 -> new PurgeGroup(queue, group, GroupStep.FIRST);
+            case 2, 3 ->
+                new MoveGroup(
+                        queue,
+                        group,
+                        commands.queue(),
+                        1 + random.nextInt(4),
+                        random.nextBoolean() ? GroupStep.FIRST : random.nextInt(40));
+            default -> new ResumeGroup(queue, group);
+        };
+    }
 
-Query query() {
+    Query query() {
         return new Query.ListGroups(
                 queue(),
                 1 + random.nextInt(5),

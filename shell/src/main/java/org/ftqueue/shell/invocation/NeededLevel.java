@@ -1,9 +1,9 @@
 package org.ftqueue.shell.invocation;
 
-import org.ftqueue.api.ItemFilter;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
@@ -28,9 +28,10 @@ public final class NeededLevel {
     private static final Query FIFTH_PROBE = new Query.ListGroups(QueueRef.of(1), 1, Optional.of(Label.of("probe")));
 
     /** Has a field of level 6, which only a lower level calls malformed. No queue has its id. */
-private static final Query SIXTH_PROBE = new Query.Items(QueueRef.of(Integer.MAX_VALUE), ItemFilter.ALL.inGroup(Label.of("probe")), Optional.empty(), 1, 0);
+    private static final Query SIXTH_PROBE = new Query.Items(
+            QueueRef.of(Integer.MAX_VALUE), ItemFilter.ALL.inGroup(Label.of("probe")), Optional.empty(), 1, 0);
 
-private final Consumer<Query> read;
+    private final Consumer<Query> read;
 
     /** @param read makes a strict read, and throws its {@link Failure} as it is */
     NeededLevel(Consumer<Query> read) {
@@ -82,7 +83,8 @@ private final Consumer<Query> read;
             // The probe of level 5 is also malformed for a queue that is not fair.
             return Optional.of(failure)
                     .filter(
-                            level.equals(Level.FIFTH) ? refusal -> refusal.detail(UnknownOperation.class)
+                            level.equals(Level.FIFTH)
+                                    ? refusal -> refusal.detail(UnknownOperation.class)
                                             .isPresent()
                                     : Fallback::isTooNew);
         }

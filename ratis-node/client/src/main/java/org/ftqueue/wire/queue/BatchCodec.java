@@ -39,16 +39,16 @@ public final class BatchCodec {
     }
 
     /** Writes the group of the follow-up, if it has one. It must be the last field, since nothing marks its absence. */
-public static WireWriter group(WireWriter out, BatchDefinition batch) {
-return batch.group().map(group -> out.bytes8(group.utf8())).orElse(out);
-}
+    public static WireWriter group(WireWriter out, BatchDefinition batch) {
+        return batch.group().map(group -> out.bytes8(group.utf8())).orElse(out);
+    }
 
-/** Returns the definition with the group that {@link #group} wrote. */
-public static BatchDefinition withGroup(BatchDefinition batch, WireReader in) {
-return in.remaining() == 0 ? batch : batch.inGroup(QueueFields.label(in));
-}
+    /** Returns the definition with the group that {@link #group} wrote. */
+    public static BatchDefinition withGroup(BatchDefinition batch, WireReader in) {
+        return in.remaining() == 0 ? batch : batch.inGroup(QueueFields.label(in));
+    }
 
-/** Returns the reply of {@link JobOps#SHOW_BATCH}. */
+    /** Returns the reply of {@link JobOps#SHOW_BATCH}. */
     public static byte[] info(BatchInfo info) {
         return write(new WireWriter(128), info).toByteArray();
     }

@@ -1,11 +1,11 @@
 package org.ftqueue.wire.queue;
 
-import org.ftqueue.api.GroupStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.GroupInfo;
 import org.ftqueue.api.GroupOverrides;
+import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
@@ -31,37 +31,45 @@ public final class GroupCodec {
             OptionRow.of(3, Level.FIFTH, "priority", "priority", Kind.COUNT).atMost(Integer.MAX_VALUE);
 
     /** Follows the overrides in a list and in a snapshot. Clients that do not know it skip it. */
-private static final OptionRow PAUSED = OptionRow.of(4, Level.SIXTH, "paused", "paused", Kind.SWITCH);
+    private static final OptionRow PAUSED = OptionRow.of(4, Level.SIXTH, "paused", "paused", Kind.SWITCH);
 
-/** In the order of their codes, from 1 on. */
+    /** In the order of their codes, from 1 on. */
     private static final List<GroupInfo.Limit> LIMITS = List.of(GroupInfo.Limit.MAX_LEASED, GroupInfo.Limit.RATE);
 
     /** All that an operator has set for one group. */
-public record Settings(GroupOverrides overrides, boolean paused) {}
+    public record Settings(GroupOverrides overrides, boolean paused) {}
 
-private GroupCodec() {}
+    private GroupCodec() {}
 
     /** Writes overrides as tagged fields, and returns {@code out}. */
-    public static WireWriter overrides(WireWriter out, GroupOverrides overrides) { return settings(out, new Settings(overrides, false)); }
+    public static WireWriter overrides(WireWriter out, GroupOverrides overrides) {
+        return settings(out, new Settings(overrides, false));
+    }
 
-/** Writes overrides and a pause as tagged fields, and returns {@code out}. */
-public static WireWriter settings(WireWriter out, Settings settings) {
-GroupOverrides overrides = settings.overrides();
+    /** Writes overrides and a pause as tagged fields, and returns {@code out}. */
+    public static WireWriter settings(WireWriter out, Settings settings) {
+        GroupOverrides overrides = settings.overrides();
         overrides.maxLeased().ifPresent(most -> Tags.put(out, MAX_LEASED.tag(), most));
         overrides.rate().ifPresent(rate -> Tags.put(out, RATE.tag(), RATE.kind(), rate));
         overrides.priority().ifPresent(priority -> Tags.put(out, PRIORITY.tag(), priority));
-        if (settings.paused()) { Tags.put(out, PAUSED.tag(), PAUSED.kind(), true); }
-return Tags.end(out);
+        if (settings.paused()) {
+            Tags.put(out, PAUSED.tag(), PAUSED.kind(), true);
+        }
+        return Tags.end(out);
     }
 
-/** Reads the settings of a group in a snapshot. */
-public static Settings settings(WireReader in) { return settings(Tags.ofCommand(in, PAUSED.tag())); }
+    /** Reads the settings of a group in a snapshot. */
+    public static Settings settings(WireReader in) {
+        return settings(Tags.ofCommand(in, PAUSED.tag()));
+    }
 
-private static Settings settings(Tags tags) {
-Optional<Boolean> paused = tags.value(PAUSED, Boolean.class);
-if (!paused.orElse(true)) { throw new WireException("paused is 0; leave it out"); }
-return new Settings(overrides(tags), paused.isPresent());
-}
+    private static Settings settings(Tags tags) {
+        Optional<Boolean> paused = tags.value(PAUSED, Boolean.class);
+        if (!paused.orElse(true)) {
+            throw new WireException("paused is 0; leave it out");
+        }
+        return new Settings(overrides(tags), paused.isPresent());
+    }
 
     /** Reads the overrides of a command. */
     public static GroupOverrides overrides(WireReader in) {
@@ -114,7 +122,8 @@ return new Settings(overrides(tags), paused.isPresent());
         if (heldBy > LIMITS.size()) {
             throw new WireException("held by is " + heldBy + ", 0 to " + LIMITS.size() + " is allowed");
         }
-        Settings settings = settings(Tags.ofReply(in, PAUSED.tag())); return new GroupInfo(
+        Settings settings = settings(Tags.ofReply(in, PAUSED.tag()));
+        return new GroupInfo(
                 name,
                 ready,
                 leased,
@@ -122,14 +131,22 @@ return new Settings(overrides(tags), paused.isPresent());
                 maxLeased,
                 rate,
                 settings.overrides(),
-                heldBy == 0 ? Optional.empty() : Optional.of(LIMITS.get(heldBy - 1)), settings.paused());
+                heldBy == 0 ? Optional.empty() : Optional.of(LIMITS.get(heldBy - 1)),
+                settings.paused());
     }
 
-/** Returns the reply of {@link GroupOps#PURGE_GROUP} and {@link GroupOps#MOVE_GROUP}. */
-public static byte[] step(GroupStep step) { return new WireWriter(24).u64(step.count()).u64(step.end()).flag(step.more()).toByteArray(); }
+    /** Returns the reply of {@link GroupOps#PURGE_GROUP} and {@link GroupOps#MOVE_GROUP}. */
+    public static byte[] step(GroupStep step) {
+        return new WireWriter(24)
+                .u64(step.count())
+                .u64(step.end())
+                .flag(step.more())
+                .toByteArray();
+    }
 
-/** Decodes what {@link #step} returned. */
-public static GroupStep decodeStep(byte[] reply) {
-return new WireReader(reply).whole("step", in -> new GroupStep(in.count64("count"), in.count64("end"), in.flag("more")));
-}
+    /** Decodes what {@link #step} returned. */
+    public static GroupStep decodeStep(byte[] reply) {
+        return new WireReader(reply)
+                .whole("step", in -> new GroupStep(in.count64("count"), in.count64("end"), in.flag("more")));
+    }
 }

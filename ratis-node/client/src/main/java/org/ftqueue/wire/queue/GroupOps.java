@@ -1,25 +1,25 @@
 package org.ftqueue.wire.queue;
 
-import org.ftqueue.api.GroupCommand.PurgeGroup;
-import org.ftqueue.wire.WireWriter;
-import org.ftqueue.api.GroupStep;
-import org.ftqueue.api.GroupCommand;
-import org.ftqueue.api.GroupCommand.ResumeGroup;
-import org.ftqueue.api.GroupCommand.MoveGroup;
-import org.ftqueue.api.GroupCommand.PauseGroup;
-import java.util.List;
-import static org.ftqueue.api.Level.SIXTH;
 import static org.ftqueue.api.Level.FIFTH;
+import static org.ftqueue.api.Level.SIXTH;
 import static org.ftqueue.wire.QueueFields.label;
 import static org.ftqueue.wire.QueueFields.optionalLabel;
 import static org.ftqueue.wire.QueueFields.ref;
 
+import java.util.List;
+import org.ftqueue.api.GroupCommand;
+import org.ftqueue.api.GroupCommand.MoveGroup;
+import org.ftqueue.api.GroupCommand.PauseGroup;
+import org.ftqueue.api.GroupCommand.PurgeGroup;
+import org.ftqueue.api.GroupCommand.ResumeGroup;
 import org.ftqueue.api.GroupInfo;
+import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueCommand.SetGroup;
 import org.ftqueue.api.QueueCommand.UnsetGroup;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.wire.WireWriter;
 
 /** The operations on the groups of a fair queue. Thread-safe. */
 public final class GroupOps {
@@ -47,24 +47,43 @@ public final class GroupOps {
             Growth.always(Growth.Kind.CLEARS, 0),
             (unset, payload) -> text(unset.queue(), unset.group(), payload));
 
-    public static final Op<PauseGroup, Long> PAUSE_GROUP = ROWS.command(new Op.Id(0x1c, "pause-group", SIXTH), PauseGroup.class,
-GroupOps::write, in -> new PauseGroup(ref(in), label(in)), Rows.NUMBER,
-pause -> Growth.adds(pause.queue(), OVERRIDE_BYTES, 0, 0, OVERRIDE_BYTES), GroupOps::text);
+    public static final Op<PauseGroup, Long> PAUSE_GROUP = ROWS.command(
+            new Op.Id(0x1c, "pause-group", SIXTH),
+            PauseGroup.class,
+            GroupOps::write,
+            in -> new PauseGroup(ref(in), label(in)),
+            Rows.NUMBER,
+            pause -> Growth.adds(pause.queue(), OVERRIDE_BYTES, 0, 0, OVERRIDE_BYTES),
+            GroupOps::text);
 
-public static final Op<ResumeGroup, Long> RESUME_GROUP = ROWS.command(new Op.Id(0x1d, "resume-group", SIXTH), ResumeGroup.class,
-GroupOps::write, in -> new ResumeGroup(ref(in), label(in)), Rows.NUMBER, Growth.always(Growth.Kind.CLEARS, 0), GroupOps::text);
+    public static final Op<ResumeGroup, Long> RESUME_GROUP = ROWS.command(
+            new Op.Id(0x1d, "resume-group", SIXTH),
+            ResumeGroup.class,
+            GroupOps::write,
+            in -> new ResumeGroup(ref(in), label(in)),
+            Rows.NUMBER,
+            Growth.always(Growth.Kind.CLEARS, 0),
+            GroupOps::text);
 
-public static final Op<PurgeGroup, GroupStep> PURGE_GROUP = ROWS.command(new Op.Id(0x1e, "purge-group", SIXTH), PurgeGroup.class,
-(out, purge) -> write(out, purge).u64(purge.end()), in -> new PurgeGroup(ref(in), label(in), in.i64("end")),
-GroupCodec::decodeStep, Growth.always(Growth.Kind.CLEARS, 0), GroupOps::text);
+    public static final Op<PurgeGroup, GroupStep> PURGE_GROUP = ROWS.command(
+            new Op.Id(0x1e, "purge-group", SIXTH),
+            PurgeGroup.class,
+            (out, purge) -> write(out, purge).u64(purge.end()),
+            in -> new PurgeGroup(ref(in), label(in), in.i64("end")),
+            GroupCodec::decodeStep,
+            Growth.always(Growth.Kind.CLEARS, 0),
+            GroupOps::text);
 
-public static final Op<MoveGroup, GroupStep> MOVE_GROUP = ROWS.command(new Op.Id(0x1f, "move-group", SIXTH), MoveGroup.class,
-(out, move) -> ref(write(out, move), move.to()).u16(move.count()).u64(move.end()),
-in -> new MoveGroup(ref(in), label(in), ref(in), in.u16("count"), in.i64("end")), GroupCodec::decodeStep,
-move -> Growth.moves(List.of(move.queue(), move.to()), Math.min(move.count(), GroupStep.MAX_ITEMS), 0),
-(move, payload) -> text(move, payload) + " to " + move.to() + ": " + move.count());
+    public static final Op<MoveGroup, GroupStep> MOVE_GROUP = ROWS.command(
+            new Op.Id(0x1f, "move-group", SIXTH),
+            MoveGroup.class,
+            (out, move) -> ref(write(out, move), move.to()).u16(move.count()).u64(move.end()),
+            in -> new MoveGroup(ref(in), label(in), ref(in), in.u16("count"), in.i64("end")),
+            GroupCodec::decodeStep,
+            move -> Growth.moves(List.of(move.queue(), move.to()), Math.min(move.count(), GroupStep.MAX_ITEMS), 0),
+            (move, payload) -> text(move, payload) + " to " + move.to() + ": " + move.count());
 
-public static final Op<Query.ListGroups, GroupInfo.Page> LIST_GROUPS = ROWS.query(
+    public static final Op<Query.ListGroups, GroupInfo.Page> LIST_GROUPS = ROWS.query(
             new Op.Id(0x52, "groups", FIFTH),
             Query.ListGroups.class,
             (out, list) -> optionalLabel(ref(out, list.queue()).u16(list.count()), list.only()),
@@ -73,11 +92,13 @@ public static final Op<Query.ListGroups, GroupInfo.Page> LIST_GROUPS = ROWS.quer
 
     private GroupOps() {}
 
-private static WireWriter write(WireWriter out, GroupCommand command) {
-return ref(out, command.queue()).bytes8(command.group().utf8());
-}
+    private static WireWriter write(WireWriter out, GroupCommand command) {
+        return ref(out, command.queue()).bytes8(command.group().utf8());
+    }
 
-private static String text(GroupCommand command, boolean payload) { return text(command.queue(), command.group(), payload); }
+    private static String text(GroupCommand command, boolean payload) {
+        return text(command.queue(), command.group(), payload);
+    }
 
     private static String text(QueueRef queue, Label group, boolean payload) {
         return queue + (payload ? ", group '" + group + "'" : "");

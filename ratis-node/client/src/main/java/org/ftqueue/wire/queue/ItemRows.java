@@ -1,6 +1,5 @@
 package org.ftqueue.wire.queue;
 
-import org.ftqueue.api.Label;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +10,7 @@ import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand.GiveBack;
@@ -29,7 +29,8 @@ final class ItemRows {
     // The tags of a listing.
     private static final int MATCH = 1;
     private static final int ID = 2;
-    private static final int FAILED = 3; private static final int GROUP = 4;
+    private static final int FAILED = 3;
+    private static final int GROUP = 4;
 
     private ItemRows() {}
 
@@ -113,7 +114,8 @@ final class ItemRows {
         if (filter.failed()) {
             Tags.put(out, FAILED, OptionRow.Kind.SWITCH, true);
         }
-        filter.group().ifPresent(group -> Tags.put(out, GROUP, OptionRow.Kind.KEY, group)); Tags.end(out);
+        filter.group().ifPresent(group -> Tags.put(out, GROUP, OptionRow.Kind.KEY, group));
+        Tags.end(out);
     }
 
     static Query.Items readItems(WireReader in, Level level) {
@@ -123,7 +125,8 @@ final class ItemRows {
         Optional<ItemPage.Cursor> from = ItemCodec.cursor(in);
         Optional<ItemState> state =
                 ItemCodec.optionalState(in, level.isAtLeast(Level.FOURTH) ? ItemState.DONE : ItemState.DEAD);
-        Tags tags = Tags.ofCommand(in, level.isAtLeast(Level.SIXTH) ? GROUP : level.isAtLeast(Level.FOURTH) ? FAILED : ID);
+        Tags tags =
+                Tags.ofCommand(in, level.isAtLeast(Level.SIXTH) ? GROUP : level.isAtLeast(Level.FOURTH) ? FAILED : ID);
         Optional<Boolean> failed = tags.get(FAILED, "failed", field -> field.flag("failed"));
         if (!failed.orElse(true)) {
             throw new WireException("failed is 0; leave it out");
@@ -132,7 +135,12 @@ final class ItemRows {
                 tags.get(MATCH, "match", text -> text.restAsText("match")).orElse("");
         return new Query.Items(
                 queue,
-                new ItemFilter(state, match, tags.get(ID, "id", ItemCodec::id), failed.isPresent(), tags.get(GROUP, "group", key -> Label.ofUtf8(key.rest()))),
+                new ItemFilter(
+                        state,
+                        match,
+                        tags.get(ID, "id", ItemCodec::id),
+                        failed.isPresent(),
+                        tags.get(GROUP, "group", key -> Label.ofUtf8(key.rest()))),
                 from,
                 count,
                 bodyBytes);

@@ -1,7 +1,7 @@
 package org.ftqueue.wire.queue;
 
-import static org.ftqueue.api.Level.SIXTH;
 import static org.ftqueue.api.Level.FOURTH;
+import static org.ftqueue.api.Level.SIXTH;
 import static org.ftqueue.wire.QueueFields.label;
 import static org.ftqueue.wire.QueueFields.lease;
 import static org.ftqueue.wire.QueueFields.ref;
@@ -49,12 +49,20 @@ public final class JobOps {
             (open, payload) ->
                     open.batch() + (payload ? ": " + Item.text(open.batch().item()) : ""));
 
-    public static final Op<OpenBatch, Long> OPEN_BATCH_IN_GROUP = new Op<>(new Op.Id(0x27, "open-batch", " with a group", SIXTH), OpenBatch.class,
-(out, open) -> BatchCodec.group(BatchCodec.definition(out, open.batch()), open.batch()),
-in -> new OpenBatch(BatchCodec.definition(in).inGroup(label(in))), QueueReplies::decodeNumber, OPEN_BATCH::growth,
-(open, payload) -> open.batch() + (payload ? ", group '" + open.batch().group().orElseThrow() + "': " + Item.text(open.batch().item()) : ", with a group"));
+    public static final Op<OpenBatch, Long> OPEN_BATCH_IN_GROUP = new Op<>(
+            new Op.Id(0x27, "open-batch", " with a group", SIXTH),
+            OpenBatch.class,
+            (out, open) -> BatchCodec.group(BatchCodec.definition(out, open.batch()), open.batch()),
+            in -> new OpenBatch(BatchCodec.definition(in).inGroup(label(in))),
+            QueueReplies::decodeNumber,
+            OPEN_BATCH::growth,
+            (open, payload) -> open.batch()
+                    + (payload
+                            ? ", group '" + open.batch().group().orElseThrow() + "': "
+                                    + Item.text(open.batch().item())
+                            : ", with a group"));
 
-public static final Op<CloseBatch, Long> CLOSE_BATCH = new Op<>(
+    public static final Op<CloseBatch, Long> CLOSE_BATCH = new Op<>(
             new Op.Id(0x23, "close-batch", FOURTH),
             CloseBatch.class,
             (out, close) -> out.bytes8(close.name().utf8()),
@@ -99,8 +107,16 @@ public static final Op<CloseBatch, Long> CLOSE_BATCH = new Op<>(
             list -> Growth.NONE,
             (list, payload) -> "");
 
-    static final List<Op<?, ?>> ALL =
-            List.of(ACK_WITH, ACK_UNKEPT, OPEN_BATCH, OPEN_BATCH_IN_GROUP, CLOSE_BATCH, REMOVE_BATCH, STATUS, SHOW_BATCH, LIST_BATCHES);
+    static final List<Op<?, ?>> ALL = List.of(
+            ACK_WITH,
+            ACK_UNKEPT,
+            OPEN_BATCH,
+            OPEN_BATCH_IN_GROUP,
+            CLOSE_BATCH,
+            REMOVE_BATCH,
+            STATUS,
+            SHOW_BATCH,
+            LIST_BATCHES);
 
     private JobOps() {}
 }

@@ -166,7 +166,10 @@ public final class QueueOps {
         } else if (command instanceof SqsCommands.SqsSetQueue set
                 && !set.targetArn().isEmpty()) {
             return SqsOps.SET_QUEUE_WITH_ARN;
-        } else if (command instanceof QueueCommand.OpenBatch open && open.batch().group().isPresent()) { return JobOps.OPEN_BATCH_IN_GROUP; }
+        } else if (command instanceof QueueCommand.OpenBatch open
+                && open.batch().group().isPresent()) {
+            return JobOps.OPEN_BATCH_IN_GROUP;
+        }
         return ofType(command);
     }
 

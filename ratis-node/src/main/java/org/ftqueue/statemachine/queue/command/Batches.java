@@ -48,7 +48,11 @@ public final class Batches {
                         JobOps.OPEN_BATCH,
                         (access, open) -> lacking(access, open.batch()),
                         (call, open) -> open(call, open.batch())),
-                new Handler<>(JobOps.OPEN_BATCH_IN_GROUP, (access, open) -> lacking(access, open.batch()), (call, open) -> open(call, open.batch())), new Handler<>(
+                new Handler<>(
+                        JobOps.OPEN_BATCH_IN_GROUP,
+                        (access, open) -> lacking(access, open.batch()),
+                        (call, open) -> open(call, open.batch())),
+                new Handler<>(
                         JobOps.CLOSE_BATCH,
                         (access, close) -> needs(access, Right.MANAGE, close.name()),
                         (call, close) -> close(call, close.name())),

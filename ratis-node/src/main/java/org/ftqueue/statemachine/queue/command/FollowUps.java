@@ -83,7 +83,11 @@ public final class FollowUps {
     }
 
     private static QueueCommand.Push pushOf(Batch batch) {
-        PushOptions options = batch.plan().definition().group().map(PushOptions.NONE::inGroup).orElse(PushOptions.NONE)
+        PushOptions options = batch.plan()
+                .definition()
+                .group()
+                .map(PushOptions.NONE::inGroup)
+                .orElse(PushOptions.NONE)
                 .withAttribute(BatchDefinition.NAME_ATTRIBUTE, batch.name().toString())
                 .withAttribute(BatchDefinition.DONE_ATTRIBUTE, Long.toString(batch.done()))
                 .withAttribute(BatchDefinition.FAILED_ATTRIBUTE, Long.toString(batch.failed()));

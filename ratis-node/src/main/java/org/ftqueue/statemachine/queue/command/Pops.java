@@ -125,10 +125,10 @@ public final class Pops {
     }
 
     static Result toItself(QueueView queue) {
-return new Result.Rejected(Reason.MALFORMED, "queue '" + queue.label() + "' cannot be moved to its own end");
-}
+        return new Result.Rejected(Reason.MALFORMED, "queue '" + queue.label() + "' cannot be moved to its own end");
+    }
 
-/** As {@link #removeFirst}, also from a paused queue. */
+    /** As {@link #removeFirst}, also from a paused queue. */
     private List<StoredItem> moveOut(Queue queue, int wanted) {
         List<StoredItem> items = new ArrayList<>(Math.min(wanted, 16));
         long bytes = 0;

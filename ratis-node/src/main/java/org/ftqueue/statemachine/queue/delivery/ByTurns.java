@@ -43,8 +43,10 @@ enum ByTurns implements DeliveryOrder {
         Turns turns = turnsOf(queue);
         if (turns.next() != null) {
             return null;
+        } else if (turns.count(Turns.Line.MAX_LEASED) > 0) {
+            return Next.GROUP_MAX_LEASED;
         }
-        return turns.count(Turns.Line.MAX_LEASED) > 0 ? Next.GROUP_MAX_LEASED : Next.GROUP_RATE;
+        return turns.count(Turns.Line.RATE) > 0 ? Next.GROUP_RATE : Next.GROUP_PAUSED;
     }
 
     @Override

@@ -23,8 +23,8 @@ public enum Next {
     GROUP_MAX_LEASED,
     /** Each group of a fair queue that has ready items has used up its rate. */
     GROUP_RATE,
-/** Each group of a fair queue that has ready items is paused. */
-GROUP_PAUSED,
+    /** Each group of a fair queue that has ready items is paused. */
+    GROUP_PAUSED,
     /** The next item has expired, because more items expired at once than one log entry removes. */
     EXPIRING,
     /** The {@link GroupSearch} has not found the next item yet. */
@@ -62,8 +62,9 @@ GROUP_PAUSED,
                         Obstacle.RATE, label, String.valueOf(queue.settings().rate()));
             case GROUP_MAX_LEASED -> ofGroups(queue, Turns.Line.MAX_LEASED);
             case GROUP_RATE -> ofGroups(queue, Turns.Line.RATE);
-            case GROUP_PAUSED -> "each ready item of queue '" + label + "' is in a paused group; 'ftq group resume' ends a pause";
-case EXPIRING -> "expired items are being removed; " + SEARCHING.hint(queue);
+            case GROUP_PAUSED ->
+                "each ready item of queue '" + label + "' is in a paused group; 'ftq group resume' ends a pause";
+            case EXPIRING -> "expired items are being removed; " + SEARCHING.hint(queue);
             case SEARCHING -> RejectionHints.of(Obstacle.SEARCHING, label, "");
             case SEARCH_STOPPED ->
                 "the heap or the disk has no space for more than " + queue.mostHeldBack()

@@ -71,7 +71,7 @@ public final class ReadyItems {
         Next next = queue.settings().paused() ? Next.PAUSED : withinLimits(queue, stampNanos);
         return switch (next) {
             case MAX_LEASED, RATE, GROUP_MAX_LEASED, GROUP_RATE, EXPIRING, SEARCHING, SEARCH_STOPPED -> next;
-            case ITEM, NEEDS_LOAD, STALLED, PAUSED, HELD_BACK, EMPTY -> null;
+            case ITEM, NEEDS_LOAD, STALLED, PAUSED, GROUP_PAUSED, HELD_BACK, EMPTY -> null;
         };
     }
 

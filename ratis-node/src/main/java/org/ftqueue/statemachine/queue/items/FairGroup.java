@@ -44,9 +44,12 @@ public record FairGroup(
     }
 
     /** Returns how many items are leased or delayed. */
-public int unready() { return unreadyNumbers.size; }
+    public int unready() {
+        return unreadyNumbers.size;
+    }
 
-public long itemCount() { return readyCount() + unready();
+    public long itemCount() {
+        return readyCount() + unready();
     }
 
     /** Returns the lowest number of a ready item, or {@link StoredItem#NO_NUMBER}. */
@@ -73,16 +76,25 @@ public long itemCount() { return readyCount() + unready();
     FairGroup with(StoredItem item, Standing standing, int sign) {
         if (standing == Standing.UNREADY) {
             int leases = item.leaseHolds() ? sign : 0;
-            return new FairGroup(name, ready, firstPart, partItems, changed(unreadyNumbers, item, sign), leased + leases, ticket, pace);
+            return new FairGroup(
+                    name,
+                    ready,
+                    firstPart,
+                    partItems,
+                    changed(unreadyNumbers, item, sign),
+                    leased + leases,
+                    ticket,
+                    pace);
         }
-        return new FairGroup(name, changed(ready, item, sign), firstPart, partItems, unreadyNumbers, leased, ticket, pace);
+        return new FairGroup(
+                name, changed(ready, item, sign), firstPart, partItems, unreadyNumbers, leased, ticket, pace);
     }
 
     private static PackedRows changed(PackedRows numbers, StoredItem item, int sign) {
-return sign > 0 ? numbers.plus(Row.of(item.number())) : numbers.minus(item.number());
-}
+        return sign > 0 ? numbers.plus(Row.of(item.number())) : numbers.minus(item.number());
+    }
 
-FairGroup withParts(long first, long moreItems) {
+    FairGroup withParts(long first, long moreItems) {
         return new FairGroup(name, ready, first, partItems + moreItems, unreadyNumbers, leased, ticket, pace);
     }
 
@@ -92,7 +104,11 @@ FairGroup withParts(long first, long moreItems) {
 
     /** Returns the bytes of heap that it takes, without its place in a line of {@link Turns}. */
     long heldBytes() {
-        return OBJECT_BYTES + Group.heldBytes(name) + ready.heldBytes() + unreadyNumbers.heldBytes() + (pace.equals(Pace.FREE) ? 0 : PACE_BYTES);
+        return OBJECT_BYTES
+                + Group.heldBytes(name)
+                + ready.heldBytes()
+                + unreadyNumbers.heldBytes()
+                + (pace.equals(Pace.FREE) ? 0 : PACE_BYTES);
     }
 
     /** Returns whether it can still be here when one of its items has left. */

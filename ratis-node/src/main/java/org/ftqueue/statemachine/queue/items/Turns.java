@@ -1,13 +1,13 @@
 package org.ftqueue.statemachine.queue.items;
 
-import java.util.stream.Stream;
-import java.util.Set;
-import java.util.List;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Label;
@@ -65,7 +65,8 @@ public final class Turns {
     private static final byte[] NO_NAME = {};
 
     private Fairness limits;
-    private TreePMap<Label, GroupOverrides> overrides = TreePMap.empty(); private TreePSet<Label> paused = TreePSet.empty();
+    private TreePMap<Label, GroupOverrides> overrides = TreePMap.empty();
+    private TreePSet<Label> paused = TreePSet.empty();
     private TreePMap<byte[], FairGroup> byName = TreePMap.empty(Arrays::compareUnsigned);
     private TreePSet<Place> inTurn = TreePSet.empty();
     private TreePSet<Place> atMaxLeased = inTurn;
@@ -91,7 +92,8 @@ public final class Turns {
 
     private Turns(Turns other) {
         limits = other.limits;
-        overrides = other.overrides; paused = other.paused;
+        overrides = other.overrides;
+        paused = other.paused;
         byName = other.byName;
         inTurn = other.inTurn;
         atMaxLeased = other.atMaxLeased;
@@ -182,14 +184,23 @@ public final class Turns {
     }
 
     /** Returns the names of the paused groups, which need not have items. */
-public Set<Label> paused() { return paused; }
+    public Set<Label> paused() {
+        return paused;
+    }
 
-public boolean isPaused(FairGroup group) { return !paused.isEmpty() && group.name() != null && paused.contains(group.name()); }
+    public boolean isPaused(FairGroup group) {
+        return !paused.isEmpty() && group.name() != null && paused.contains(group.name());
+    }
 
-/** Returns the names of the groups that have overrides or are paused, in their order. */
-public List<Label> configured() { return Stream.concat(overrides.keySet().stream(), paused.stream()).sorted().distinct().toList(); }
+    /** Returns the names of the groups that have overrides or are paused, in their order. */
+    public List<Label> configured() {
+        return Stream.concat(overrides.keySet().stream(), paused.stream())
+                .sorted()
+                .distinct()
+                .toList();
+    }
 
-public int priorityOf(FairGroup group) {
+    public int priorityOf(FairGroup group) {
         return overridesOf(group).priority().orElse(GroupOverrides.DEFAULT_PRIORITY);
     }
 
@@ -254,16 +265,16 @@ public int priorityOf(FairGroup group) {
     }
 
     /** Returns them with a group paused or resumed. It keeps its ticket and its pace. */
-public Turns withPaused(Label name, boolean pause) {
-Turns changed = new Turns(this);
-changed.paused = pause ? paused.plus(name) : paused.minus(name);
-changed.overrideBytes += (changed.paused.size() - paused.size()) * (HeapSize.TREE_NODE + Group.heldBytes(name));
-FairGroup group = get(name);
-changed.replace(group, placeOf(group), group);
-return changed;
-}
+    public Turns withPaused(Label name, boolean pause) {
+        Turns changed = new Turns(this);
+        changed.paused = pause ? paused.plus(name) : paused.minus(name);
+        changed.overrideBytes += (changed.paused.size() - paused.size()) * (HeapSize.TREE_NODE + Group.heldBytes(name));
+        FairGroup group = get(name);
+        changed.replace(group, placeOf(group), group);
+        return changed;
+    }
 
-long lastTicket() {
+    long lastTicket() {
         return lastTicket;
     }
 
@@ -277,7 +288,8 @@ long lastTicket() {
     /** Returns them without any group, and so without any pace. */
     Turns cleared() {
         Turns empty = new Turns(limits);
-        empty.overrides = overrides; empty.paused = paused;
+        empty.overrides = overrides;
+        empty.paused = paused;
         empty.overrideBytes = overrideBytes;
         return empty;
     }

@@ -1,12 +1,11 @@
 package org.ftqueue.statemachine.queue.items;
 
-import org.ftqueue.api.GroupCommand;
-import java.util.List;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.util.Map;
+import java.util.List;
 import org.ftqueue.api.Fairness;
+import org.ftqueue.api.GroupCommand;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Rate;
@@ -21,7 +20,8 @@ import org.ftqueue.wire.queue.GroupCodec;
  * after them. All else of {@link Turns} follows from the items.
  */
 public final class TurnsFormat {
-    private static final int MAX_OVERRIDES_BYTES = 64; private static final int MAX_CONFIGURED = GroupOverrides.MAX_OVERRIDDEN + GroupCommand.MAX_PAUSED;
+    private static final int MAX_OVERRIDES_BYTES = 64;
+    private static final int MAX_CONFIGURED = GroupOverrides.MAX_OVERRIDDEN + GroupCommand.MAX_PAUSED;
 
     private TurnsFormat() {}
 
@@ -37,12 +37,16 @@ public final class TurnsFormat {
     }
 
     public static void writeGroups(DataOutputStream out, Turns turns) throws IOException {
-List<Label> configured = turns.configured(); out.writeInt(configured.size());
-for (Label name : configured) {
-var settings = new GroupCodec.Settings(turns.overrides().getOrDefault(name, GroupOverrides.NONE), turns.paused().contains(name));
-SnapshotFormat.writeBytes(out, name.utf8());
-SnapshotFormat.writeBytes(out, GroupCodec.settings(new WireWriter(), settings).toByteArray());
-}
+        List<Label> configured = turns.configured();
+        out.writeInt(configured.size());
+        for (Label name : configured) {
+            var settings = new GroupCodec.Settings(
+                    turns.overrides().getOrDefault(name, GroupOverrides.NONE),
+                    turns.paused().contains(name));
+            SnapshotFormat.writeBytes(out, name.utf8());
+            SnapshotFormat.writeBytes(
+                    out, GroupCodec.settings(new WireWriter(), settings).toByteArray());
+        }
         out.writeLong(turns.lastTicket());
         out.writeInt(turns.groups().size());
         for (FairGroup group : turns.groups()) {
@@ -60,9 +64,8 @@ SnapshotFormat.writeBytes(out, GroupCodec.settings(new WireWriter(), settings).t
         for (int left = SnapshotFormat.readCount(in, "overrides", MAX_CONFIGURED); left > 0; left--) {
             Label name = Label.ofUtf8(SnapshotFormat.readBytes(in, "group", Label.MAX_BYTES));
             GroupCodec.Settings settings = settings(SnapshotFormat.readBytes(in, "overrides", MAX_OVERRIDES_BYTES));
-// No group has a pace yet, so the time has no effect.
-            turns = turns.withOverrides(
-                    name, settings.overrides(), 0).withPaused(name, settings.paused());
+            // No group has a pace yet, so the time has no effect.
+            turns = turns.withOverrides(name, settings.overrides(), 0).withPaused(name, settings.paused());
         }
         long lastTicket = in.readLong();
         for (int left = SnapshotFormat.readCount(in, "groups", Integer.MAX_VALUE); left > 0; left--) {

@@ -61,7 +61,8 @@ public record Batch(
                             definition.queue(),
                             StoredItem.NOBODY,
                             definition.withinMillis(),
-                            definition.parent(), definition.group()),
+                            definition.parent(),
+                            definition.group()),
                     itemCrc,
                     parentId);
         }
@@ -170,7 +171,8 @@ public record Batch(
 
     private long textBytes() {
         return Group.heldBytes(name())
-                + Group.heldBytes(queue()) + Group.heldBytes(plan.definition().group().orElse(null))
+                + Group.heldBytes(queue())
+                + Group.heldBytes(plan.definition().group().orElse(null))
                 + (creator.name().isEmpty() ? 0 : TextSize.of(creator.name()));
     }
 }

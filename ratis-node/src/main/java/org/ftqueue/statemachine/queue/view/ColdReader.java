@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine.queue.view;
 
-import org.ftqueue.statemachine.queue.items.GroupItems;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Collections;
@@ -21,7 +20,7 @@ import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshList;
 import org.ftqueue.statemachine.queue.items.FreshListView;
-import org.ftqueue.statemachine.queue.items.Groups;
+import org.ftqueue.statemachine.queue.items.GroupItems;
 import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.items.Lookahead;
 import org.ftqueue.statemachine.queue.items.PackDirectory;
@@ -167,7 +166,9 @@ public final class ColdReader {
         return byNumber(
                 ready
                         ? byNumber(
-                                byNumber(from(queue.fresh(), number), from(queue.groups().parts().values(), number)),
+                                byNumber(
+                                        from(queue.fresh(), number),
+                                        from(queue.groups().parts().values(), number)),
                                 byNumber(
                                         queue.tracked().from(Standing.DELIVERABLE, number),
                                         queue.tracked().from(Standing.HELD_BACK, number)))
@@ -176,12 +177,15 @@ public final class ColdReader {
     }
 
     /** The same for one group of a fair queue. */
-Iterator<StoredItem> itemsFrom(GroupItems group, long number, boolean ready, boolean unready) {
-return byNumber(ready ? byNumber(group.ready(number), from(group.parts().toList(), number)) : Collections.emptyIterator(),
-unready ? group.unready(number) : Collections.emptyIterator());
-}
+    Iterator<StoredItem> itemsFrom(GroupItems group, long number, boolean ready, boolean unready) {
+        return byNumber(
+                ready
+                        ? byNumber(group.ready(number), from(group.parts().toList(), number))
+                        : Collections.emptyIterator(),
+                unready ? group.unready(number) : Collections.emptyIterator());
+    }
 
-/** Returns the items of a list from this number on. A chunk is read when its first item is asked for. */
+    /** Returns the items of a list from this number on. A chunk is read when its first item is asked for. */
     Iterator<StoredItem> from(FreshListView list, long number) {
         return new Iterator<>() {
             private Iterator<StoredItem> part = Collections.emptyIterator();

@@ -39,8 +39,9 @@ record GroupListing(Turns turns) {
     private Stream<FairGroup> candidates(Query.ListGroups list) {
         if (list.only().isPresent()) {
             return Stream.of(turns.get(list.only().get()))
-                    .filter(group ->
-                            group.itemCount() > 0 || turns.isPaused(group) || !turns.overridesOf(group).equals(GroupOverrides.NONE));
+                    .filter(group -> group.itemCount() > 0
+                            || turns.isPaused(group)
+                            || !turns.overridesOf(group).equals(GroupOverrides.NONE));
         }
         return Stream.concat(
                 turns.groups().stream().filter(group -> group.itemCount() > 0),
@@ -56,7 +57,8 @@ record GroupListing(Turns turns) {
                 turns.maxLeasedOf(group),
                 turns.rateOf(group),
                 turns.overridesOf(group),
-                group.readyCount() == 0 ? Optional.empty() : reached(group), turns.isPaused(group));
+                group.readyCount() == 0 ? Optional.empty() : reached(group),
+                turns.isPaused(group));
     }
 
     private Optional<GroupInfo.Limit> reached(FairGroup group) {

@@ -1,16 +1,16 @@
 package org.ftqueue.statemachine.queue.view;
 
-import org.ftqueue.api.Label;
-import org.ftqueue.statemachine.queue.command.GroupCommands;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage.Cursor;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.queue.command.DeadLetters;
+import org.ftqueue.statemachine.queue.command.GroupCommands;
 import org.ftqueue.statemachine.queue.command.ItemReply;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ItemStore;
@@ -88,7 +88,8 @@ final class ItemListing {
 
     private boolean isFilteredOut(StoredItem item) {
         Optional<Label> group = query.filter().group();
-return (query.filter().failed() && item.extras().failure() == null) || (group.isPresent() && !group.get().equals(item.extras().group()));
+        return (query.filter().failed() && item.extras().failure() == null)
+                || (group.isPresent() && !group.equals(Optional.ofNullable(item.extras().group())));
     }
 
     /** Adds items of one queue; returns where to go on in it, if the page ends before the queue does. */
@@ -121,9 +122,12 @@ return (query.filter().failed() && item.extras().failure() == null) || (group.is
         }
         boolean all = source.id() != queue.id();
         boolean ready = all || wants(ItemState.READY);
-boolean unready = all || wants(ItemState.LEASED) || wants(ItemState.DELAYED);
-return query.filter().group().flatMap(group -> GroupCommands.itemsOf(source, group))
-.map(group -> reader.itemsFrom(group, from, ready, unready)).orElseGet(() -> reader.itemsFrom(source, from, ready, unready));
+        boolean unready = all || wants(ItemState.LEASED) || wants(ItemState.DELAYED);
+        return query.filter()
+                .group()
+                .flatMap(group -> GroupCommands.itemsOf(source, group))
+                .map(group -> reader.itemsFrom(group, from, ready, unready))
+                .orElseGet(() -> reader.itemsFrom(source, from, ready, unready));
     }
 
     /** Returns false if the item is wanted and does not fit. */

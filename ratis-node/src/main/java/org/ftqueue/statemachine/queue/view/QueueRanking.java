@@ -51,7 +51,11 @@ public final class QueueRanking {
         TreeSet<Integer> chosen = chosen();
         List<Ranked> queues = chosen.stream()
                 .map(listing.queues()::get)
-                .map(queue -> new Ranked(listing.details(queue), recentOf(queue), forDeadLetters.contains(queue.id()), GroupAges.of(queue, listing)))
+                .map(queue -> new Ranked(
+                        listing.details(queue),
+                        recentOf(queue),
+                        forDeadLetters.contains(queue.id()),
+                        GroupAges.of(queue, listing)))
                 .toList();
         QueueTraffic traffic = listing.traffic().ofAll(totals.pushed(), totals.poppedForRate());
         int waiting = queues.stream()

@@ -58,9 +58,9 @@ final class BatchOpen extends ShellCommand {
     private @Nullable String parent;
 
     @Option(names = "--group", paramLabel = "KEY", description = "Group of the follow-up: its tenant in a fair queue.")
-private @Nullable String group;
+    private @Nullable String group;
 
-@Override
+    @Override
     protected ExitCode run(Invocation shell) {
         Label name = argument.name();
         if (then.size() != 2) {
@@ -71,7 +71,8 @@ private @Nullable String group;
                 Label.of(then.get(0)),
                 Item.of(then.get(1)),
                 within.toMillis(),
-                Optional.ofNullable(parent).map(text -> RowOptions.key("--batch", text)), Optional.ofNullable(group).map(text -> RowOptions.key("--group", text))));
+                Optional.ofNullable(parent).map(text -> RowOptions.key("--batch", text)),
+                Optional.ofNullable(group).map(text -> RowOptions.key("--group", text))));
         Operations operations = new Operations(shell);
         Operations.Done done = operations.change(new QueueCommand.OpenBatch(batch));
         boolean changed = done.number() > 0;

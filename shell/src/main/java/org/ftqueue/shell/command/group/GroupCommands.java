@@ -17,7 +17,12 @@ import picocli.CommandLine.Command;
             "  ftq queue set imports --fair on --group-max-leased 5",
             "  ftq queue push imports --file rows.txt --group acme",
             "  ftq group set imports acme --max-leased 20",
-            "  ftq group list imports", "", "To deal with one tenant:", "  ftq group pause imports acme", "  ftq queue items imports --group acme", "  ftq queue purge imports --group acme      also: export, move, retry --all"
+            "  ftq group list imports",
+            "",
+            "To deal with one tenant:",
+            "  ftq group pause imports acme",
+            "  ftq queue items imports --group acme",
+            "  ftq queue purge imports --group acme      also: export, move, retry --all"
         })
 @Subcommands({GroupList.class, GroupSet.class, GroupUnset.class, GroupPause.class, GroupResume.class})
 public final class GroupCommands extends CommandGroup {}

@@ -78,9 +78,7 @@ final class GroupList extends ShellCommand implements DashedWords {
                         Column.notPlain("maxLeased").titled("max leased").rank(1),
                         group -> new Cell.Limit(group.maxLeased(), group.maxLeased() == 0))
                 .column(Column.notPlain("rate").rank(1), group -> group.rate().limits() ? group.rate() : Cell.ABSENT)
-                .column(
-                        Column.everywhere("heldBy").titled("held by"),
-                        GroupInfo::heldByWord)
+                .column(Column.everywhere("heldBy").titled("held by"), GroupInfo::heldByWord)
                 .column(
                         Column.notPlain("overridden").rank(3),
                         group -> !group.overrides().equals(GroupOverrides.NONE));

@@ -67,7 +67,7 @@ final class GroupSet extends ShellCommand implements DashedWords {
             shell.output().remark(argument.display() + " now has " + GroupCodec.text(overrides));
         }
         given.warnOfZero(GroupCodec.MAX_LEASED, "ftq group pause", shell.output());
-given.warnOfZero(GroupCodec.RATE, "ftq group pause", shell.output());
-return operations.print(done, Field.onlyData("group", argument.group()));
+        given.warnOfZero(GroupCodec.RATE, "ftq group pause", shell.output());
+        return operations.print(done, Field.onlyData("group", argument.group()));
     }
 }

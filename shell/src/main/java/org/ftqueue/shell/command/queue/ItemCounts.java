@@ -1,12 +1,11 @@
 package org.ftqueue.shell.command.queue;
 
-import org.ftqueue.api.Label;
-import org.ftqueue.wire.queue.GroupOps;
-import java.util.function.Function;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
@@ -14,15 +13,18 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.client.Replies;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.wire.queue.GroupOps;
 
 /** The items of some queues by state, for messages: a queue with delayed or leased items must not be called empty. */
 public record ItemCounts(long ready, long leased, long delayed) {
 
     /** Counts on the connected node. Returns empty if the cluster does not tell, as at level 1. */
-    static Optional<ItemCounts> of(List<QueueRef> queues, Operations operations) { return of(queues, operations::glance); }
+    static Optional<ItemCounts> of(List<QueueRef> queues, Operations operations) {
+        return of(queues, operations::glance);
+    }
 
-/** The same, with this way to read. */
-static Optional<ItemCounts> of(List<QueueRef> queues, Function<Query, Operations.Done> read) {
+    /** The same, with this way to read. */
+    static Optional<ItemCounts> of(List<QueueRef> queues, Function<Query, Operations.Done> read) {
         try {
             List<QueueDetails> all = queues.stream()
                     .distinct()
@@ -42,21 +44,31 @@ static Optional<ItemCounts> of(List<QueueRef> queues, Function<Query, Operations
     }
 
     /** Counts the items of one group of a fair queue. Returns empty if the cluster does not tell. */
-public static Optional<ItemCounts> ofGroup(QueueRef queue, Label group, Operations operations) {
-try {
-if (details(queue, operations::glance).isEmpty()) { return Optional.empty(); }
-var page = operations.readNow(new Query.ListGroups(queue, 1, Optional.of(group)));
-return Optional.of(GroupOps.LIST_GROUPS.decodeReply(page.applied().reply()).groups().stream().findFirst()
-.map(info -> new ItemCounts(info.ready(), info.leased(), info.delayed())).orElse(new ItemCounts(0, 0, 0)));
-} catch (Failure unanswered) { return Optional.empty(); }
-}
+    public static Optional<ItemCounts> ofGroup(QueueRef queue, Label group, Operations operations) {
+        try {
+            if (details(queue, operations::glance).isEmpty()) {
+                return Optional.empty();
+            }
+            var page = operations.readNow(new Query.ListGroups(queue, 1, Optional.of(group)));
+            return Optional.of(GroupOps.LIST_GROUPS.decodeReply(page.applied().reply()).groups().stream()
+                    .findFirst()
+                    .map(info -> new ItemCounts(info.ready(), info.leased(), info.delayed()))
+                    .orElse(new ItemCounts(0, 0, 0)));
+        } catch (Failure unanswered) {
+            return Optional.empty();
+        }
+    }
 
-/** Returns whether there is no item in any state. */
-public boolean isEmpty() { return total() == 0; }
+    /** Returns whether there is no item in any state. */
+    public boolean isEmpty() {
+        return total() == 0;
+    }
 
-long total() { return ready + leased + delayed; }
+    long total() {
+        return ready + leased + delayed;
+    }
 
-/** Uses a listing, since a request for details would be logged as denied for a client that may only take items. */
+    /** Uses a listing, since a request for details would be logged as denied for a client that may only take items. */
     private static Optional<QueueDetails> details(QueueRef queue, Function<Query, Operations.Done> read) {
         int id = queue instanceof QueueRef.ByLabel named
                 ? (int) read.apply(new Query.Id(named.label())).number()

@@ -23,7 +23,9 @@ import picocli.CommandLine.Mixin;
             "",
             "Examples:",
             "  ftq queue delete jobs 3-1042",
-            "  ftq queue items jobs --state dead --match spam | cut -f1 | xargs ftq queue delete jobs", "", "For all items of one tenant, use 'ftq queue purge --group': --match also finds those of others."
+            "  ftq queue items jobs --state dead --match spam | cut -f1 | xargs ftq queue delete jobs",
+            "",
+            "For all items of one tenant, use 'ftq queue purge --group': --match also finds those of others."
         })
 final class QueueDelete extends ShellCommand implements DashedWords {
     @Mixin

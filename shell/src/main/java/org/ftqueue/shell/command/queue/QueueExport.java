@@ -1,13 +1,11 @@
 package org.ftqueue.shell.command.queue;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemState;
-import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
@@ -55,14 +53,14 @@ final class QueueExport extends ShellCommand implements DashedWords {
                     "Only items that are ready, leased, delayed, retrying (delayed after a failure), dead or done.")
     private @Nullable ListedState state;
 
-    @Mixin private GroupOption group = new GroupOption();
-
-
+    @Mixin
+    private GroupOption group = new GroupOption();
 
     @Option(
             names = "--match",
             paramLabel = "TEXT",
-            description = "Only items with this text in their body, attributes, group, failure or holder; case-sensitive.")
+            description =
+                    "Only items with this text in their body, attributes, group, failure or holder; case-sensitive.")
     private String match = "";
 
     @Override
@@ -72,7 +70,8 @@ final class QueueExport extends ShellCommand implements DashedWords {
             throw Failure.usage("an export is JSON Lines; for a table to read, use 'ftq queue items -o csv'");
         }
         QueueRef queue = argument.queue();
-        ItemFilter filter = Invocation.checked(() -> group.limit(state == null ? ItemFilter.ALL : state.filter()).matching(match));
+        ItemFilter filter = Invocation.checked(() ->
+                group.limit(state == null ? ItemFilter.ALL : state.filter()).matching(match));
         PartialWork work = new PartialWork(shell);
         Operations operations = work.operations();
         QueueDetails details = QueueDescriptions.describe(queue, query -> operations.read(query, false))
@@ -80,8 +79,14 @@ final class QueueExport extends ShellCommand implements DashedWords {
         if (state == ListedState.RETRYING || state == ListedState.DONE) {
             operations.neededLevel().requireResults("--state " + state.word());
         }
-        long most = state == null ? group.get().flatMap(only -> ItemCounts.ofGroup(queue, only, operations)).map(ItemCounts::total).orElse(details.summary().size() + details.leased() + details.delayed()) : state.mostIn(details);
-AtomicLong leased = new AtomicLong(); AtomicLong dead = new AtomicLong();
+        long most = state == null
+                ? group.get()
+                        .flatMap(only -> ItemCounts.ofGroup(queue, only, operations))
+                        .map(ItemCounts::total)
+                        .orElse(details.summary().size() + details.leased() + details.delayed())
+                : state.mostIn(details);
+        AtomicLong leased = new AtomicLong();
+        AtomicLong dead = new AtomicLong();
         ItemListing listing = new ItemListing(operations::readNow, Long.MAX_VALUE, Item.MAX_BYTES);
         long exported;
         try (Progress progress =
@@ -89,8 +94,9 @@ AtomicLong leased = new AtomicLong(); AtomicLong dead = new AtomicLong();
             AtomicLong seen = new AtomicLong();
             Predicate<QueuedItem> wanted = item -> {
                 progress.reached(Math.min(most, seen.incrementAndGet()));
-                leased.addAndGet(item.state() == ItemState.LEASED ? 1 : 0); dead.addAndGet(item.state() == ItemState.DEAD ? 1 : 0);
-return state != null || item.state() != ItemState.DEAD;
+                leased.addAndGet(item.state() == ItemState.LEASED ? 1 : 0);
+                dead.addAndGet(item.state() == ItemState.DEAD ? 1 : 0);
+                return state != null || item.state() != ItemState.DEAD;
             };
             exported = new PrintedPages(work)
                     .print(pages -> listing.list(queue, filter, wanted, pages), items -> write(items, output));

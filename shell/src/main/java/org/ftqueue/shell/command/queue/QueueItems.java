@@ -49,7 +49,8 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  ftq queue items jobs",
-            "  ftq queue items jobs --state dead", "  ftq queue items jobs --group acme      exactly one tenant",
+            "  ftq queue items jobs --state dead",
+            "  ftq queue items jobs --group acme      exactly one tenant",
             "  ftq queue items jobs --state retrying  what is failing now?",
             "  ftq queue items jobs 3-1042            why did it fail?",
             "  ftq queue items --state leased         leased items and their holders, in all queues",
@@ -84,12 +85,14 @@ final class QueueItems extends ShellCommand implements DashedWords {
     @Option(
             names = "--match",
             paramLabel = "TEXT",
-            description = "Only items with this text in their body, attributes, group, failure or holder; case-sensitive.")
+            description =
+                    "Only items with this text in their body, attributes, group, failure or holder; case-sensitive.")
     private String match = "";
 
-    @Mixin private GroupOption group = new GroupOption();
+    @Mixin
+    private GroupOption group = new GroupOption();
 
-@Override
+    @Override
     protected ExitCode run(Invocation shell) {
         if (count != null && count < 1) {
             throw Failure.usage("--count is " + count + "; it must be at least 1");
@@ -97,13 +100,17 @@ final class QueueItems extends ShellCommand implements DashedWords {
         if (shell.options().requestId().isPresent()) {
             throw Failure.usage("--request-id goes with commands that change something; this one only reads");
         }
-        ItemFilter filter = Invocation.checked(() -> group.limit(state == null ? ItemFilter.ALL : state.filter()).matching(match));
+        ItemFilter filter = Invocation.checked(() ->
+                group.limit(state == null ? ItemFilter.ALL : state.filter()).matching(match));
         List<ItemId> ids = arguments.ids();
         if (ids.isEmpty() && (state == ListedState.RETRYING || state == ListedState.DONE)) {
             new Operations(shell).neededLevel().requireResults("--state " + state.word());
         }
         if (!ids.isEmpty()) {
-            if (state != null || count != null || !match.isEmpty() || group.get().isPresent()) {
+            if (state != null
+                    || count != null
+                    || !match.isEmpty()
+                    || group.get().isPresent()) {
                 throw Failure.usage("ids name the items already; leave out --group, --state, --count and --match");
             }
             show(ids, new Operations(shell), shell.output());

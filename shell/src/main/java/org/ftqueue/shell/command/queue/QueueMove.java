@@ -1,9 +1,8 @@
 package org.ftqueue.shell.command.queue;
 
-import picocli.CommandLine.Mixin;
+import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.GroupCommand.MoveGroup;
-import java.util.List;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
@@ -16,6 +15,7 @@ import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Field;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -24,9 +24,17 @@ import picocli.CommandLine.Parameters;
         description = {
             "Move the items of one queue to the end of another, in their order. Prints how many were moved.",
             "Moves the items that are ready when the command starts, in atomic batches of up to 10,000 items",
-            "or 1 MiB. An item is always in exactly one of the two queues.", "Delayed and leased items stay, and so do those that wait for them in a group; a remark counts them.", "--group needs a fair source queue."
+            "or 1 MiB. An item is always in exactly one of the two queues.",
+            "Delayed and leased items stay, and so do those that wait for them in a group; a remark counts them.",
+            "--group needs a fair source queue."
         },
-        footer = {"", "Examples:", "  ftq queue move failed jobs", "  ftq queue move failed jobs --count 1", "  ftq queue move imports parked --group acme"})
+        footer = {
+            "",
+            "Examples:",
+            "  ftq queue move failed jobs",
+            "  ftq queue move failed jobs --count 1",
+            "  ftq queue move imports parked --group acme"
+        })
 final class QueueMove extends ShellCommand implements DashedWords {
     @Parameters(index = "0", paramLabel = "FROM", description = "Label of the source queue.")
     private Label from;
@@ -40,40 +48,59 @@ final class QueueMove extends ShellCommand implements DashedWords {
             description = "Maximum number of items to move, starting at the head (default: all).")
     private Long count;
 
-    @Mixin private GroupOption group = new GroupOption();
+    @Mixin
+    private GroupOption group = new GroupOption();
 
-@Override
+    @Override
     protected ExitCode run(Invocation shell) {
         if (count != null && count < 1) {
             throw Failure.usage("--count is " + count + "; at least 1 item can be moved");
         }
-        Optional<Label> only = group.get(); if (only.isPresent()) { return moveGroup(only.get(), shell); }
-PartialWork work = new PartialWork(shell);
+        Optional<Label> only = group.get();
+        if (only.isPresent()) {
+            return moveGroup(only.get(), shell);
+        }
+        PartialWork work = new PartialWork(shell);
         Operations operations = work.operations();
         Moves moves = new Moves();
         Operations.Done last = work.run(
                 moves::position,
                 () -> moves.send(operations, shell.options().requestId().isPresent()));
         ExitCode code = operations.print(last, Field.everywhere("moved", moves.moved));
-remarkOnRest(moves.moved, shell);
-return code; }
+        remarkOnRest(moves.moved, shell);
+        return code;
+    }
 
-private ExitCode moveGroup(Label only, Invocation shell) {
-GroupRequests requests = new GroupRequests(shell, "moved");
-long most = count == null ? Long.MAX_VALUE : count;
-long ready = group.count(QueueRef.of(from), new Operations(shell)).map(ItemCounts::ready).orElse(0L);
-ExitCode code = requests.run(most, Math.min(most, ready), (items, end) -> new MoveGroup(QueueRef.of(from), only, QueueRef.of(to), items, end));
-remarkOnRest(requests.count(), shell);
-return code;
-}
+    private ExitCode moveGroup(Label only, Invocation shell) {
+        GroupRequests requests = new GroupRequests(shell, "moved");
+        long most = count == null ? Long.MAX_VALUE : count;
+        long ready = group.count(QueueRef.of(from), new Operations(shell))
+                .map(ItemCounts::ready)
+                .orElse(0L);
+        ExitCode code = requests.run(
+                most,
+                Math.min(most, ready),
+                (items, end) -> new MoveGroup(QueueRef.of(from), only, QueueRef.of(to), items, end));
+        remarkOnRest(requests.count(), shell);
+        return code;
+    }
 
-/** Says what the source still has, unless the caller got all that it asked for. */
-private void remarkOnRest(long moved, Invocation shell) {
-if ((count != null && moved == count) || shell.options().requestId().isPresent()) { return; }
-group.count(QueueRef.of(from), new Operations(shell)).filter(left -> !left.isEmpty()).ifPresent(left -> shell.output()
-.remark("ftq: items" + group.display() + " left in '" + from + "': " + left.all()
-+ (left.ready() == 0 ? "; only ready items move" : "; the ready ones came later" + (group.get().isPresent() ? "" : ", or wait for a leased or delayed item of their group"))));
-}
+    /** Says what the source still has, unless the caller got all that it asked for. */
+    private void remarkOnRest(long moved, Invocation shell) {
+        if ((count != null && moved == count) || shell.options().requestId().isPresent()) {
+            return;
+        }
+        group.count(QueueRef.of(from), new Operations(shell))
+                .filter(left -> !left.isEmpty())
+                .ifPresent(left -> shell.output()
+                        .remark("ftq: items" + group.display() + " left in '" + from + "': " + left.all()
+                                + (left.ready() == 0
+                                        ? "; only ready items move"
+                                        : "; the ready ones came later"
+                                                + (group.get().isPresent()
+                                                        ? ""
+                                                        : ", or wait for a leased or delayed item of their group"))));
+    }
 
     /** The requests of one run of the command. */
     private final class Moves {

@@ -41,7 +41,8 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  ftq queue retry jobs 3-1042",
-            "  ftq queue retry jobs --all", "  ftq queue retry jobs --all --group acme",
+            "  ftq queue retry jobs --all",
+            "  ftq queue retry jobs --all --group acme",
             "  ftq queue retry jobs --all --match 'timed out'"
         })
 final class QueueRetry extends ShellCommand implements DashedWords {
@@ -59,9 +60,10 @@ final class QueueRetry extends ShellCommand implements DashedWords {
             description = "With --all: only dead letters with this text in their body, attributes or failure.")
     private String match = "";
 
-    @Mixin private GroupOption group = new GroupOption();
+    @Mixin
+    private GroupOption group = new GroupOption();
 
-@Override
+    @Override
     protected ExitCode run(Invocation shell) {
         QueueRef queue = arguments.queue();
         if (all == !arguments.ids().isEmpty()) {
@@ -76,8 +78,10 @@ final class QueueRetry extends ShellCommand implements DashedWords {
         if (!match.isEmpty()) {
             throw Failure.usage("--match goes with --all; ids name the items already");
         }
-        if (group.get().isPresent()) { throw Failure.usage("--group goes with --all; ids name the items already"); }
-ItemChanges changes =
+        if (group.get().isPresent()) {
+            throw Failure.usage("--group goes with --all; ids name the items already");
+        }
+        ItemChanges changes =
                 new ItemChanges("retry", arguments, ids -> new QueueCommand.RetryItems(queue, ids), shell);
         for (ItemState state : List.of(ItemState.READY, ItemState.LEASED)) {
             List<ItemId> unchanged = changes.had(Optional.of(state));

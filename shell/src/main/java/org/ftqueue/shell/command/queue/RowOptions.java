@@ -1,6 +1,5 @@
 package org.ftqueue.shell.command.queue;
 
-import org.ftqueue.shell.render.Output;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import org.ftqueue.api.Rate;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.TimeOfDay;
+import org.ftqueue.shell.render.Output;
 import org.ftqueue.text.Durations;
 import org.ftqueue.wire.queue.OptionRow;
 import org.ftqueue.wire.queue.PushTable;
@@ -93,14 +93,16 @@ public final class RowOptions implements OptionRow.Values {
     }
 
     /** Warns if a limit was typed as 0, which is easily taken for "none at once". {@code pause} is the command that stops deliveries. */
-public void warnOfZero(OptionRow row, String pause, Output output) {
-String flag = row.flags().get(0).name();
-if (spec(flag).originalStringValues().stream().anyMatch(value -> value.strip().matches("[+-]?0+"))) {
-output.remark("ftq: warning: " + flag + " 0 means no limit, as 'none' does; to stop deliveries, use '" + pause + "'");
-}
-}
+    public void warnOfZero(OptionRow row, String pause, Output output) {
+        String flag = row.flags().get(0).name();
+        if (spec(flag).originalStringValues().stream()
+                .anyMatch(value -> value.strip().matches("[+-]?0+"))) {
+            output.remark("ftq: warning: " + flag + " 0 means no limit, as 'none' does; to stop deliveries, use '"
+                    + pause + "'");
+        }
+    }
 
-/** Returns all flags, for a message. */
+    /** Returns all flags, for a message. */
     String names() {
         return String.join(", ", byFlag.keySet());
     }

@@ -102,7 +102,8 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
     @Option(names = "--same-batch", description = "With --to: add the output to the batch of the item, if it has one.")
     private boolean sameBatch;
 
-@Option(names = "--same-group", description = "With --to: the output keeps the group (tenant) of the item.") private boolean sameGroup;
+    @Option(names = "--same-group", description = "With --to: the output keeps the group (tenant) of the item.")
+    private boolean sameGroup;
 
     @Option(
             names = "--keep-output",
@@ -175,7 +176,10 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
         if (labels.isEmpty() || programWords == 0) {
             throw Failure.usage("which queue, and which program? 'ftq work LABEL -- PROGRAM'");
         }
-        if (sameGroup && to == null) { throw Failure.usage("--same-group goes with --to, which names the queue of the output"); } if (sameBatch && to == null) {
+        if (sameGroup && to == null) {
+            throw Failure.usage("--same-group goes with --to, which names the queue of the output");
+        }
+        if (sameBatch && to == null) {
             throw Failure.usage("--same-batch goes with --to, which names the queue of the new members");
         }
         if ((lines || raw && !keepOutput) && to == null || lines && raw) {
@@ -227,7 +231,8 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
         options = backoff == null ? options : withBackoff(options);
         options = name == null ? options : options.withName(name);
         options = fair ? options.withFair() : options;
-        options = sameGroup ? options.withSameGroup() : options; return untilEmpty ? options.withUntilEmpty() : options;
+        options = sameGroup ? options.withSameGroup() : options;
+        return untilEmpty ? options.withUntilEmpty() : options;
     }
 
     /** One duration is a constant delay. */
