@@ -87,6 +87,7 @@ final class BatchClaim extends Claim {
         Batch.Counts counts = batch.counts();
         Result.Fields expected = Result.Fields.NONE
                 .withAny("in", delivery.fields().get("in"))
+                .withAny("group", delivery.fields().get("group"))
                 .with("batch", batch.name)
                 .with("done", counts.done())
                 .with("failed", counts.failed());

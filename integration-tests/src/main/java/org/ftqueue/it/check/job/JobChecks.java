@@ -33,6 +33,9 @@ public final class JobChecks {
             claims.add(new TenantLimitsClaim(model, events));
             claims.add(new TenantTurnsClaim(model));
         }
+        if (level.isAtLeast(Level.SIXTH)) {
+            claims.add(new OneTenantClaim(model));
+        }
     }
 
     /**

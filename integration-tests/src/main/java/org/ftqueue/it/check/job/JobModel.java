@@ -17,9 +17,12 @@ import org.ftqueue.it.check.work.JobOperation.CloseBatch;
 import org.ftqueue.it.check.work.JobOperation.KeepDone;
 import org.ftqueue.it.check.work.JobOperation.MakeFair;
 import org.ftqueue.it.check.work.JobOperation.MoveBack;
+import org.ftqueue.it.check.work.JobOperation.MoveTenantBack;
 import org.ftqueue.it.check.work.JobOperation.OpenBatch;
+import org.ftqueue.it.check.work.JobOperation.PurgeTenant;
 import org.ftqueue.it.check.work.JobOperation.RemoveBatch;
 import org.ftqueue.it.check.work.JobOperation.SetGroup;
+import org.ftqueue.it.check.work.JobOperation.SetTenantPaused;
 import org.ftqueue.it.check.work.JobOperation.UnsetGroup;
 import org.ftqueue.it.check.work.WorkEvent;
 import org.ftqueue.it.check.work.WorkOperation;
@@ -50,6 +53,10 @@ final class JobModel {
 
     JobQueue queue(int id) {
         return queues.computeIfAbsent(id, JobQueue::new);
+    }
+
+    Tenant tenant(int queue, String group) {
+        return queue(queue).tenant(Optional.of(group));
     }
 
     /** Returns the job that was pushed with this value, or into which that push was merged. */
@@ -125,6 +132,15 @@ final class JobModel {
             batch(close.name()).ifPresent(this::close);
         } else if (operation instanceof RemoveBatch remove) {
             batch(remove.name()).ifPresent(this::remove);
+        } else if (operation instanceof SetTenantPaused set) {
+            tenant(set.queue(), set.group()).paused = set.paused();
+        } else if (operation instanceof PurgeTenant purge) {
+            List.copyOf(tenant(purge.queue(), purge.group()).jobs).forEach(job -> change(job, State.DELETED));
+        } else if (operation instanceof MoveTenantBack move) {
+            tenant(move.queue(), move.group())
+                    .deadLetters()
+                    .subList(0, (int) event.number())
+                    .forEach(job -> change(job, State.READY));
         } else if (operation instanceof KeepDone keep) {
             queue(keep.queue()).keepDoneMillis = keep.millis();
         } else if (operation instanceof MakeFair fair) {
@@ -207,7 +223,7 @@ final class JobModel {
         if (batches.containsKey(open.name())) {
             return;
         }
-        Job followUp = new Job(queue(open.queue()).tenant(Optional.empty()), open.value());
+        Job followUp = new Job(queue(open.queue()).tenant(open.group()), open.value());
         Batch batch = new Batch(open.name(), followUp);
         followUp.followUpOf = Optional.of(batch);
         join(followUp, open.parent());

@@ -1,6 +1,7 @@
 package org.ftqueue.it.check.job;
 
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.ftqueue.api.GroupOverrides;
@@ -18,6 +19,7 @@ final class Tenant {
     final Set<Job> jobs = new LinkedHashSet<>();
 
     Optional<SetGroup> overrides = Optional.empty();
+    boolean paused;
 
     /** The step of the model with its last delivery. Its wait began no earlier. */
     long servedAt;
@@ -33,6 +35,11 @@ final class Tenant {
     /** Returns the oldest job that is certainly ready. */
     Optional<Job> firstReady() {
         return jobs.stream().filter(job -> job.state == Job.State.READY).findFirst();
+    }
+
+    /** Returns a copy of its dead letters, the oldest first. */
+    List<Job> deadLetters() {
+        return queue.deadLetters.stream().filter(job -> job.tenant.equals(this)).toList();
     }
 
     long leasedAtLeast(WorkEvent event) {
@@ -66,7 +73,7 @@ final class Tenant {
 
     /** Returns whether it certainly has a ready job and is within its limits. With a rate, that is never certain. */
     boolean canDeliver() {
-        return firstReady().isPresent() && !rate().limits() && mayLeaseBeside(leasedAtMost());
+        return firstReady().isPresent() && !paused && !rate().limits() && mayLeaseBeside(leasedAtMost());
     }
 
     @Override

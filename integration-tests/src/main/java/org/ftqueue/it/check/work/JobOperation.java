@@ -7,11 +7,13 @@ import org.ftqueue.api.Rate;
 /** The operations that only a history of jobs has: those on batches, results and tenants. */
 public sealed interface JobOperation extends WorkOperation {
     /** Opens a batch whose follow-up has this value, and goes to the queue with this id and label. */
-    record OpenBatch(String name, int queue, String label, int value, Optional<String> parent) implements JobOperation {
+    record OpenBatch(String name, int queue, String label, int value, Optional<String> parent, Optional<String> group)
+            implements JobOperation {
         @Override
         public String toString() {
             return "open " + name + " " + queue + " " + label + " " + value
-                    + parent.map(other -> " batch " + other).orElse("");
+                    + parent.map(other -> " batch " + other).orElse("")
+                    + group.map(key -> " group " + key).orElse("");
         }
     }
 
@@ -65,6 +67,29 @@ public sealed interface JobOperation extends WorkOperation {
         @Override
         public String toString() {
             return "unset-group " + queue + " " + group;
+        }
+    }
+
+    record SetTenantPaused(int queue, String group, boolean paused) implements JobOperation {
+        @Override
+        public String toString() {
+            return (paused ? "pause-group " : "resume-group ") + queue + " " + group;
+        }
+    }
+
+    /** Deletes the jobs of a tenant, which must fit one step. Answers how many. */
+    record PurgeTenant(int queue, String group) implements JobOperation {
+        @Override
+        public String toString() {
+            return "purge-group " + queue + " " + group;
+        }
+    }
+
+    /** As {@link MoveBack}, for the dead letters of one tenant. */
+    record MoveTenantBack(int deadLetters, int queue, String group, int count) implements JobOperation {
+        @Override
+        public String toString() {
+            return "move-group " + deadLetters + " " + queue + " " + group + " " + count;
         }
     }
 

@@ -17,9 +17,12 @@ import org.ftqueue.it.check.work.JobOperation.CloseBatch;
 import org.ftqueue.it.check.work.JobOperation.KeepDone;
 import org.ftqueue.it.check.work.JobOperation.MakeFair;
 import org.ftqueue.it.check.work.JobOperation.MoveBack;
+import org.ftqueue.it.check.work.JobOperation.MoveTenantBack;
 import org.ftqueue.it.check.work.JobOperation.OpenBatch;
+import org.ftqueue.it.check.work.JobOperation.PurgeTenant;
 import org.ftqueue.it.check.work.JobOperation.RemoveBatch;
 import org.ftqueue.it.check.work.JobOperation.SetGroup;
+import org.ftqueue.it.check.work.JobOperation.SetTenantPaused;
 import org.ftqueue.it.check.work.JobOperation.ShowBatch;
 import org.ftqueue.it.check.work.JobOperation.ShowGroup;
 import org.ftqueue.it.check.work.JobOperation.ShowItem;
@@ -152,7 +155,13 @@ public final class WorkHistoryText {
         IntUnaryOperator number = index -> Integer.parseInt(words[index]);
         return switch (words[0]) {
             case "open" ->
-                new OpenBatch(words[1], number.applyAsInt(2), words[3], number.applyAsInt(4), option(words, "batch"));
+                new OpenBatch(
+                        words[1],
+                        number.applyAsInt(2),
+                        words[3],
+                        number.applyAsInt(4),
+                        option(words, "batch"),
+                        option(words, "group"));
             case "close" -> new CloseBatch(words[1]);
             case "remove" -> new RemoveBatch(words[1]);
             case "move" -> new MoveBack(number.applyAsInt(1), number.applyAsInt(2), number.applyAsInt(3));
@@ -166,6 +175,11 @@ public final class WorkHistoryText {
                         Rate.parse(words[4]),
                         number.applyAsInt(5));
             case "unset-group" -> new UnsetGroup(number.applyAsInt(1), words[2]);
+            case "pause-group", "resume-group" ->
+                new SetTenantPaused(number.applyAsInt(1), words[2], words[0].equals("pause-group"));
+            case "purge-group" -> new PurgeTenant(number.applyAsInt(1), words[2]);
+            case "move-group" ->
+                new MoveTenantBack(number.applyAsInt(1), number.applyAsInt(2), words[3], number.applyAsInt(4));
             case "show-batch" -> new ShowBatch(words[1]);
             case "show-item" -> new ShowItem(number.applyAsInt(1), ItemId.parse(words[2]));
             case "show-group" -> new ShowGroup(number.applyAsInt(1), words[2]);

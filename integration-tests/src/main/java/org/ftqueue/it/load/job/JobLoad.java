@@ -13,6 +13,7 @@ import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.JobOperation.MoveBack;
+import org.ftqueue.it.check.work.JobOperation.SetTenantPaused;
 import org.ftqueue.it.check.work.JobOperation.ShowQueue;
 import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.load.UserThreads;
@@ -94,6 +95,11 @@ public final class JobLoad implements AutoCloseable {
 
     /** The limits of the random tenants stay, so one that is stuck at a limit shows. */
     private void drain() throws InterruptedException {
+        if (queues.steersTenants()) {
+            JobQueues.tenants()
+                    .forEach(tenant ->
+                            client.insist(new SetTenantPaused(queues.shared().id(), tenant, false)));
+        }
         for (JobQueues.Source queue : List.of(queues.plain(), queues.shared())) {
             Optional<Result> moved;
             do {

@@ -9,8 +9,11 @@ import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Rate;
 import org.ftqueue.it.check.work.JobOperation.MoveBack;
+import org.ftqueue.it.check.work.JobOperation.MoveTenantBack;
+import org.ftqueue.it.check.work.JobOperation.PurgeTenant;
 import org.ftqueue.it.check.work.JobOperation.RemoveBatch;
 import org.ftqueue.it.check.work.JobOperation.SetGroup;
+import org.ftqueue.it.check.work.JobOperation.SetTenantPaused;
 import org.ftqueue.it.check.work.JobOperation.ShowBatch;
 import org.ftqueue.it.check.work.JobOperation.ShowGroup;
 import org.ftqueue.it.check.work.JobOperation.ShowItem;
@@ -52,6 +55,18 @@ final class JobOperator implements UserThreads.User {
             add(3, random -> Optional.of(new ShowGroup(fair, JobQueues.anyTenant(random))));
             add(1, random -> Optional.of(anyOverrides(fair, random)));
             add(1, random -> Optional.of(new UnsetGroup(fair, JobQueues.anyTenant(random))));
+        }
+        if (queues.steersTenants()) {
+            JobQueues.Source fair = queues.shared();
+            add(
+                    3,
+                    random -> Optional.of(
+                            new SetTenantPaused(fair.id(), JobQueues.anyTenant(random), random.nextInt(5) == 0)));
+            add(1, random -> Optional.of(new PurgeTenant(fair.id(), JobQueues.anyTenant(random))));
+            add(
+                    1,
+                    random -> Optional.of(new MoveTenantBack(
+                            fair.deadLetters(), fair.id(), JobQueues.anyTenant(random), 1 + random.nextInt(4))));
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
@@ -70,6 +71,15 @@ record JobQueues(Level level, Source plain, Source shared, int followUps, int st
         return level.isAtLeast(Level.FIFTH);
     }
 
+    boolean steersTenants() {
+        return level.isAtLeast(Level.SIXTH);
+    }
+
+    /** Returns the names of {@link #anyTenant}. */
+    static List<String> tenants() {
+        return IntStream.range(0, TENANTS).mapToObj(number -> "t" + number).toList();
+    }
+
     /** Returns all but the dead-letter queues. */
     List<Integer> served() {
         return List.of(plain.id(), shared.id(), followUps, standing, standingFair);
@@ -80,7 +90,7 @@ record JobQueues(Level level, Source plain, Source shared, int followUps, int st
     }
 
     static String anyTenant(SplittableRandom random) {
-        return "t" + random.nextInt(TENANTS);
+        return tenants().get(random.nextInt(TENANTS));
     }
 
     /** Returns the group of a push to this queue; mostly a tenant if it is fair, and otherwise none. */
@@ -92,6 +102,8 @@ record JobQueues(Level level, Source plain, Source shared, int followUps, int st
 
     /** Returns the opening of a batch that is named after the value of its follow-up. */
     OpenBatch newBatch(int value, Optional<String> parent) {
-        return new OpenBatch("b" + value, followUps, FOLLOW_UPS, value, parent);
+        // Each has a group of its own, since their queue is not fair.
+        Optional<String> group = Optional.of("f" + value).filter(key -> steersTenants() && value % 8 == 0);
+        return new OpenBatch("b" + value, followUps, FOLLOW_UPS, value, parent, group);
     }
 }

@@ -7,7 +7,9 @@ import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Rate;
 import org.ftqueue.it.check.Result;
+import org.ftqueue.it.check.work.JobOperation.PurgeTenant;
 import org.ftqueue.it.check.work.JobOperation.SetGroup;
+import org.ftqueue.it.check.work.JobOperation.SetTenantPaused;
 import org.ftqueue.it.check.work.JobOperation.ShowGroup;
 import org.ftqueue.it.check.work.JobOperation.UnsetGroup;
 import org.ftqueue.it.check.work.JobOptions;
@@ -20,13 +22,19 @@ final class StandingTenants extends Script {
     private static final int LAST_TAKES = 8;
 
     private final List<Result.Delivery> running = new ArrayList<>();
+    private final boolean pauses;
 
     StandingTenants(JobClient client, JobQueues queues) {
         super(client, queues.standingFair());
+        this.pauses = queues.steersTenants();
     }
 
     @Override
     void beforeFaults() {
+        if (pauses) {
+            client.insist(new SetTenantPaused(queue, "paused", true));
+            push("paused", 2);
+        }
         client.insist(new SetGroup(queue, "urgent", 0, Rate.NONE, GroupOverrides.FIRST_PRIORITY));
         client.insist(new SetGroup(queue, "daily", 0, DAILY, GroupOverrides.DEFAULT_PRIORITY));
         push("daily", 2);
@@ -53,6 +61,9 @@ final class StandingTenants extends Script {
         client.insist(new ShowGroup(queue, "daily"));
         client.insist(new UnsetGroup(queue, "daily"));
         running.forEach(this::finish);
+        if (pauses) {
+            client.insist(new PurgeTenant(queue, "paused"));
+        }
     }
 
     private void push(String tenant, int count) {

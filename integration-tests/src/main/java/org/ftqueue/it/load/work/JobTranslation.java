@@ -8,7 +8,12 @@ import java.util.stream.IntStream;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Fairness;
+import org.ftqueue.api.GroupCommand.MoveGroup;
+import org.ftqueue.api.GroupCommand.PauseGroup;
+import org.ftqueue.api.GroupCommand.PurgeGroup;
+import org.ftqueue.api.GroupCommand.ResumeGroup;
 import org.ftqueue.api.GroupOverrides;
+import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
@@ -22,9 +27,12 @@ import org.ftqueue.it.check.work.JobOperation.CloseBatch;
 import org.ftqueue.it.check.work.JobOperation.KeepDone;
 import org.ftqueue.it.check.work.JobOperation.MakeFair;
 import org.ftqueue.it.check.work.JobOperation.MoveBack;
+import org.ftqueue.it.check.work.JobOperation.MoveTenantBack;
 import org.ftqueue.it.check.work.JobOperation.OpenBatch;
+import org.ftqueue.it.check.work.JobOperation.PurgeTenant;
 import org.ftqueue.it.check.work.JobOperation.RemoveBatch;
 import org.ftqueue.it.check.work.JobOperation.SetGroup;
+import org.ftqueue.it.check.work.JobOperation.SetTenantPaused;
 import org.ftqueue.it.check.work.JobOperation.Show;
 import org.ftqueue.it.check.work.JobOperation.ShowBatch;
 import org.ftqueue.it.check.work.JobOperation.ShowGroup;
@@ -53,6 +61,7 @@ final class JobTranslation {
         if (operation instanceof OpenBatch open) {
             BatchDefinition batch =
                     new BatchDefinition(Label.of(open.name()), Label.of(open.label()), Item.of(open.value()));
+            batch = open.group().map(Label::of).map(batch::inGroup).orElse(batch);
             return new QueueCommand.OpenBatch(
                     open.parent().map(Label::of).map(batch::inBatch).orElse(batch));
         } else if (operation instanceof CloseBatch close) {
@@ -61,6 +70,19 @@ final class JobTranslation {
             return new QueueCommand.RemoveBatch(Label.of(remove.name()));
         } else if (operation instanceof MoveBack move) {
             return new QueueCommand.Move(QueueRef.of(move.deadLetters()), QueueRef.of(move.queue()), move.count());
+        } else if (operation instanceof SetTenantPaused set) {
+            return set.paused()
+                    ? new PauseGroup(QueueRef.of(set.queue()), Label.of(set.group()))
+                    : new ResumeGroup(QueueRef.of(set.queue()), Label.of(set.group()));
+        } else if (operation instanceof PurgeTenant purge) {
+            return new PurgeGroup(QueueRef.of(purge.queue()), Label.of(purge.group()), GroupStep.FIRST);
+        } else if (operation instanceof MoveTenantBack move) {
+            return new MoveGroup(
+                    QueueRef.of(move.deadLetters()),
+                    Label.of(move.group()),
+                    QueueRef.of(move.queue()),
+                    move.count(),
+                    GroupStep.FIRST);
         } else if (operation instanceof KeepDone keep) {
             return QueueCommand.Configure.keepDone(QueueRef.of(keep.queue()), keep.millis());
         } else if (operation instanceof MakeFair fair) {

@@ -15,6 +15,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.JobOperation;
 import org.ftqueue.it.check.work.WorkOperation;
+import org.ftqueue.wire.queue.GroupCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 
@@ -108,8 +109,11 @@ final class WorkTranslation {
         } else if (operation instanceof WorkOperation.Push
                 || operation instanceof WorkOperation.Purge
                 || operation instanceof JobOperation.MoveBack
+                || operation instanceof JobOperation.SetTenantPaused
                 || operation instanceof WorkOperation.SetPaused) {
             return new Result.Number(QueueReplies.decodeNumber(reply));
+        } else if (operation instanceof JobOperation.PurgeTenant || operation instanceof JobOperation.MoveTenantBack) {
+            return new Result.Number(GroupCodec.decodeStep(reply).count());
         } else if (operation instanceof WorkOperation.ById) {
             return new Result.Found(QueueOps.DELETE.decodeReply(reply));
         } else if (operation instanceof WorkOperation.ListItems) {

@@ -167,8 +167,29 @@ class JobChecksTest {
     }
 
     @Test
+    void oneTenantIsPausedMovedAndPurged() {
+        Example example = new Example("Each pause", """
+                fair 1 0 0 = 0
+                push 1 1,2 group a = 2
+                push 1 3 group b = 3
+                pause-group 1 a = 1
+                take 1 1 900 ids = [1-2-1:3:1-2:(group=b)]
+                reject 1-2-1 = 0
+                move-group 2 1 a 9 = 0
+                move-group 2 1 b 9 = 1
+                purge-group 1 a = 2
+                resume-group 1 a = 1
+                """);
+        example.assertBrokenBy("pause-group 1 a", "pause-group 1 b", "is paused");
+        example.assertBrokenBy("a 9 = 0", "a 9 = 1", "expected 0");
+        example.assertBrokenBy("b 9 = 1", "b 9 = 0", "expected 1");
+        example.assertBrokenBy("1 a = 2", "1 a = 3", "expected 2");
+        example.assertBrokenBy("resume-group 1 a = 1", "resume-group 1 a = 0", "expected 1");
+    }
+
+    @Test
     void anEmptyHistoryDecidesNothing() {
-        assertThat(findings("")).hasSize(6).allMatch(finding -> finding.verdict() instanceof Verdict.Undecided);
+        assertThat(findings("")).hasSize(7).allMatch(finding -> finding.verdict() instanceof Verdict.Undecided);
     }
 
     @Test
