@@ -94,6 +94,8 @@ class LoadBalancerIT {
             group set shared ann --priority 1
             group list shared
             group unset shared ann
+            group pause shared ann
+            group resume shared ann
             queue destroy shared
             queue list
             queue limits

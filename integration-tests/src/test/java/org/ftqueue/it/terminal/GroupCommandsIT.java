@@ -66,6 +66,10 @@ class GroupCommandsIT {
                         Map.entry("queue set plain --group-rate 1/s", "set '--fair on'"),
                         Map.entry("queue push fair b --group ann", "raise --group-max-items"),
                         Map.entry("group list plain", "set '--fair on'"),
+                        Map.entry("group pause plain ann", "set '--fair on'"),
+                        Map.entry("queue purge plain --group ann --yes", "set '--fair on'"),
+                        Map.entry("queue purge fair --group ann", "items of group 'ann'"),
+                        Map.entry("queue move fair fair --group ann", "its own end"),
                         Map.entry("group list missing", "missing"),
                         Map.entry("group list fair --count 1001", "from 1 to 1000"),
                         Map.entry("group set fair ann", "give --max-leased, --rate or --priority"),
@@ -88,6 +92,62 @@ class GroupCommandsIT {
         assertThat(done("group list fair -o csv")).contains("ann").isEqualTo(before);
         assertThat(done("queue show plain -o json")).contains("\"fair\":false", "\"maxLeased\":0");
         done("queue push fair b --group bob");
+    }
+
+    private static String remarks(String line) {
+        FtqCommand.Ended ended = DESK.inProcess().run(line.split(" "));
+        assertThat(ended.code()).as(ended.err()).isZero();
+        return ended.err();
+    }
+
+    @Test
+    void eachCommandTouchesExactlyItsGroup() {
+        done("queue create exact");
+        done("queue create parked");
+        done("queue set exact --fair on");
+        done("queue push exact --group t1" + " row".repeat(700));
+        done("queue push exact t1 t1 --group t12");
+        done("queue take exact --count 2")
+                .lines()
+                .forEach(row -> done("queue reject " + row.substring(0, row.indexOf('\t'))));
+
+        assertThat(done("queue items exact --group t1").lines()).hasSize(700);
+        assertThat(done("queue export exact --group t12").lines()).hasSize(1);
+        assertThat(done("queue retry exact --all --group t1")).isEqualTo("1\n");
+        assertThat(done("queue move exact parked --group t1 --count 300")).isEqualTo("300\n");
+        assertThat(done("queue purge exact --group t1 --yes")).isEqualTo("400\n");
+        assertThat(done("queue items exact"))
+                .hasLineCount(2)
+                .contains("ready", "dead")
+                .doesNotContain("row");
+        assertThat(done("queue items parked --group t1").lines()).hasSize(300);
+        assertThat(done("complete-words zsh -- group pause exact t")).contains("t12");
+        assertThat(done("complete-words zsh -- queue purge exact --group t")).contains("t12");
+    }
+
+    @Test
+    void aLimitOfZeroAndAMistypedGroupGetAWarning() {
+        done("queue create zero");
+        assertThat(remarks("queue set zero --fair on --group-max-leased 0")).contains("no limit", "ftq group pause");
+        assertThat(remarks("group set zero ann --max-leased 0")).contains("no limit", "ftq group pause");
+        assertThat(remarks("group set zero ann --rate 0")).contains("no limit", "ftq group pause");
+        assertThat(remarks("group set zero ann --max-leased none --rate 10/s")).isEmpty();
+        assertThat(remarks("group pause zero Ann")).contains("has no items");
+    }
+
+    @Test
+    void aMoveSaysWhatItLeftBehind() {
+        done("queue create old");
+        done("queue create new");
+        done("queue push old 1 2 3 --group ann");
+        done("queue push old 4 5");
+        done("queue push old 6 --delay 1h");
+        done("queue take old --lease 1h");
+
+        assertThat(remarks("queue move old new --count 1")).isEmpty();
+        assertThat(remarks("queue move old new"))
+                .contains("left in 'old': 2 ready, 1 leased, 1 delayed", "their group");
+        assertThat(remarks("queue move new old")).isEmpty();
     }
 
     @Test

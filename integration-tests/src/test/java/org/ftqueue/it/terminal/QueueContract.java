@@ -174,6 +174,15 @@ final class QueueContract {
                 answering("group set", "tenants ann --rate 5/s", "", "group position requestId")
                         .after(set)
                         .undoneBy(destroy),
+                answering("group pause", "tenants ann", "", "group paused changed position requestId")
+                        .after(
+                                "queue create tenants",
+                                "queue set tenants --fair on",
+                                "queue push tenants a --group ann")
+                        .undoneBy(destroy),
+                answering("group resume", "tenants ann", "", "group paused changed position requestId")
+                        .after("queue create tenants", "queue set tenants --fair on", "group pause tenants ann")
+                        .undoneBy(destroy),
                 answering("group unset", "tenants ann", "", "group changed position requestId")
                         .after(set)
                         .undoneBy(destroy),

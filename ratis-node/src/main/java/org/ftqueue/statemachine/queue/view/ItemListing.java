@@ -89,7 +89,8 @@ final class ItemListing {
     private boolean isFilteredOut(StoredItem item) {
         Optional<Label> group = query.filter().group();
         return (query.filter().failed() && item.extras().failure() == null)
-                || (group.isPresent() && !group.equals(Optional.ofNullable(item.extras().group())));
+                || (group.isPresent()
+                        && !group.equals(Optional.ofNullable(item.extras().group())));
     }
 
     /** Adds items of one queue; returns where to go on in it, if the page ends before the queue does. */

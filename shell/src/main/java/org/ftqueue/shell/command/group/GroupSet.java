@@ -66,8 +66,7 @@ final class GroupSet extends ShellCommand implements DashedWords {
         if (shell.output().forPeople()) {
             shell.output().remark(argument.display() + " now has " + GroupCodec.text(overrides));
         }
-        given.warnOfZero(GroupCodec.MAX_LEASED, "ftq group pause", shell.output());
-        given.warnOfZero(GroupCodec.RATE, "ftq group pause", shell.output());
+        given.warnOfZero("--", "ftq group pause", shell.output());
         return operations.print(done, Field.onlyData("group", argument.group()));
     }
 }

@@ -110,6 +110,8 @@ final class QueueSet extends ShellCommand implements DashedWords {
         var done = (setsSettings || setsOptions) && !visibility.equals(before)
                 ? visibility.setBefore(command, label, shell)
                 : operations.change(command);
+        given.warnOfZero("--", "ftq queue pause", shell.output());
+        given.warnOfZero("--group-", "ftq group pause", shell.output());
         List<Field> fields = new ArrayList<>(List.of(
                 Field.notPlain("maxDeliveries", Cell.Limit.onDeliveries(options.maxDeliveries())),
                 Field.notPlain("deadLetters", options.deadLettersOf(label)),

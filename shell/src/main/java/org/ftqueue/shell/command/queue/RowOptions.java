@@ -92,13 +92,14 @@ public final class RowOptions implements OptionRow.Values {
         byFlag.values().forEach(command::addOption);
     }
 
-    /** Warns if a limit was typed as 0, which is easily taken for "none at once". {@code pause} is the command that stops deliveries. */
-    public void warnOfZero(OptionRow row, String pause, Output output) {
-        String flag = row.flags().get(0).name();
-        if (spec(flag).originalStringValues().stream()
-                .anyMatch(value -> value.strip().matches("[+-]?0+"))) {
-            output.remark("ftq: warning: " + flag + " 0 means no limit, as 'none' does; to stop deliveries, use '"
-                    + pause + "'");
+    /** Warns if {@code max-leased} or {@code rate} after this prefix was typed as 0. {@code pause} is the command that stops deliveries. */
+    public void warnOfZero(String prefix, String pause, Output output) {
+        for (String flag : List.of(prefix + "max-leased", prefix + "rate")) {
+            if (spec(flag).originalStringValues().stream()
+                    .anyMatch(value -> value.strip().matches("[+-]?0+"))) {
+                output.remark("ftq: warning: " + flag + " 0 means no limit, as 'none' does; to stop deliveries, use '"
+                        + pause + "'");
+            }
         }
     }
 
