@@ -88,6 +88,8 @@ class QueueOpsTest {
                         "'create'",
                         "'open-batch'",
                         "'set-group'",
+                        "'pause-group'",
+                        "'open-batch' with a group",
                         "'push'",
                         "'push' with a delay or a key",
                         "'push' with attributes, a time of day or a time to live",

@@ -46,6 +46,13 @@ class OneGroupTest extends FairScenario {
         configure(FAIR);
     }
 
+    /** With chunks of a usual size. */
+    @Override
+    void toDisk() {
+        queue.spill(Long.MAX_VALUE, 0);
+        queue.restart();
+    }
+
     private GroupStep purge(long end) {
         return GroupCodec.decodeStep(queue.apply(new PurgeGroup(JOBS, ACME, end)));
     }
@@ -146,7 +153,7 @@ class OneGroupTest extends FairScenario {
     /** A page ends after 20,000 examined items, so a search could not finish in one. */
     @Test
     void aListingLooksAtNoItemOfAnotherGroup() {
-        pushMany(in("flood"), 21);
+        pushMany(in("flood"), 3);
         pushMany(in("flood").delayedBy(HOUR_MILLIS), 21);
         toDisk();
         push("acme", 2);

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 import org.ftqueue.Dice;
 import org.ftqueue.Slow;
 import org.ftqueue.Tier;
+import org.ftqueue.api.GroupCommand.PurgeGroup;
+import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
@@ -42,6 +44,7 @@ class QueueModelTest {
             run(seed, seen);
         }
         leaseAllThatAGroupMay(seen);
+        purgeOneMemberOfABatch(seen);
         assertThat(seen)
                 .as("the random commands meet every answer there is")
                 .contains(
@@ -132,6 +135,22 @@ class QueueModelTest {
         run.apply(FairScenario.pushing("a", 2, 8));
         run.apply(PagedQueue.taking(2));
         run.apply(PagedQueue.taking(2));
+    }
+
+    /** Random batches seldom end in time with both done and failed members. */
+    private static void purgeOneMemberOfABatch(TreeSet<String> seen) throws IOException {
+        Random random = new Random(1);
+        ModelRun run = new ModelRun(1, random, new RandomCommands(random), seen);
+        run.setLevel(Level.NEWEST);
+        run.nextEntry(true, false);
+        run.apply(new QueueCommand.Create(JobScenario.THEN));
+        run.apply(FairScenario.configuring(FairScenario.FAIR));
+        run.apply(new QueueCommand.OpenBatch(JobScenario.batch("b")));
+        run.apply(JobScenario.pushing("done", JobScenario.MEMBER));
+        run.apply(JobScenario.pushing("failed", JobScenario.MEMBER.inGroup(Label.of("a"))));
+        run.apply(new PurgeGroup(PagedQueue.JOBS, Label.of("a"), GroupStep.FIRST));
+        run.apply(new QueueCommand.Pop(PagedQueue.JOBS, 1, false));
+        run.apply(new QueueCommand.CloseBatch(JobScenario.BATCH));
     }
 
     /** These queues have many chunks, tombstones and runs, and are compacted. */

@@ -79,7 +79,7 @@ final class RandomFairness {
                         queue,
                         group,
                         commands.queue(),
-                        1 + random.nextInt(4),
+                        commands.count(4),
                         random.nextBoolean() ? GroupStep.FIRST : random.nextInt(40));
             default -> new ResumeGroup(queue, group);
         };

@@ -171,10 +171,10 @@ public final class GroupCommands {
         return first;
     }
 
-    /** For a step that has found nothing to do: asks the leader for the first items of the group's first part, if they are to go too. */
+    /** For a step that has found nothing to do: asks the leader for the first items in the group's parts, if they are to go too. */
     private Result loadOrFinish(QueueView queue, GroupItems items, long end, int count) {
         List<ItemId> ids = items.parts()
-                .limit(1)
+                .takeWhile(part -> part.first() < end)
                 .flatMapToLong(part ->
                         LongStream.iterate(part.first(), number -> number < end, number -> part.ceiling(number + 1)))
                 .limit(count)
