@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.function.LongSupplier;
 
 /**
- * The monotonic clock, by which nodes measure time; they never read the wall clock. Reads it for a moment without a
+ * The monotonic clock, by which nodes measure leases and timeouts. Reads it for a moment without a
  * pause: a long gap between two readings is time in which this machine let nobody run.
  *
  * @param nanos       the clock

@@ -29,9 +29,6 @@ import org.ftqueue.tls.TlsFiles;
 
 /** Chooses the checks for a subject, gives them the real machine to look at, and runs them. */
 public final class Doctor {
-    /** A node that says nothing for so long does not answer. */
-    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
-
     private static final long CLOCK_READING_NANOS = 200_000_000;
     private static final long BETWEEN_LOOKS_MILLIS = 500;
     private static final long SHORTEST_SILENCE_MILLIS = 1_000;
@@ -150,8 +147,7 @@ public final class Doctor {
 
     /** Members that are learned from others are asked after those, and the leader twice. */
     private Duration patience() {
-        Duration part = deadline.dividedBy(4);
-        return part.compareTo(PROBE_TIMEOUT) < 0 ? part : PROBE_TIMEOUT;
+        return deadline.dividedBy(5);
     }
 
     private void pause() {

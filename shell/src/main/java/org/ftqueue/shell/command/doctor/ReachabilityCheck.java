@@ -37,13 +37,13 @@ record ReachabilityCheck(Optional<NodeId> toStart, Supplier<ClusterView> look) i
             return warning(
                     subject,
                     "no answer at " + member.address() + " yet",
-                    "start the node; the first time, with --bootstrap");
+                    "start the node; if it runs and is slow, try a longer --deadline");
         }
         if (member.status().isEmpty()) {
             return failed(
                     subject,
                     "no answer at " + member.address(),
-                    "start the node, or check the network path to it: nc -vz "
+                    "start the node, try a longer --deadline, or check the network path to it: nc -vz "
                             + member.address().host() + " " + member.address().port());
         }
         return judge(subject, member.address(), member.status().get());

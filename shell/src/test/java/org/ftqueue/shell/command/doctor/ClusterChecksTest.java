@@ -10,9 +10,11 @@ import static org.ftqueue.shell.environment.Views.id;
 import static org.ftqueue.shell.environment.Views.member;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.ftqueue.api.Level;
+import org.ftqueue.api.NodeClocks;
 import org.ftqueue.api.NodeLevels;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.shell.environment.ClusterView;
@@ -72,6 +74,23 @@ class ClusterChecksTest {
         assertThat(verdicts(doors(Optional.empty(), view))).containsOnly(FAILED);
         assertThat(new OneClusterCheck(() -> view).examine()).isEmpty();
         assertThat(new LeaderCheck(() -> view, () -> view).examine()).isEmpty();
+    }
+
+    @Test
+    void silenceIsNoReasonToBootstrap() {
+        assertThat(doors(Optional.of(id(1)), Views.of(dead(1), dead(2), dead(3))))
+                .extracting(Finding::remedy)
+                .allSatisfy(remedy -> assertThat(remedy).contains("--deadline").doesNotContain("--bootstrap"));
+    }
+
+    @Test
+    void onlyAWrongClockIsNamed() {
+        NodeClocks near = new NodeClocks(Map.of(id(1), 0L, id(2), 2_000L));
+        assertThat(only(new TimeOfDayCheck(() -> Optional.of(near))).verdict()).isEqualTo(OK);
+        NodeClocks far = new NodeClocks(Map.of(id(1), 0L, id(2), -7_200_000L));
+        assertThat(only(new TimeOfDayCheck(() -> Optional.of(far))))
+                .extracting(Finding::subject, Finding::verdict, Finding::finding)
+                .containsExactly("n2", FAILED, "its clock is 2.0 hours behind");
     }
 
     @Test
