@@ -63,6 +63,16 @@ class FirstUseArchiveIT {
     }
 
     @Test
+    void onlyAJavaThatKnowsTheOptionIsAllowedToSetFinalFields() throws IOException {
+        program("java", "echo \"$*\"");
+        FtqCommand plain = ftq.with("FTQ_CDS", "off");
+        chooseJava("25.0.2");
+        assertThat(plain.run("version").out()).doesNotContain("final-field");
+        chooseJava("26");
+        assertThat(plain.run("version").out()).contains(" --enable-final-field-mutation=ALL-UNNAMED ");
+    }
+
+    @Test
     void concurrentCommandsMakeOneArchiveAndNoPipeWaitsForIt() throws IOException {
         Path hold = Files.createFile(directory.resolve("hold"));
         assertThat(ftq.shell("umask 0; for i in {1..8}; do ftq version 2>&1 7>&1 42>&1 & done | cat"))
