@@ -13,8 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
@@ -63,6 +65,18 @@ class TlsTest {
         assertThatThrownBy(() -> node.judge(chain(identity)))
                 .isInstanceOf(CertificateException.class)
                 .hasMessageStartingWith(why);
+    }
+
+    @Test
+    void aCorrectedTimeExcusesOnlyDatesThatAreValidThen() throws Exception {
+        Instant corrected = chain(TestIdentities.FUTURE)[0].getNotBefore().toInstant();
+        node.alsoAcceptAt(() -> Optional.of(corrected));
+        assertThat(node.judge(chain(TestIdentities.FUTURE))).isEqualTo(Caller.client("billing"));
+        assertThatThrownBy(() -> node.judge(chain(TestIdentities.EXPIRED))).hasMessageContaining("expired");
+        assertThatThrownBy(() -> node.judge(chain(TestIdentities.NAMESAKE))).hasMessageContaining("signed by");
+
+        node.alsoAcceptAt(Optional::empty);
+        assertThatThrownBy(() -> node.judge(chain(TestIdentities.FUTURE))).hasMessageContaining("not valid before");
     }
 
     /** Between this client and the authority that is trusted is another one, which has to be shown. */

@@ -30,9 +30,7 @@ public final class WrongClock implements SecondCluster.Experiment {
 
     @Override
     public void run(TestCluster cluster) {
-        // The certificates of tests are valid for a day in each direction.
-        Duration ahead =
-                cluster.spec().own().contains(Own.CERTIFICATE) ? Duration.ofHours(12) : Duration.ofDays(3 * 365);
+        Duration ahead = Duration.ofDays(3 * 365);
         try (DatedJobs jobs = new DatedJobs(cluster)) {
             jumpAndRestart(cluster, jobs, ahead, "");
             cluster.kill(DOWN);
@@ -52,10 +50,14 @@ public final class WrongClock implements SecondCluster.Experiment {
                     cluster, jobs, "with a leader that jumped " + NodeClocks.describe(jump.toMillis()) + others);
         }
         cluster.kill(WRONG);
-        NodeClock.set(cluster, WRONG, error);
+        // A node must start within the validity of the certificates, which is a day in each direction.
+        Duration atStart = cluster.spec().own().contains(Own.CERTIFICATE)
+                ? Duration.ofHours(error.isNegative() ? -12 : 12)
+                : error;
+        NodeClock.set(cluster, WRONG, atStart);
         cluster.restart(WRONG);
         cluster.awaitCaughtUp(WRONG);
-        String situation = "with a node that started " + NodeClocks.describe(error.toMillis()) + others;
+        String situation = "with a node that started " + NodeClocks.describe(atStart.toMillis()) + others;
         if (cluster.status(cluster.awaitLeader())
                 .filter(leader -> !leader.levels().node().isAbove(Level.FIFTH))
                 .isPresent()) {

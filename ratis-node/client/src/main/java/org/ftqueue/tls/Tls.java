@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -61,6 +63,8 @@ public final class Tls {
 
     /** A node has a key that only the JDK's TLS can verify. */
     private volatile boolean nodeNeedsJdk;
+
+    private volatile Supplier<Optional<Instant>> correctedTime = Optional::empty;
 
     private Tls(
             TlsFiles named,
@@ -251,6 +255,16 @@ public final class Tls {
         return Optional.ofNullable(serialNumbers.get(nodeId));
     }
 
+    /**
+     * Also accepts certificates that are valid at this time. The machine's clock still counts, so that a node with a wrong idea of the
+     * time can reach those who correct it.
+     *
+     * @param time empty unless the machine's clock is known to be wrong; called on any thread, and must not block
+     */
+    public void alsoAcceptAt(Supplier<Optional<Instant>> time) {
+        correctedTime = time;
+    }
+
     /** Who may connect to this node, and stay connected. */
     public Admission admission() {
         return admission;
@@ -370,7 +384,10 @@ public final class Tls {
         if (own.role() != CertificateName.Role.OTHER) {
             requireCluster(subject, name, own.cluster());
         }
-        Optional<String> fault = now.trust().fault(chain).or(() -> admission.revocation(chain));
+        Optional<String> fault = now.trust()
+                .fault(chain)
+                .filter(byMachine -> !isValidAtCorrectedTime(now.trust(), chain))
+                .or(() -> admission.revocation(chain));
         if (fault.isPresent()) {
             throw new CertificateException(fault.get());
         }
@@ -386,6 +403,13 @@ public final class Tls {
             nodeNeedsJdk = true;
         }
         return Caller.node(name.name());
+    }
+
+    private boolean isValidAtCorrectedTime(Trust checker, List<X509Certificate> chain) {
+        return correctedTime
+                .get()
+                .filter(time -> checker.fault(chain, time).isEmpty())
+                .isPresent();
     }
 
     /** An authority of a company may serve several clusters. */

@@ -13,6 +13,7 @@ import java.security.cert.PKIXReason;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -60,15 +61,20 @@ final class Trust {
 
     /** Returns one line that says why the chain, which begins with the holder's certificate, is refused; empty if it is valid. */
     Optional<String> fault(List<X509Certificate> chain) {
+        return fault(chain, Instant.now());
+    }
+
+    /** Returns the same for another time than the machine's. */
+    Optional<String> fault(List<X509Certificate> chain, Instant now) {
         if (chain.size() > MAX_CHAIN_LENGTH) {
             return Optional.of(subject(chain) + " comes in a chain of " + chain.size()
                     + " certificates, and the limit is " + MAX_CHAIN_LENGTH + "; keep only its own intermediate CAs");
         }
-        boolean inDate = dateFault(chain).isEmpty();
+        boolean inDate = dateFault(chain, now).isEmpty();
         if (inDate && passed.contains(chain)) {
             return Optional.empty();
         }
-        Optional<String> fault = dateFault(chain.subList(0, 1)).or(() -> pathFault(chain));
+        Optional<String> fault = dateFault(chain.subList(0, 1), now).or(() -> pathFault(chain, now));
         if (fault.isEmpty() && inDate && chain.size() <= MAX_REMEMBERED_LENGTH) {
             if (passed.size() >= MAX_REMEMBERED) {
                 passed.clear();
@@ -80,7 +86,10 @@ final class Trust {
 
     /** Returns which certificate of the chain has expired or is not valid yet; empty if none. */
     static Optional<String> dateFault(List<X509Certificate> chain) {
-        Instant now = Instant.now();
+        return dateFault(chain, Instant.now());
+    }
+
+    private static Optional<String> dateFault(List<X509Certificate> chain, Instant now) {
         for (int i = 0; i < chain.size(); i++) {
             Instant from = chain.get(i).getNotBefore().toInstant();
             Instant until = chain.get(i).getNotAfter().toInstant();
@@ -100,11 +109,11 @@ final class Trust {
         return "the certificate of " + CertificateName.of(chain.get(0));
     }
 
-    private Optional<String> pathFault(List<X509Certificate> chain) {
+    private Optional<String> pathFault(List<X509Certificate> chain, Instant now) {
         boolean node = CertificateName.of(chain.get(0)).role() == CertificateName.Role.NODE;
         X509Certificate[] path = chain.toArray(X509Certificate[]::new);
         try {
-            X509TrustManager pkix = pkix();
+            X509TrustManager pkix = pkix(now);
             if (node) {
                 pkix.checkServerTrusted(path, KEY_EXCHANGE);
             }
@@ -116,8 +125,8 @@ final class Trust {
             Throwable cause = e.getCause();
             String fault = cause == null
                     ? usageFault(chain, node, e)
-                    : dateFault(chain).orElseGet(() -> issuerFault(chain, cause));
-            if (strict || !isValidPath(chain)) {
+                    : dateFault(chain, now).orElseGet(() -> issuerFault(chain, cause));
+            if (strict || !isValidPath(chain, now)) {
                 return Optional.of(fault);
             }
             warnings.accept(fault + "; it is accepted only while tls.authority is not set");
@@ -128,7 +137,7 @@ final class Trust {
     }
 
     /** The check of release 0.2.0: PKIX, but neither the holder's key usages nor the extensions of the root count. */
-    private boolean isValidPath(List<X509Certificate> chain) {
+    private boolean isValidPath(List<X509Certificate> chain, Instant now) {
         List<X509Certificate> path =
                 chain.stream().takeWhile(each -> !anchors.contains(each)).toList();
         if (path.isEmpty()) {
@@ -136,6 +145,7 @@ final class Trust {
         }
         try {
             PKIXParameters parameters = new PKIXParameters(trustAnchors());
+            parameters.setDate(Date.from(now));
             parameters.setRevocationEnabled(false);
             CertPathValidator.getInstance("PKIX")
                     .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), parameters);
@@ -149,8 +159,9 @@ final class Trust {
         return anchors.stream().map(anchor -> new TrustAnchor(anchor, null)).collect(Collectors.toSet());
     }
 
-    private X509TrustManager pkix() throws GeneralSecurityException {
+    private X509TrustManager pkix(Instant now) throws GeneralSecurityException {
         PKIXBuilderParameters parameters = new PKIXBuilderParameters(trustAnchors(), null);
+        parameters.setDate(Date.from(now));
         parameters.setRevocationEnabled(false);
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
         factory.init(new CertPathTrustManagerParameters(parameters));

@@ -1,7 +1,9 @@
 package org.ftqueue.ordering.leader;
 
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -77,6 +79,13 @@ public final class MajorityClock implements Clock {
         long own = machine.timeOfDayMillis();
         long agreed = base + monotonicMillis();
         return alone || !NodeClocks.isWrong(own - agreed) ? own : agreed;
+    }
+
+    /** Returns the time if a majority has confirmed it, and this machine's clock is wrong. */
+    public Optional<Instant> correctedTime() {
+        return isConfirmed() && NodeClocks.isWrong(ownOffsetMillis())
+                ? Optional.of(Instant.ofEpochMilli(timeOfDayMillis()))
+                : Optional.empty();
     }
 
     /** Returns the answer to another member. */
