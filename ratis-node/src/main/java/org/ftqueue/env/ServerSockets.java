@@ -27,9 +27,9 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -181,15 +181,27 @@ public final class ServerSockets extends Sockets {
     public static void requireFree(String host, int port) throws IOException {
         InetSocketAddress address = new InetSocketAddress(host, port);
         if (address.isUnresolved()) {
-            throw new IOException(
-                    "cannot listen on " + host + ":" + port + ": no address is known for that name now",
-                    new UnknownHostException(host));
+            throw new AddressMissingException(host, port, "no address is known for that name now");
         }
+        try {
+            probe(new InetSocketAddress(address.getAddress(), 0));
+        } catch (BindException onAnyPort) {
+            throw new AddressMissingException(
+                    host,
+                    port,
+                    "this machine does not have that address now; wait for the network, or correct host or bind in the configuration");
+        }
+        try {
+            probe(address);
+        } catch (IOException e) {
+            throw cannotListen(host, port, e);
+        }
+    }
+
+    private static void probe(InetSocketAddress address) throws IOException {
         try (ServerSocket probe = new ServerSocket()) {
             probe.setReuseAddress(true);
             probe.bind(address);
-        } catch (IOException e) {
-            throw cannotListen(host, port, e);
         }
     }
 

@@ -44,6 +44,7 @@ import org.ftqueue.env.Clock;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.FileErrors;
+import org.ftqueue.env.LogOutput;
 import org.ftqueue.env.PasswordHashing;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.env.ServerSockets;
@@ -138,6 +139,7 @@ public final class FtqNode implements AutoCloseable {
         UnguardedPort.check(config, found);
         EventLog events = new EventLog(id);
         Optional<Tls> tls = config.tls().map(file -> tls(config.name(), id, file, events));
+        tls.ifPresent(own -> own.alsoAcceptAt(clock::correctedTime));
         DirectoryLock lock = DirectoryLock.take(directory);
         ServerSockets sockets = ServerSockets.forNode(EVENT_THREADS, "edge").with(tls);
         FtqNode node = null;
@@ -268,6 +270,7 @@ public final class FtqNode implements AutoCloseable {
         listeners.add(new GrpcServer(view, router, passwords, keys), self.grpcPort(), Stage.WITH_ENGINE);
         listeners.add(new LineServer(view, chats, keys), self.linePort(), Stage.WITH_ENGINE);
         metrics.show(view::state, patience);
+        metrics.showDroppedLines(LogOutput.standard()::dropped);
         metrics.showClock(clock::ownOffsetMillis);
         metrics.showQueues(queues::counted);
         metrics.showHistory(queues::historyBytes);
@@ -388,6 +391,7 @@ public final class FtqNode implements AutoCloseable {
 
     private void halt(String why, Throwable cause) {
         events.halting(why, cause);
+        LogOutput.standard().drain();
         // The state or the disk cannot be trusted any more: nothing may be answered, so nothing is closed in order.
         Runtime.getRuntime().halt(cause instanceof NewerVersionException ? EXIT_CANNOT_START : EXIT_HALTED);
     }
@@ -474,6 +478,7 @@ public final class FtqNode implements AutoCloseable {
     }
 
     private void declareStopped() {
+        LogOutput.standard().drain();
         if (dismissal.get() == null) {
             stopped.complete(0);
         } else {

@@ -1,5 +1,6 @@
 package org.ftqueue.observe;
 
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -57,6 +58,13 @@ public final class NodeMetrics implements AutoCloseable {
     public void showClock(LongSupplier offsetMillis) {
         Gauge.builder("ftqueue_clock_offset_seconds", () -> offsetMillis.getAsLong() / 1e3)
                 .description("How far this machine's clock is ahead of the cluster's time of day; negative if behind")
+                .register(registry);
+    }
+
+    /** Adds how many log lines were lost; {@code lines} is called by any thread. */
+    public void showDroppedLines(LongSupplier lines) {
+        FunctionCounter.builder("ftqueue_output_lines_dropped", this, any -> (double) lines.getAsLong())
+                .description("Log lines that were lost, because standard output was not read or could not be written")
                 .register(registry);
     }
 

@@ -1,6 +1,9 @@
 package org.ftqueue.shell;
 
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.ftqueue.env.LogOutput;
 import org.ftqueue.shell.command.FtqRoot;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
@@ -11,6 +14,10 @@ public final class Ftq {
     private Ftq() {}
 
     public static void main(String[] arguments) {
+        if (arguments.length > 1 && arguments[0].equals("node") && arguments[1].equals("start")) {
+            // Here and not in logback.xml, of which an upgrade keeps the operator's copy.
+            System.setOut(new PrintStream(LogOutput.standard(), false, StandardCharsets.UTF_8));
+        }
         System.exit(exitCode(arguments));
     }
 

@@ -16,6 +16,7 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.config.ConfigException;
+import org.ftqueue.env.AddressMissingException;
 import org.ftqueue.lab.causal.node.DataCentreException;
 import org.ftqueue.lab.causal.record.RecordException;
 import org.ftqueue.node.NodeStartException;
@@ -44,9 +45,8 @@ public final class Failures {
         if (thrown instanceof UnavailableException) {
             return new Failure(ExitCode.UNAVAILABLE, thrown.getMessage(), Optional.empty(), thrown);
         }
-        if (thrown instanceof NodeStartException && isCausedByUnknownHost(thrown)) {
-            // The name service may be back in a moment; a supervisor tries again after this code, and not after the
-            // next.
+        if (thrown instanceof NodeStartException && isCausedByLateNetwork(thrown)) {
+            // A supervisor starts the node again after this code, and not after the next.
             return new Failure(ExitCode.UNAVAILABLE, thrown.getMessage(), Optional.empty(), thrown);
         }
         if (thrown instanceof ConfigException
@@ -68,8 +68,11 @@ public final class Failures {
         return new Failure(ExitCode.BUG, line, Optional.empty(), thrown);
     }
 
-    private static boolean isCausedByUnknownHost(Throwable thrown) {
-        return thrown != null && (thrown instanceof UnknownHostException || isCausedByUnknownHost(thrown.getCause()));
+    private static boolean isCausedByLateNetwork(Throwable thrown) {
+        return thrown != null
+                && (thrown instanceof UnknownHostException
+                        || thrown instanceof AddressMissingException
+                        || isCausedByLateNetwork(thrown.getCause()));
     }
 
     /** The failure that an outcome other than applied is. */

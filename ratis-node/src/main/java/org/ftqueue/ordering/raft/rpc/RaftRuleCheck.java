@@ -23,6 +23,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.ftqueue.env.LogOutput;
 import org.ftqueue.observe.EventLog;
 
 /**
@@ -63,6 +64,7 @@ public final class RaftRuleCheck implements PeerCalls {
             // A test runner buffers what is logged, and the halt would discard that.
             new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8)
                     .println(server.getId() + ": " + violation);
+            LogOutput.standard().drain();
             Runtime.getRuntime().halt(EXIT_BUG);
         }));
     }
