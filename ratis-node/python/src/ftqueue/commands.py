@@ -178,7 +178,7 @@ def configure(
 
     Acknowledged items and their results are kept for `keep_done`; 0 deletes them. The command needs both `max_deliveries` and
     `dead_letters`, or neither. The method of a client reads the missing one first.
-    The groups of a `fair` queue take turns, and only they can have limits. `fair` changes only while the queue is empty.
+    The groups of a `fair` queue take turns, and only they can have limits. `fair` ends only while the queue is empty.
     """
     options = b""
     if max_deliveries is not None and dead_letters is not None:

@@ -1,5 +1,7 @@
 package org.ftqueue.ordering;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * One way in which a request would take space, and the queue that is charged for it.
  *
@@ -8,8 +10,21 @@ package org.ftqueue.ordering;
  * @param diskBytes      the same for the disk
  * @param unacknowledged the queue's leases minus its acknowledgements, those of the request included; only differences matter
  * @param items          how many items the request asks for
+ * @param groups         for pushes to a fair queue, the part of these bytes that their groups would hold; otherwise null
  */
-public record Claim(Purpose purpose, int queueId, long heapBytes, long diskBytes, long unacknowledged, int items) {
+public record Claim(
+        Purpose purpose,
+        int queueId,
+        long heapBytes,
+        long diskBytes,
+        long unacknowledged,
+        int items,
+        SpaceOwner.@Nullable Part groups) {
+    /** A claim that concerns no group. */
+    public Claim(Purpose purpose, int queueId, long heapBytes, long diskBytes, long unacknowledged, int items) {
+        this(purpose, queueId, heapBytes, diskBytes, unacknowledged, items, null);
+    }
+
     /** What the space is for. */
     public enum Purpose {
         /** New items, batches, schedules, messages or accounts. */
@@ -30,6 +45,8 @@ public record Claim(Purpose purpose, int queueId, long heapBytes, long diskBytes
         FURTHER_LEASES,
         /** Leases of items that have a record or an index entry. A lease and a first failure make an entry longer. */
         INDEXED_LEASES,
+        /** Making a queue with items fair. Its {@code items} each get a record, and its {@code heapBytes} are what known groups add. */
+        CONVERSION,
         /** Copies of items in a remembered answer. */
         ANSWER,
         /** Nothing, since the request settles a lost lease and is rejected. A request in flight could still make that lease. */

@@ -45,7 +45,10 @@ public interface ReplicatedStateMachine extends StateMemory {
      */
     default void caughtUp() {}
 
-    /** Replicated time at which the state changes by itself next; the largest number if it does not. */
+    /** In place of a time: work is being done in small steps, and the next entry is certain to do one. */
+    long AT_ONCE = -1;
+
+    /** Replicated time at which the state changes by itself next, or {@link #AT_ONCE}; the largest number if it does not. */
     long nextDueNanos();
 
     /** Returns an estimate of the bytes of heap that the state takes. */

@@ -1,5 +1,6 @@
 package org.ftqueue.ordering;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Label;
@@ -10,8 +11,23 @@ import org.ftqueue.api.LargestQueues;
  *
  * @param queue empty for a part of the state that serves no single queue. A destroyed queue still owns its batches and schedules
  * @param parts not empty
+ * @param groups of a fair queue, those that hold most of its heap and of its disk
  */
-public record SpaceOwner(Optional<Label> queue, List<Part> parts) {
+public record SpaceOwner(Optional<Label> queue, List<Part> parts, List<GroupShare> groups) {
+    /** An owner without groups. */
+    public SpaceOwner(Optional<Label> queue, List<Part> parts) {
+        this(queue, parts, List.of());
+    }
+
+    /** What one group holds of the items of a fair queue; the name is empty for the items without a group. */
+    public record GroupShare(Optional<Label> name, long items, Part space) {
+        private String describe() {
+            return "; its largest group is "
+                    + name.map(label -> "'" + label + "'").orElse("the unnamed one") + ", with " + items
+                    + (items == 1 ? " item" : " items");
+        }
+    }
+
     /** What takes the space, with the remedy that frees it. */
     public enum Kind {
         /** Also the queue itself, its unique keys and its ledger. */
@@ -76,6 +92,11 @@ public record SpaceOwner(Optional<Label> queue, List<Part> parts) {
         String holder = queue.isPresent()
                 ? "queue '" + queue.get() + "' holds most, " + size + ", mainly in " + most.kind().words
                 : most.kind().words + " hold most, " + size;
-        return holder + "; " + most.kind().remedy;
+        Optional<GroupShare> largest = most.kind() == Kind.ITEMS
+                ? groups.stream()
+                        .max(Comparator.comparingLong(group -> group.space().bytes(heap)))
+                : Optional.empty();
+        return holder + "; " + most.kind().remedy
+                + largest.map(GroupShare::describe).orElse("");
     }
 }

@@ -28,8 +28,8 @@ class FairSimulationTest {
                 "before.readyCount() < after.readyCount()"),
         AN_EXPIRED_LEASE_LEAKS_ITS_PLACE(
                 "FairGroup.java",
-                "numbers, firstPart, partItems, unready, leased,",
-                "numbers, firstPart, partItems, unready, leased + (sign > 0 && item.leaseHolds() ? 1 : 0),"),
+                "numbers, firstPart, partItems, unreadyNumbers, leased,",
+                "numbers, firstPart, partItems, unreadyNumbers, leased + (sign > 0 && item.leaseHolds() ? 1 : 0),"),
         AN_EMPTY_GROUP_EVADES_ITS_RATE(
                 "FairGroup.java", "itemCount() == 0 && pace.equals(Pace.FREE)", "itemCount() == 0");
 
@@ -45,9 +45,13 @@ class FairSimulationTest {
     }
 
     private static Run.Result run() {
+        return run(400, new Fairness(true, 2, Rate.perSecond(2), 0), false);
+    }
+
+    private static Run.Result run(int items, Fairness limits, boolean late) {
         Conditions.Jobs jobs = new Conditions.Jobs(
                 Label.of("jobs"),
-                400,
+                items,
                 400,
                 10,
                 30,
@@ -64,7 +68,7 @@ class FairSimulationTest {
                 0,
                 Handling.ACKNOWLEDGE,
                 Conditions.Tracking.NONE);
-        Tenants tenants = new Tenants(new Fairness(true, 2, Rate.perSecond(2), 0), jobs.groups(), 1, true, false);
+        Tenants tenants = new Tenants(limits, jobs.groups(), 1, true, false, late);
         Set<Fault> faults = Set.of(Fault.LEADER_CHANGE, Fault.CRASH, Fault.LOST_ANSWERS);
         return new Run(new Dice(1), new Conditions(64, 256, 32, 16_384, 1, 100, 2, faults, 0, List.of(jobs), tenants))
                 .complete();
@@ -75,6 +79,14 @@ class FairSimulationTest {
         Run.Result result = run();
         assertThat(result.violations()).isEmpty();
         assertThat(result.reached()).contains("chunk loaded", "snapshot written", "waiter woken", "SqsReceive");
+    }
+
+    @Test
+    void aQueueInUseBecomesFair() {
+        Run.Result result = run(1_200, new Fairness(true, 2, Rate.NONE, 0), true);
+
+        assertThat(result.violations()).isEmpty();
+        assertThat(result.reached()).contains("conversion goes on", "conversion ended");
     }
 
     @ParameterizedTest

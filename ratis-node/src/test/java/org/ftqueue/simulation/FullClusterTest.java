@@ -15,9 +15,11 @@ import java.util.stream.Stream;
 import org.ftqueue.Slow;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Fairness;
+import org.ftqueue.api.GroupCommand;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
+import org.ftqueue.api.Outcome;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
@@ -129,8 +131,35 @@ class FullClusterTest {
                 resource,
                 QueueCommand.Configure.fairness(
                         JOBS, Fairness.Change.NONE.withFair(true).withGroupMaxLeased(20)));
-        assertThat(full.refusal.hint()).contains("queue 'jobs' holds most");
+        assertThat(full.refusal.hint())
+                .contains("queue 'jobs' holds most")
+                .endsWith("its largest group is the unnamed one, with " + full.items() + " items");
+        assertThat(full.succeeds(new QueueCommand.Push(
+                        JOBS, List.of(new byte[10]), PushOptions.NONE.inGroup(Label.of("quiet")))))
+                .as("%s", full.client.lastOutcome())
+                .isTrue();
+        assertThat(full.succeeds(new GroupCommand.PauseGroup(JOBS, Label.of("quiet"))))
+                .isTrue();
+        full.client.insist(new GroupCommand.ResumeGroup(JOBS, Label.of("quiet")));
         full.client.insist(new QueueCommand.Push(SMALL, List.of(new byte[10])));
+        full.assertDrainable();
+    }
+
+    @Test
+    void aQueueStaysOrderedIfTheHeapCannotHoldItAsAFairOne() {
+        FullCluster full = new FullCluster(
+                Resource.HEAP, new QueueCommand.Push(FullCluster.OTHER, Collections.nCopies(1_000, new byte[1])));
+        QueueCommand makeFair = QueueCommand.Configure.fairness(FullCluster.OTHER, Fairness.Change.NONE.withFair(true));
+
+        assertThat(full.client.call(makeFair))
+                .isInstanceOfSatisfying(
+                        Outcome.Rejected.class,
+                        refusal -> assertThat(refusal.hint())
+                                .contains("would take 47 KiB more of heap, and 0 KiB are free"));
+        assertThat(full.succeeds(new QueueCommand.UnsetGroup(FullCluster.OTHER, Label.of("a"))))
+                .isFalse();
+        full.client.insist(new QueueCommand.Purge(JOBS));
+        assertThat(full.succeeds(makeFair)).isTrue();
         full.assertDrainable();
     }
 

@@ -54,7 +54,7 @@ final class Referee {
     void apply(Node node, OrderedEntry entry, ReplicatedStateMachine.Answers waiting) {
         boolean first = entry.index() > lastIndex();
         if (first) {
-            model.entryBegins(entry.stampNanos(), entry.dayMillis());
+            model.follow(node.replica.backlog());
         }
         Watched answers = new Watched(entry, first, waiting);
         node.replica.deliver(entry, answers);
@@ -200,6 +200,9 @@ final class Referee {
 
         @Override
         public void begin() {
+            if (first) {
+                model.entryBegins(entry.stampNanos(), entry.dayMillis());
+            }
             waiting.begin();
         }
 

@@ -141,7 +141,9 @@ final class Run {
                     jobs.maxLeased()));
             operator.insist(
                     QueueCommand.Configure.keepDone(jobs.ref(), jobs.tracking().keepDoneMillis()));
-            conditions.tenants().setUp(jobs.queue()).forEach(operator::insist);
+            if (!conditions.tenants().late()) {
+                conditions.tenants().setUp(jobs.queue()).forEach(operator::insist);
+            }
             if (jobs.scheduled()) {
                 operator.insist(new QueueCommand.AddSchedule(scheduleOf(jobs), false));
             }
@@ -167,6 +169,11 @@ final class Run {
         start(new RandomUser(world, newClient()));
         startWorkers(false);
         world.await(LONGEST_PRODUCTION_MILLIS, () -> producers.stream().allMatch(Actor::isStopped));
+        if (conditions.tenants().late()) {
+            conditions
+                    .jobs()
+                    .forEach(jobs -> conditions.tenants().setUp(jobs.queue()).forEach(operator::insist));
+        }
         startWorkers(true);
         world.pass(world.dice.oneOf(1_000, 4_000, 8_000));
     }

@@ -18,10 +18,11 @@ import org.ftqueue.api.Rate;
  * @param groups    how many groups push, in place of those that the jobs have drawn; 0 for items without a group
  * @param runItems  how many items in a row have the same group
  * @param overrides whether the first group has the first priority and one lease, and the second the last priority and a rate
+ * @param late      whether the queues become fair only when they have their backlog
  */
-record Tenants(Fairness fairness, int groups, int runItems, boolean overrides, boolean fairDeadLetters) {
+record Tenants(Fairness fairness, int groups, int runItems, boolean overrides, boolean fairDeadLetters, boolean late) {
     /** No queue is fair, not even by a random command. */
-    static final Tenants NONE = new Tenants(Fairness.NONE, 0, 1, false, false);
+    static final Tenants NONE = new Tenants(Fairness.NONE, 0, 1, false, false, false);
 
     private static final Label FIRST = Label.of("g0");
     private static final Label SECOND = Label.of("g1");
@@ -33,7 +34,12 @@ record Tenants(Fairness fairness, int groups, int runItems, boolean overrides, b
                 dice.oneOf(Rate.NONE, Rate.NONE, Rate.perSecond(2), Rate.perSecond(50)),
                 dice.oneOf(0, 0, 0, 500));
         Tenants fair = new Tenants(
-                fairness, dice.oneOf(0, 1, 3, 20, 200), dice.oneOf(1, 1, 700), dice.percent(30), dice.percent(20));
+                fairness,
+                dice.oneOf(0, 1, 3, 20, 200),
+                dice.oneOf(1, 1, 700),
+                dice.percent(30),
+                dice.percent(20),
+                false);
         return dice.percent(50) ? fair : NONE;
     }
 
@@ -41,7 +47,7 @@ record Tenants(Fairness fairness, int groups, int runItems, boolean overrides, b
         return fairness.fair();
     }
 
-    /** Returns the commands that prepare an empty queue. */
+    /** Returns the commands that make a queue fair. */
     List<QueueCommand> setUp(Label label) {
         QueueRef queue = QueueRef.of(label);
         List<QueueCommand> commands = new ArrayList<>();

@@ -24,7 +24,7 @@ import org.ftqueue.it.process.Distribution;
 
 /** Measures fair queues. Throws if a tenant waits for more than its turn, a job is lost or repeated, or a limit is exceeded. */
 public final class TenantSpeed {
-    private static final int JOB_BYTES = 100;
+    static final int JOB_BYTES = 100;
     private static final int JOBS_OF_A_TURN = 3_200;
     private static final int BURIED_TENANTS = 10;
     private static final int LATE_TENANTS = 21;
@@ -42,7 +42,8 @@ public final class TenantSpeed {
 
     /** Prints a table. The arguments are a percentage of the full size, the number of pairs, and the flags of parts. */
     public static void main(String[] args) {
-        Predicate<String> runs = Parts.chosen(args, "--backlog", "--many", "--rate", "--plain");
+        Predicate<String> runs =
+                Parts.chosen(args, "--backlog", "--many", "--rate", "--plain", "--late", "--quiet", "--reads");
         List<Double> numbers = Parts.numbers(args);
         double scale = numbers.isEmpty() ? 1 : numbers.get(0) / 100;
         int pairs = numbers.size() > 1 ? Math.max(1, numbers.get(1).intValue()) : 32;
@@ -58,6 +59,15 @@ public final class TenantSpeed {
             }
             if (runs.test("--backlog")) {
                 speed.behindBacklog();
+            }
+            if (runs.test("--reads")) {
+                new TenantReads(speed.run).measure();
+            }
+            if (runs.test("--quiet")) {
+                new QuietTenant(speed.run).measure();
+            }
+            if (runs.test("--late")) {
+                new LateFairness(speed.run).measure();
             }
             if (runs.test("--many")) {
                 new ManyTenants(speed.run).measure();
@@ -77,6 +87,20 @@ public final class TenantSpeed {
         QueueRef queue = QueueRef.of(client.create(Label.of(label)).join());
         client.groups(queue).makeFair().join();
         return queue;
+    }
+
+    /** Takes and acknowledges up to so many jobs. Blocks, and throws if none comes. */
+    static List<TakenItem> finish(FtqClient client, QueueRef queue, int count) {
+        List<TakenItem> jobs = client.takeItems(List.of(queue), count, OutageRun.TIMEOUT, OutageRun.TIMEOUT, "bench")
+                .join();
+        if (jobs.isEmpty()) {
+            throw new IllegalStateException("no job is delivered");
+        }
+        client.transaction(jobs.stream()
+                        .<QueueCommand>map(job -> new QueueCommand.Acknowledge(job.lease()))
+                        .toList())
+                .join();
+        return jobs;
     }
 
     /** Pushes the jobs with these numbers, each to its tenant. A body begins with its number. Blocks. */
@@ -140,11 +164,7 @@ public final class TenantSpeed {
         Set<Label> waiting = new HashSet<>(tenants);
         Map<Label, Integer> others = new HashMap<>();
         while (!waiting.isEmpty()) {
-            TakenItem job = run.client()
-                    .takeItems(List.of(queue), 1, OutageRun.TIMEOUT, OutageRun.TIMEOUT, "bench")
-                    .join()
-                    .get(0);
-            run.client().settle(new QueueCommand.Acknowledge(job.lease())).join();
+            TakenItem job = finish(run.client(), queue, 1).get(0);
             Label tenant = job.item().group().orElseThrow();
             if (!waiting.remove(tenant) && others.merge(tenant, 1, Integer::sum) > 1) {
                 throw new IllegalStateException(tenant + " was served twice before " + waiting);
@@ -175,7 +195,7 @@ public final class TenantSpeed {
 
     private void besideBaseline(Optional<Distribution> baseline) {
         if (baseline.isEmpty()) {
-            run.row("queues that are not fair | not measured without -Dftq.baseline=DIR");
+            run.row("beside the baseline | not measured without -Dftq.baseline=DIR");
             return;
         }
         try (GroupWorkers earlier = new GroupWorkers(baseline.get(), ClusterSpec.ofThree())) {
@@ -183,13 +203,21 @@ public final class TenantSpeed {
                 run.row(
                         "64 workers, a queue that is not fair, %s groups, beside the baseline | %s",
                         grouped ? "with" : "without",
-                        Pairs.compare(pairs, filled(workers, grouped), filled(earlier, grouped)));
+                        Pairs.compare(
+                                pairs,
+                                filled(workers, workers.newQueue(), grouped),
+                                filled(earlier, earlier.newQueue(), grouped)));
             }
+            run.row(
+                    "64 workers, a fair queue, beside the baseline | %s",
+                    Pairs.compare(
+                            pairs,
+                            filled(workers, fairQueue(workers.client(), "turns"), true),
+                            filled(earlier, fairQueue(earlier.client(), "turns"), true)));
         }
     }
 
-    private DoubleSupplier filled(GroupWorkers side, boolean grouped) {
-        QueueRef queue = side.newQueue();
+    private DoubleSupplier filled(GroupWorkers side, QueueRef queue, boolean grouped) {
         side.push(
                 Pairs.turns(pairs) * JOBS_OF_A_TURN,
                 job -> push(

@@ -60,10 +60,9 @@ class GroupCommandsIT {
         String before = done("group list fair -o csv");
 
         Map.ofEntries(
-                        Map.entry("queue set plain --fair on --max-leased 3", "only while it is empty"),
                         Map.entry("queue set fair --fair off", "only while it is empty"),
                         Map.entry("queue set fair --fair yes", "--fair takes on or off"),
-                        Map.entry("queue set plain --group-rate 1/s", "set '--fair on'"),
+                        Map.entry("queue set plain --group-rate 1/s --max-leased 3", "set '--fair on'"),
                         Map.entry("queue push fair b --group ann", "raise --group-max-items"),
                         Map.entry("group list plain", "set '--fair on'"),
                         Map.entry("group pause plain ann", "set '--fair on'"),
@@ -92,6 +91,18 @@ class GroupCommandsIT {
         assertThat(done("group list fair -o csv")).contains("ann").isEqualTo(before);
         assertThat(done("queue show plain -o json")).contains("\"fair\":false", "\"maxLeased\":0");
         done("queue push fair b --group bob");
+    }
+
+    @Test
+    void aQueueInUseBecomesFairWithARemark() {
+        done("queue create used");
+        done("queue push used a1 a2 --group ann");
+        done("queue push used b1 --group bob");
+
+        FtqCommand.Ended ended = DESK.inProcess().run("queue", "set", "used", "--fair", "on");
+
+        assertThat(ended.err()).contains("strict order has ended in queue 'used'");
+        assertThat(done("queue pop used --count 3 -o plain").lines()).containsExactly("a1", "b1", "a2");
     }
 
     private static String remarks(String line) {

@@ -54,7 +54,7 @@ public record Fairness(boolean fair, int groupMaxLeased, Rate groupRate, long gr
             groupMaxItems.ifPresent(Fairness::requireMaxItems);
         }
 
-        /** Returns this change with fairness turned on or off. A queue that has items rejects a change of it. */
+        /** Returns this change with fairness turned on or off. Only an empty queue can turn it off, or below level 6 on. */
         public Change withFair(boolean on) {
             return new Change(Optional.of(on), groupMaxLeased, groupRate, groupMaxItems);
         }

@@ -33,7 +33,7 @@ public final class Groups {
         this.queue = queue;
     }
 
-    /** Makes the queue fair, unless it is. If that changes a queue with items, it is {@link Reason#QUEUE_NOT_EMPTY}. */
+    /** Makes the queue fair, unless it is. Its items keep their groups; {@link Reason#NO_SPACE} if the heap cannot hold them then. */
     public CompletableFuture<Void> makeFair() {
         return configure(Fairness.Change.NONE.withFair(true));
     }

@@ -32,6 +32,10 @@ record Declarations(ConfigurableListableBeanFactory beans, FtqClient client, Bod
 
     /** Creates and configures a queue. Blocks. */
     void declare(Label queue) {
+        declareWithoutGroups(queue).forEach(each -> each.configureGroups(client));
+    }
+
+    private List<FtqQueue> declareWithoutGroups(Label queue) {
         try {
             Blocking.get(client.create(queue));
         } catch (RejectedException e) {
@@ -45,15 +49,16 @@ record Declarations(ConfigurableListableBeanFactory beans, FtqClient client, Bod
                 .filter(each -> each.label().equals(queue))
                 .toList();
         declared.forEach(each -> each.configure(client));
-        declared.forEach(each -> each.configureGroups(client));
+        return declared;
     }
 
-    /** As {@link #declare(Label)}, but accepts a queue that cannot become fair before its workers have emptied it. */
+    /** As {@link #declare(Label)}, but accepts a queue that cannot become fair before its workers have shrunk or emptied it. */
     void declareForUse(Label queue) {
+        List<FtqQueue> declared = declareWithoutGroups(queue);
         try {
-            declare(queue);
+            declared.forEach(each -> each.configureGroups(client));
         } catch (RejectedException e) {
-            if (e.reason() != Reason.QUEUE_NOT_EMPTY) {
+            if (e.reason() != Reason.QUEUE_NOT_EMPTY && e.reason() != Reason.NO_SPACE) {
                 throw e;
             }
         }

@@ -90,7 +90,8 @@ public final class FtqQueue {
 
     /**
      * Lets groups take turns, so that the backlog of one tenant delays no other. Needs a cluster at level 5. A queue that has items
-     * becomes fair only at a moment when it is empty: until then its workers run, and the health indicator is down.
+     * becomes fair at once. If the heap cannot hold its backlog, or the cluster is below level 6, that is tried again:
+     * until then its workers run, and the health indicator is down.
      */
     public FtqQueue fair() {
         return with(tenants.settings().withFair(true));
@@ -145,7 +146,7 @@ public final class FtqQueue {
         return label;
     }
 
-    /** Throws a rejection with {@link Reason#QUEUE_NOT_EMPTY} while items keep the queue from becoming fair. */
+    /** Throws a rejection with {@link Reason#NO_SPACE}, or below level 6 {@link Reason#QUEUE_NOT_EMPTY}, while items keep the queue from becoming fair. */
     void configureGroups(FtqClient client) {
         if (!tenants.settings().equals(Fairness.Change.NONE)) {
             Blocking.get(client.groups(QueueRef.of(label)).configure(tenants.settings()));

@@ -1,7 +1,6 @@
 package org.ftqueue.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -73,7 +72,7 @@ class FairQueueTest {
     }
 
     @Test
-    void theWorkersEmptyAQueueThatCannotBecomeFairYet() {
+    void aQueueWithABacklogBecomesFairAtTheStart() {
         application().run(context -> {
             InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
             FtqLifecycle lifecycle = context.getBean(FtqLifecycle.class);
@@ -84,13 +83,14 @@ class FairQueueTest {
                     .join();
             ftq.pushInGroup("imports", "ann", "1");
 
-            assertThatThrownBy(lifecycle::start).hasMessageContaining("only while it is empty");
-            assertThat(lifecycle.problems()).containsOnlyKeys("queue 'imports'");
-            assertThat(ftq.runDueJobs()).isOne();
+            ftq.pushInGroup("imports", "ann", "2");
+            ftq.pushInGroup("imports", "bob", "1");
 
-            lifecycle.stop();
             lifecycle.start();
-            assertThat(fairness(ftq).fair()).isTrue();
+            ftq.runDueJobs();
+
+            assertThat(lifecycle.problems()).isEmpty();
+            assertThat(context.getBean(Importer.class).seen).containsExactly("ann1", "bob1", "ann2");
         });
     }
 

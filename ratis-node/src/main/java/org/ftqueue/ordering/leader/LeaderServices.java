@@ -140,6 +140,9 @@ public final class LeaderServices {
     public void applied(int requests) {
         scans.applied(requests);
         pager.applied();
+        if (engine.accepting() && !batcher.busy() && state.nextDueNanos() == ReplicatedStateMachine.AT_ONCE) {
+            addEmptyEntry();
+        }
     }
 
     /**

@@ -1,6 +1,7 @@
 package org.ftqueue.ordering.space;
 
 import org.ftqueue.ordering.Claim;
+import org.ftqueue.ordering.SpaceOwner;
 
 /**
  * The space beyond the limit for pushes, of a heap or a disk that has reached that limit. The more of it is used, the fewer purposes
@@ -20,14 +21,14 @@ public record Reserve(Resource resource, long usedBytes, long sizeBytes, String 
     public boolean allows(Claim claim) {
         boolean disk = resource == Resource.DISK;
         return switch (claim.purpose()) {
-            case DATA -> allowsUntil(Threshold.PUSHES, claim);
+            case DATA -> allowsUntil(Threshold.PUSHES, claim) || hasSmallGroups(claim);
             case TEXT -> allowsUntil(Threshold.TEXTS, claim);
             case NEW_QUEUE -> allowsUntil(Threshold.NEW_QUEUES, claim);
             case REWRITE -> allowsUntil(Threshold.REWRITES, claim);
             case RESULT_RECORDS -> disk || allowsUntil(Threshold.REWRITES, claim);
             case GAPS -> disk || allowsUntil(Threshold.GAPS, claim);
             case FIRST_LEASES -> disk || !hasReached(Threshold.FIRST_LEASES);
-            case FURTHER_LEASES, INDEXED_LEASES, ANSWER, LOST_LEASE -> true;
+            case FURTHER_LEASES, INDEXED_LEASES, CONVERSION, ANSWER, LOST_LEASE -> true;
         };
     }
 
@@ -51,6 +52,12 @@ public record Reserve(Resource resource, long usedBytes, long sizeBytes, String 
 
     private boolean allowsUntil(Threshold part, Claim claim) {
         return !hasReached(part) || isSmall(bytesOf(claim), Threshold.SMALL_QUEUES);
+    }
+
+    private boolean hasSmallGroups(Claim claim) {
+        SpaceOwner.Part groups = claim.groups();
+        return groups != null
+                && isSmall(resource == Resource.HEAP ? groups.heapBytes() : groups.diskBytes(), Threshold.SMALL_GROUPS);
     }
 
     private boolean isSmall(long bytes, Threshold end) {

@@ -5,6 +5,8 @@ public enum Threshold {
     // Parts of a reserve. When so much is used, large queues lose this service.
     PUSHES(0, 1),
     TEXTS(1, 8),
+    /** The pushes of small groups of a fair queue. However many they are, they leave the later services to other queues. */
+    SMALL_GROUPS(3, 16),
     NEW_QUEUES(1, 4),
     UNPACED_LEASES(1, 4),
     SEARCHES(1, 4),
@@ -27,7 +29,7 @@ public enum Threshold {
     // Parts of the heap's limit for pushes.
     /** Items beyond this go to disk. */
     ITEMS_IN_HEAP(3, 8),
-    /** When the state that cannot go to disk takes more, long searches among groups stop. */
+    /** When the state that cannot go to disk takes more, long searches among groups stop, and no queue becomes fair. */
     LONG_SEARCHES(3, 4),
     /** When the state takes more, done items are evicted. */
     HISTORY(7, 8),

@@ -87,7 +87,19 @@ public enum LevelRule {
     /** Dead letters whose batches have ended share one count. */
     ENDED_BATCHES_LEAVE_LEDGER(Level.FIFTH, "dead letters of batches that have ended"),
     /** The late delete of a dead letter is an acknowledgement in the queue that delivered it, and counts as done in its batch. */
-    SQS_LATE_DELETE_COUNTS_AT_SOURCE(Level.FIFTH, "SQS: the late delete of a dead letter");
+    SQS_LATE_DELETE_COUNTS_AT_SOURCE(Level.FIFTH, "SQS: the late delete of a dead letter"),
+
+    /** A queue with items can become fair. */
+    FAIR_AT_ANY_TIME(Level.SIXTH, "`--fair on` for a queue with items"),
+
+    /** A group whose next item has expired or is in a missing chunk loses no turn, and holds up no other group. */
+    BLOCKED_GROUPS_PASSED(Level.SIXTH, "a tenant whose next item has expired or is in a lost chunk"),
+
+    /** Expiries and a changed rate for all groups take few steps of each entry in a fair queue. */
+    FAIR_WORK_IN_SMALL_STEPS(Level.SIXTH, "many expiries, or a new `--group-rate`"),
+
+    /** The limit on the items of a group does not refuse a transaction that acknowledges an item of that group and queue. */
+    RUNNING_JOB_PASSES_GROUP_LIMIT(Level.SIXTH, "the pushes of a job to its own full group");
 
     private final int firstLevel;
     private final @Nullable String upgradeNote;

@@ -151,7 +151,7 @@ record QueueSnapshot(
                 | (ledger ? LEDGER : 0)
                 | (turns == null ? 0 : FAIR));
         if (turns != null) {
-            TurnsFormat.writeLimits(out, settings.fairness());
+            TurnsFormat.writeHead(out, settings.fairness(), queue.tracked().unconverted());
         }
         if (missing != null) {
             missing.writeTo(out);
@@ -194,8 +194,9 @@ record QueueSnapshot(
             throw new IOException("snapshot is damaged: the optional parts of a queue are " + parts);
         }
         if ((parts & FAIR) != 0) {
-            queue.setSettings(queue.settings().withFairness(TurnsFormat.readLimits(in)));
-            queue.resetTurns(new Turns(queue.settings().fairness()));
+            TurnsFormat.Head head = TurnsFormat.readHead(in);
+            queue.setSettings(queue.settings().withFairness(head.limits()));
+            queue.resetTurns(new Turns(head.limits()), head.unconverted());
         }
         queue.setMissingChunk((parts & MISSING_CHUNK) == 0 ? null : ChunkName.read(in));
         if ((parts & PACE) != 0) {

@@ -81,7 +81,8 @@ class ItemCallsTest {
 
     @Test
     void theGroupsOfAFairQueueAreLimitedOverriddenAndListed() {
-        assertThat(answer("ConfigureFairness" + JOBS + "fair: true")).contains("QUEUE_NOT_EMPTY");
+        assertThat(answer("ConfigureFairness" + JOBS + "fair: true")).isEmpty();
+        assertThat(answer("ConfigureFairness" + JOBS + "fair: false")).contains("QUEUE_NOT_EMPTY");
         answer("DeleteItems" + JOBS + "ids: '1-0'");
         assertThat(answer("ConfigureFairness" + JOBS + "fair: true group_max_leased: 1 group_max_items: 3"))
                 .isEmpty();

@@ -31,6 +31,7 @@ class FullClusterPageTest {
         List<Rule> rules = List.of(
                 probed("pushes, new batches and schedules, and the runs of schedules", Purpose.DATA),
                 probed("storing failure reasons, worker names and [results](../jobs/results.md)", Purpose.TEXT),
+                everywhere("pushes of the small groups of a fair queue", Threshold.SMALL_GROUPS),
                 probed("new queues", Purpose.NEW_QUEUE),
                 everywhere("leases beyond [the window](#failing-workers)", Threshold.UNPACED_LEASES),
                 new Rule(

@@ -303,7 +303,7 @@ class FairQueueTest extends FairScenario {
     }
 
     @Test
-    void fairnessChangesOnlyInAnEmptyQueueAndTakesItsLimitsAlong() throws IOException {
+    void fairnessEndsOnlyInAnEmptyQueueAndTakesItsLimitsAlong() throws IOException {
         configure(FAIR.withGroupMaxLeased(1));
         override("a", NO_OVERRIDES.withPriority(1));
         push("a", 1);
@@ -320,8 +320,6 @@ class FairQueueTest extends FairScenario {
                 new QueueCommand.SetGroup(JOBS, Label.of("a"), NO_OVERRIDES.withPriority(1)),
                 Reason.MALFORMED,
                 "--fair on");
-        push("a", 1);
-        assertRejected(configuring(FAIR), Reason.QUEUE_NOT_EMPTY, "holds 1 item,");
     }
 
     @Test

@@ -36,8 +36,11 @@ import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.SqsCommands;
+import org.ftqueue.ordering.Backlog;
 import org.ftqueue.schedule.Step;
 import org.ftqueue.statemachine.queue.QueueModel.Expected;
+import org.ftqueue.statemachine.queue.items.Unconverted;
+import org.ftqueue.statemachine.queue.paging.ConversionProgress;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.wire.ItemReplies;
@@ -80,6 +83,15 @@ public final class FollowingModel {
     public FollowingModel(boolean searchesMayStop, Set<String> seen) {
         this.searchesMayStop = searchesMayStop;
         this.seen = seen;
+    }
+
+    /** Sets the state of the replica whose answers follow. The model asks it only how far a queue has become fair. */
+    public void follow(Backlog backlog) {
+        state.conversions = id -> {
+            Unconverted rest = ConversionProgress.of(backlog, id);
+            seen.add(rest.isEmpty() ? "conversion ended" : "conversion goes on");
+            return rest;
+        };
     }
 
     /** Lets time pass until the next entry. */
@@ -260,8 +272,9 @@ public final class FollowingModel {
                 .findFirst();
     }
 
-    /** Follows a command for the backlog. Only an eviction changes what clients see. */
+    /** Follows a command for the backlog. Only an eviction or a conversion changes what clients see. */
     public void backlogChanged(byte[] command) {
+        state.followConversions();
         evictionIn(command).ifPresent(evict -> {
             state.evict(evict);
             seen.add("eviction");

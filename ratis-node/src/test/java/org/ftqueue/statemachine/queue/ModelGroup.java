@@ -18,7 +18,8 @@ import org.ftqueue.wire.queue.QueueReplies;
 record ModelGroup(QueueModel model, ModelQueue queue) {
 
     Expected apply(GroupCommand command) {
-        if (!queue.isFair()) {
+        if (!queue.isFair()
+                || (queue.turns.isConverting() && (command instanceof PurgeGroup || command instanceof MoveGroup))) {
             return Expected.refusal(Reason.MALFORMED);
         } else if (command instanceof PurgeGroup purge) {
             List<ModelItem> gone = of(queue.items, purge.group(), purge.end());

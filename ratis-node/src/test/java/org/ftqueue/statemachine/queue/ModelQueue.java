@@ -66,7 +66,24 @@ final class ModelQueue {
 
     /** Returns the items in the order of a move. */
     List<ModelItem> oldest() {
-        return isFair() ? ready() : deliverable(false);
+        return isFair()
+                ? ready().stream()
+                        .filter(item -> !turns.isConverting() || item.number < turns.unconverted.first())
+                        .toList()
+                : deliverable(false);
+    }
+
+    /** Returns the item that a top shows. */
+    Optional<ModelItem> top(long nowNanos) {
+        return next(nowNanos, false, 1).stream()
+                .findFirst()
+                .or(() ->
+                        oldest().stream().filter(item -> !turns.isConverting()).findFirst());
+    }
+
+    /** Returns whether a move would have to begin with an item that is not converted yet. */
+    boolean withholdsOldest() {
+        return turns.isConverting() && oldest().isEmpty() && !ready().isEmpty();
     }
 
     /** Returns the ready items of a queue that is not fair in the order in which they go out; after a leased one, the rest of its group waits. */

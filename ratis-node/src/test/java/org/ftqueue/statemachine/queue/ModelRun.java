@@ -35,6 +35,8 @@ import org.ftqueue.api.TakenItem;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.StateMachine.Reading;
 import org.ftqueue.statemachine.queue.QueueModel.Expected;
+import org.ftqueue.statemachine.queue.items.Unconverted;
+import org.ftqueue.statemachine.queue.paging.ConversionProgress;
 import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.ItemReplies;
 import org.ftqueue.wire.queue.ItemCodec;
@@ -67,6 +69,11 @@ final class ModelRun {
         this.jobs = new JobAnswers(model, seen);
         this.paging = new RandomPaging(seed, seen);
         this.machine = machine();
+        model.state.conversions = id -> {
+            Unconverted rest = ConversionProgress.of(machine.backlog(), id);
+            seen.add(rest.isEmpty() ? "conversion ended" : "conversion goes on");
+            return rest;
+        };
     }
 
     /** From now on items go to chunks and come back between the entries, which the model knows nothing of. */
@@ -96,6 +103,7 @@ final class ModelRun {
     void nextEntry(boolean hasTimeOfDay, boolean restored) {
         if (spills) {
             paging.step(machine);
+            model.state.followConversions();
             if (model.state.level.isAtLeast(Level.FOURTH)) {
                 model.state.queues.values().forEach(queue -> paging.relistSometimes(machine, queue.id, queue.pushed));
             }
@@ -121,8 +129,10 @@ final class ModelRun {
     }
 
     void apply(QueueCommand command) {
-        Outcome outcome =
-                paging.answer(machine, command, () -> machine.apply(at, stampNanos, QueueOps.encode(command)));
+        Outcome outcome = paging.answer(machine, command, () -> {
+            model.state.followConversions();
+            return machine.apply(at, stampNanos, QueueOps.encode(command));
+        });
         if (outcome instanceof Outcome.Applied applied) {
             commands.answered(command, applied.reply());
             RandomCommands.forEachStep(command, applied.reply(), this::learn);
@@ -183,6 +193,7 @@ final class ModelRun {
     }
 
     private Outcome answerNow(Query query) {
+        model.state.followConversions();
         Reading reading = machine.read(at, QueueOps.encode(query));
         return reading instanceof Reading.Later later ? later.evaluation().get() : ((Reading.Now) reading).outcome();
     }

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GroupOverrides;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand.Configure;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueCommand.SetGroup;
@@ -12,6 +13,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.Reason;
 import org.ftqueue.statemachine.queue.QueueModel.Expected;
+import org.ftqueue.statemachine.queue.items.Unconverted;
 import org.ftqueue.wire.queue.GroupCodec;
 
 /** What the {@link QueueModel} does for the settings of queues, and for the overrides and the list of groups. */
@@ -61,7 +63,10 @@ record ModelSettings(ModelState state) {
         if (!fair && !wanted.equals(Fairness.NONE)) {
             return Optional.of(Reason.MALFORMED);
         } else if (fair != queue.isFair() && !queue.items.isEmpty()) {
-            return Optional.of(Reason.QUEUE_NOT_EMPTY);
+            if (!fair || !state.level.isAtLeast(Level.SIXTH)) {
+                return Optional.of(Reason.QUEUE_NOT_EMPTY);
+            }
+            queue.turns.unconverted = new Unconverted(0, queue.pushed);
         }
         queue.settings = queue.settings.withFairness(wanted);
         if (!fair) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GivenBack;
@@ -24,7 +25,9 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem.Failure;
 import org.ftqueue.api.Rate;
+import org.ftqueue.statemachine.queue.items.Unconverted;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
+import org.ftqueue.statemachine.queue.state.FairSteps;
 import org.jspecify.annotations.Nullable;
 
 /** The queues and clocks of the {@link QueueModel}, and what happens to items that fail or whose time comes. */
@@ -39,6 +42,9 @@ final class ModelState {
     Level level = Level.NEWEST;
     int created;
     long nowNanos;
+
+    /** By queue id. */
+    IntFunction<Unconverted> conversions = id -> Unconverted.NONE;
 
     /** 0 until an entry has a time of day. */
     long dayMillis;
@@ -101,6 +107,16 @@ final class ModelState {
             givenIds.subList(givenBefore, givenIds.size()).clear();
             ofBatches.forEach(Runnable::run);
         };
+    }
+
+    /** Takes over how far the machine has converted the queues that became fair. What follows from that is the model's own. */
+    void followConversions() {
+        for (ModelQueue queue : queues.values()) {
+            if (queue.turns.isConverting()) {
+                queue.turns.unconverted = conversions.apply(queue.id);
+                queue.turns.noteWaits();
+            }
+        }
     }
 
     void noteWaits() {
@@ -171,9 +187,17 @@ final class ModelState {
         if (queues.values().stream().noneMatch(this::hasAnyDue)) {
             return;
         }
-        forEachDue(item -> item.dueNanos, nowNanos, (queue, item) -> leaseOrDelayEnds(queue, item, holdersLostAccess));
-        forEachDue(item -> item.dueDayMillis, dayMillis, (queue, item) -> makeReady(item));
-        forEachDue(item -> item.expiresNanos, nowNanos, this::expire);
+        forEachDue(
+                item -> item.dueNanos,
+                nowNanos,
+                MOST_DUE_IN_AN_ENTRY,
+                (queue, item) -> leaseOrDelayEnds(queue, item, holdersLostAccess));
+        forEachDue(item -> item.dueDayMillis, dayMillis, MOST_DUE_IN_AN_ENTRY, (queue, item) -> makeReady(item));
+        forEachDue(
+                item -> item.expiresNanos,
+                nowNanos,
+                level.isAtLeast(Level.SIXTH) ? FairSteps.MOST_EXPIRIES : MOST_DUE_IN_AN_ENTRY,
+                this::expire);
     }
 
     private boolean hasAnyDue(ModelQueue queue) {
@@ -185,7 +209,11 @@ final class ModelState {
         return false;
     }
 
-    private void forEachDue(ToLongFunction<ModelItem> time, long until, BiConsumer<ModelQueue, ModelItem> action) {
+    private void forEachDue(
+            ToLongFunction<ModelItem> time,
+            long until,
+            long mostOfFairQueue,
+            BiConsumer<ModelQueue, ModelItem> action) {
         List<Map.Entry<ModelQueue, ModelItem>> due = new ArrayList<>();
         for (ModelQueue queue : queues.values()) {
             for (ModelItem item : queue.items) {
@@ -196,10 +224,15 @@ final class ModelState {
         }
         // The sort is stable, so equal times stay in the order of queue ids and numbers.
         due.sort(Comparator.comparingLong(each -> time.applyAsLong(each.getValue())));
-        due.stream().limit(MOST_DUE_IN_AN_ENTRY).forEach(each -> {
-            action.accept(each.getKey(), each.getValue());
-            noteWaits();
-        });
+        Map<Integer, Integer> counts = new TreeMap<>();
+        due.stream()
+                .filter(each ->
+                        !each.getKey().isFair() || counts.merge(each.getKey().id, 1, Integer::sum) <= mostOfFairQueue)
+                .limit(MOST_DUE_IN_AN_ENTRY)
+                .forEach(each -> {
+                    action.accept(each.getKey(), each.getValue());
+                    noteWaits();
+                });
     }
 
     private void leaseOrDelayEnds(ModelQueue queue, ModelItem item, boolean holderLostAccess) {

@@ -23,12 +23,15 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.SqsCommands;
+import org.ftqueue.statemachine.queue.items.Unconverted;
 
 /** The groups of a fair {@link ModelQueue}. Leases and items are counted anew for each decision; an empty name is that of no group. */
 final class ModelTurns {
     final Map<Label, GroupOverrides> overrides = new HashMap<>();
     final Set<Label> paused = new HashSet<>();
     private final ModelQueue queue;
+
+    Unconverted unconverted = Unconverted.NONE;
 
     /** The groups that have ready items, the one with the longest wait first. */
     private final Set<Optional<Label>> waiting = new LinkedHashSet<>();
@@ -44,7 +47,21 @@ final class ModelTurns {
         overrides.putAll(other.overrides);
         paused.addAll(other.paused);
         waiting.addAll(other.waiting);
+        unconverted = other.unconverted;
         fullAtNanos.putAll(other.fullAtNanos);
+    }
+
+    boolean isConverting() {
+        return !unconverted.isEmpty();
+    }
+
+    /** Returns the items that take part in the turns. */
+    private List<ModelItem> members() {
+        return isConverting()
+                ? queue.items.stream()
+                        .filter(item -> !unconverted.has(item.number))
+                        .toList()
+                : queue.items;
     }
 
     private GroupOverrides own(Optional<Label> group) {
@@ -77,7 +94,7 @@ final class ModelTurns {
     }
 
     private long count(Optional<Label> group, ItemState state) {
-        return queue.items.stream()
+        return members().stream()
                 .filter(item -> item.state == state && item.group.equals(group))
                 .count();
     }
@@ -86,7 +103,7 @@ final class ModelTurns {
     boolean admits(Optional<Label> group, int added) {
         long most = queue.settings.fairness().groupMaxItems();
         return most == 0
-                || queue.items.stream().filter(item -> item.group.equals(group)).count() + added <= most;
+                || members().stream().filter(item -> item.group.equals(group)).count() + added <= most;
     }
 
     /** Returns whether a move may add these items. Dead letters that return do not count. */
@@ -111,8 +128,10 @@ final class ModelTurns {
     /** Must follow each event that can give a group its first ready item, or take its last one. */
     void noteWaits() {
         if (queue.isFair()) {
-            Set<Optional<Label>> ready =
-                    queue.ready().stream().map(item -> item.group).collect(Collectors.toCollection(LinkedHashSet::new));
+            Set<Optional<Label>> ready = queue.ready().stream()
+                    .filter(item -> !unconverted.has(item.number))
+                    .map(item -> item.group)
+                    .collect(Collectors.toCollection(LinkedHashSet::new));
             waiting.retainAll(ready);
             waiting.addAll(ready);
         }
@@ -124,7 +143,7 @@ final class ModelTurns {
         trial.copyFrom(this);
         Map<Optional<Label>, Deque<ModelItem>> ready = new HashMap<>();
         Map<Optional<Label>, Long> leased = new HashMap<>();
-        for (ModelItem item : queue.items) {
+        for (ModelItem item : members()) {
             leased.merge(item.group, item.state == ItemState.LEASED ? 1L : 0L, Long::sum);
             if (item.state == ItemState.READY) {
                 ready.computeIfAbsent(item.group, group -> new ArrayDeque<>()).add(item);
@@ -136,6 +155,7 @@ final class ModelTurns {
             Optional<Optional<Label>> first = trial.waiting.stream()
                     .filter(group -> !ready.get(group).isEmpty()
                             && group.filter(paused::contains).isEmpty())
+                    .filter(group -> ready.get(group).element().expiresNanos > nowNanos)
                     .filter(group -> !isFull(group, leased.get(group)) && !trial.isInDebt(group, nowNanos))
                     .min(Comparator.<Optional<Label>>comparingInt(
                                     group -> own(group).priority().orElse(3))
@@ -171,13 +191,13 @@ final class ModelTurns {
 
     long groupsWithItems() {
         return queue.isFair()
-                ? queue.items.stream().map(item -> item.group).distinct().count()
+                ? members().stream().map(item -> item.group).distinct().count()
                 : 0;
     }
 
     GroupInfo.Page list(Query.ListGroups list, long nowNanos) {
         Map<Optional<Label>, GroupInfo> all = new LinkedHashMap<>();
-        queue.items.forEach(item -> all.computeIfAbsent(item.group, group -> info(group, nowNanos)));
+        members().forEach(item -> all.computeIfAbsent(item.group, group -> info(group, nowNanos)));
         Stream.concat(overrides.keySet().stream(), paused.stream())
                 .forEach(name -> all.computeIfAbsent(Optional.of(name), group -> info(group, nowNanos)));
         List<GroupInfo> sorted = all.values().stream()

@@ -146,7 +146,7 @@ final class PagedQueue implements QueueChanges {
         }
     }
 
-    private void page() {
+    void page() {
         peakBytes = Math.max(peakBytes, machine.heldBytes());
         Backlog.Memory memory = machine.backlog().memory();
         if (memory.manyWait() || memory.movableBytes() > ITEM_MEMORY) {

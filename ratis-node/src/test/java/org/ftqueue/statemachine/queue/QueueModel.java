@@ -79,6 +79,9 @@ public final class QueueModel {
     /** The batches of the members that the running command acknowledges; null between commands. */
     private @Nullable Set<Integer> batchesOfWorker;
 
+    /** Likewise the ids of their queues, with their groups. */
+    private final Set<Map.Entry<Integer, Optional<Label>>> groupsOfWorker = new HashSet<>();
+
     /** An answer: the reply's bytes, or the reason of a refusal. */
     public record Expected(byte[] reply, Reason reason) {
         private static final Expected NOTHING = new Expected(new byte[0], null);
@@ -124,13 +127,19 @@ public final class QueueModel {
         batchesOfWorker = new HashSet<>();
         for (QueueCommand step : QueueOps.steps(command)) {
             if (acknowledges(step)) {
-                itemOf(((Settlement) step).lease()).ifPresent(item -> batchesOfWorker.add(item.batch));
+                Lease lease = ((Settlement) step).lease();
+                itemOf(lease).ifPresent(item -> {
+                    batchesOfWorker.add(item.batch);
+                    groupsOfWorker.add(Map.entry(lease.queueId(), item.group));
+                });
             }
         }
     }
 
     void endCommand() {
         batchesOfWorker = null;
+        groupsOfWorker.clear();
+        state.followConversions();
         state.batches.endDue(this::step);
     }
 
@@ -282,7 +291,8 @@ public final class QueueModel {
             return Expected.refusal(state.dayMillis == 0 ? Reason.NOT_YET : Reason.LIMIT_EXCEEDED);
         } else if (waiting.isPresent()) {
             return merge(queue, waiting.get(), added.get(0), options, forIds);
-        } else if (!queue.turns.admits(options.group(), added.size())) {
+        } else if (!queue.turns.admits(options.group(), added.size())
+                && !groupsOfWorker.contains(Map.entry(queue.id, options.group()))) {
             return Expected.refusal(Reason.LIMIT_EXCEEDED);
         }
         options.key().ifPresent(key -> queue.keys.put(key, state.after(options.keyMillis())));
@@ -361,6 +371,8 @@ public final class QueueModel {
     Expected move(ModelQueue from, List<ModelItem> movable, ModelQueue to, int count) {
         if (from == to) {
             return Expected.refusal(Reason.MALFORMED);
+        } else if (from.withholdsOldest()) {
+            return Expected.refusal(Reason.QUEUE_EMPTY);
         }
         List<ModelItem> taken = batch(movable, count, true);
         if (!taken.isEmpty() && !(state.fits(to, taken) && to.turns.admits(taken))) {
@@ -563,13 +575,10 @@ public final class QueueModel {
         }
         Query.Top top = (Query.Top) query;
         return on(top.queue(), queue -> {
-            if (queue.oldest().isEmpty()) {
+            byte[] head = queue.top(state.nowNanos).map(item -> item.body).orElse(null);
+            if (head == null) {
                 return Expected.refusal(Reason.QUEUE_EMPTY);
             }
-            byte[] head = queue.next(state.nowNanos, false, 1).stream()
-                    .findFirst()
-                    .orElse(queue.oldest().get(0))
-                    .body;
             return top.intOnly() && Item.asInt(head).isEmpty()
                     ? Expected.refusal(Reason.NOT_AN_INT)
                     : Expected.reply(ItemReplies.items(List.of(head)));

@@ -93,6 +93,7 @@ class QueueModelTest {
                 .contains("SetGroup", "SetGroup MALFORMED", "UnsetGroup", "ListGroups", "Configure QUEUE_NOT_EMPTY")
                 .contains("a group: its rate", "a group: its limit on leased items", "a group: would exceed its limit")
                 .contains("PauseGroup", "ResumeGroup", "PurgeGroup", "PurgeGroup MALFORMED", "MoveGroup")
+                .contains("conversion goes on", "conversion ended")
                 .contains("dropped", "dead letters of others", "Items retrying")
                 .contains("AcknowledgeWith", "AcknowledgeUnkept", "Items with a result", "evicted", "backlog opcode 9")
                 .contains("Status ready", "Status leased", "Status delayed", "Status dead", "Status done")

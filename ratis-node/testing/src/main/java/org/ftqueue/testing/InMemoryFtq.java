@@ -95,7 +95,7 @@ public final class InMemoryFtq implements AutoCloseable {
         client().configure(QueueCommand.Configure.keepDone(queue, millis)).join();
     }
 
-    /** Makes an empty queue fair, and creates it if necessary. The result sets the limits and overrides of its groups. */
+    /** Makes a queue fair, and creates it if necessary. The result sets the limits and overrides of its groups. */
     public Groups fair(String queue) {
         create(queue);
         Groups groups = client().groups(QueueRef.of(Label.of(queue)));

@@ -33,6 +33,7 @@ public final class AdmissionControl implements EntryAdmission.Source {
     private final LogAdmission log;
     private final ReserveAdmission reserves;
     private final SessionAdmission sessions;
+    private final ConversionAdmission conversions;
 
     /** The sum of {@link Demand#mostBytes} over the requests in flight. */
     private final AtomicLong inFlightBytes = new AtomicLong();
@@ -44,6 +45,7 @@ public final class AdmissionControl implements EntryAdmission.Source {
     public AdmissionControl(NodeId self, Supplier<Pressure> gauge, StateMemory state, Clock clock) {
         this.gauge = gauge;
         this.state = state;
+        this.conversions = new ConversionAdmission(state);
         this.refusals = new Refusals(state, clock);
         this.log = new LogAdmission(state, refusals, new AtomicLong());
         this.reserves = new ReserveAdmission(state, refusals, new LeaseWindows(clock));
@@ -115,7 +117,8 @@ public final class AdmissionControl implements EntryAdmission.Source {
             } else if (mustWait(demand)) {
                 return DEFER;
             }
-            Decision decision = judge(request, demand);
+            Decision decision = conversions.objection(pressure, request);
+            decision = decision == null ? judge(request, demand) : decision;
             if (decision instanceof Admit) {
                 loggedBytes += log.count(request, demand);
                 ownBytes += demand.mostBytes();

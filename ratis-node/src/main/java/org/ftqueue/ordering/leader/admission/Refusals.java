@@ -38,7 +38,7 @@ public final class Refusals {
     /** Refuses a request because the reserve does not serve one of its claims. */
     EntryAdmission.Refuse of(Pressure pressure, Envelope request, Reserve reserve, Claim claim) {
         String consequence = switch (claim.purpose()) {
-            case DATA, TEXT, NEW_QUEUE, ANSWER, LOST_LEASE -> "it rejects requests that add data";
+            case DATA, TEXT, NEW_QUEUE, CONVERSION, ANSWER, LOST_LEASE -> "it rejects requests that add data";
             case REWRITE -> "it rejects moves, retries, and results that are longer than their jobs";
             case RESULT_RECORDS ->
                 "it rejects results with a key, a delay or a time to live, results that enlarge a fair queue, and further batches";

@@ -25,6 +25,7 @@ final class Tidier {
     private final Loader loader;
     private final Queue<Backlog.Load> planned = new ArrayDeque<>();
     private int inFlight;
+    private boolean heapWasShort;
     private int nextId = Backlog.FIRST_WINDOW;
     private long planAtNanos;
     private long planAfterSuccessAtNanos;
@@ -48,6 +49,13 @@ final class Tidier {
     }
 
     void look(Pressure pressure, long nowNanos) {
+        if (pressure.stopsLongSearches()
+                && !heapWasShort
+                && pressure.usage().backlog().anyFair()) {
+            // A queue that is becoming fair can fill the rest of the heap with groups within one period.
+            spiller.limitSearches(backlog.view().window(nextId).view(), pressure);
+        }
+        heapWasShort = pressure.stopsLongSearches();
         if (planned.isEmpty() && inFlight == 0 && nowNanos - planAtNanos >= 0) {
             // A spill will soon make the space that this round lacks, also if requests need the items just now.
             boolean soon = pressure.spilling() && !spiller.isExhausted();

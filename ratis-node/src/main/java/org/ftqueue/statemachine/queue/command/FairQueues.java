@@ -12,6 +12,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.SqsCommands;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
@@ -68,14 +69,14 @@ public final class FairQueues {
 
     /** Returns the rejection of an operation on groups, for a queue that is not fair or, if it is null, does not exist. */
     public static Result noFairQueue(QueueRef ref, @Nullable QueueView queue) {
-        return queue == null ? Result.noSuchQueue(ref) : notFair(queue.label());
+        return queue == null ? Result.noSuchQueue(ref) : notFair(queue);
     }
 
-    static Result notFair(Label queue) {
+    static Result notFair(QueueView queue) {
         return new Result.Rejected(
                 Reason.MALFORMED,
-                "only a fair queue has limits, priorities and a list of its groups; set '--fair on' for queue '" + queue
-                        + "' while it is empty");
+                "only a fair queue has limits, priorities and a list of its groups; set '--fair on' for queue '"
+                        + queue.label() + (queue.follows(LevelRule.FAIR_AT_ANY_TIME) ? "'" : "' while it is empty"));
     }
 
     /** Returns the group that the attributes of a message of a standard SQS queue name. */

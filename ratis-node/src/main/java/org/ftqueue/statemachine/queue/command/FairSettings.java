@@ -3,8 +3,12 @@ package org.ftqueue.statemachine.queue.command;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.Reason;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.Turns;
+import org.ftqueue.statemachine.queue.items.Unconverted;
+import org.ftqueue.statemachine.queue.state.FairSteps;
 import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueContext;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.jspecify.annotations.Nullable;
 
@@ -17,14 +21,21 @@ final class FairSettings {
 
     /** Returns null if the queue may have these settings. */
     static @Nullable Result refusal(QueueView queue, Fairness wanted) {
-        boolean turnsOn = wanted.fair() && queue.turns() == null;
+        boolean turnsOn = wanted.fair() && !queue.settings().fairness().fair();
         if (!wanted.fair() && !wanted.equals(Fairness.NONE)) {
-            return FairQueues.notFair(queue.label());
+            return FairQueues.notFair(queue);
         } else if (turnsOn && queue.label().toString().endsWith(".fifo")) {
             return new Result.Rejected(
                     Reason.MALFORMED,
                     "queue '" + queue.label()
                             + "' is a FIFO queue of SQS, whose groups keep their order; use a label without .fifo for a fair queue");
+        } else if (queue.follows(LevelRule.FAIR_AT_ANY_TIME)) {
+            return wanted.fair() || !queue.settings().fairness().fair() || queue.itemCount() == 0
+                    ? null
+                    : new Result.Rejected(
+                            Reason.QUEUE_NOT_EMPTY,
+                            "queue '" + queue.label() + "' holds " + Capacity.items(queue.itemCount())
+                                    + ", and fairness is turned off only while it is empty; drain it first");
         } else if (wanted.fair() != queue.settings().fairness().fair() && queue.itemCount() > 0) {
             return new Result.Rejected(
                     Reason.QUEUE_NOT_EMPTY,
@@ -36,24 +47,28 @@ final class FairSettings {
 
     /** Makes a queue fair, without limits, unless it is fair already, has items or is a FIFO queue. */
     static void turnOnIfAllowed(Queue queue) {
-        if (queue.turns() == null && refusal(queue, WITHOUT_LIMITS) == null) {
+        if (!queue.settings().fairness().fair() && queue.itemCount() == 0 && refusal(queue, WITHOUT_LIMITS) == null) {
             queue.setSettings(queue.settings().withFairness(WITHOUT_LIMITS));
-            queue.resetTurns(new Turns(WITHOUT_LIMITS));
+            queue.resetTurns(new Turns(WITHOUT_LIMITS), Unconverted.NONE);
         }
     }
 
     /** Makes the items of a queue follow its settings, which were just changed without a {@link #refusal}. */
-    static void follow(Queue queue, long stampNanos) {
+    static void follow(Queue queue, QueueContext context, long stampNanos) {
         Fairness wanted = queue.settings().fairness();
         Turns turns = queue.turns();
         if (turns == null) {
-            if (wanted.fair()) {
-                queue.resetTurns(new Turns(wanted));
+            if (wanted.fair() && queue.itemCount() > 0) {
+                FairSteps.beginConversion(queue, context);
+            } else if (wanted.fair()) {
+                queue.resetTurns(new Turns(wanted), Unconverted.NONE);
             }
-        } else if (wanted.fair()) {
-            queue.setTurns(turns.withLimits(wanted, stampNanos));
+        } else if (!wanted.fair()) {
+            queue.resetTurns(null, Unconverted.NONE);
+        } else if (queue.follows(LevelRule.FAIR_WORK_IN_SMALL_STEPS)) {
+            queue.setTurns(turns.withLimitsInSteps(wanted, stampNanos).followingRate(FairSteps.MOST_STEPS, stampNanos));
         } else {
-            queue.resetTurns(null);
+            queue.setTurns(turns.withLimits(wanted, stampNanos));
         }
     }
 }

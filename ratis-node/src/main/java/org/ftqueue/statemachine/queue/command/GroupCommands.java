@@ -61,7 +61,7 @@ public final class GroupCommands {
     /** Returns the items of a group; empty if the queue does not know all its items by group. Any thread, for a frozen queue. */
     public static Optional<GroupItems> itemsOf(QueueView queue, Label group) {
         return Optional.ofNullable(queue.turns())
-                .filter(turns -> queue.fresh().size() == 0)
+                .filter(turns -> !queue.isConverting())
                 .map(turns -> new GroupItems(queue.tracked(), turns.get(group)));
     }
 

@@ -31,7 +31,12 @@ public record Handler<C>(Op<C, ?> op, Rule<C> rule, Effect<C> effect) {
      *
      * @param stampNanos replicated time
      */
-    public record Call(long stampNanos, Permissions caller) {}
+    public record Call(long stampNanos, Permissions caller, RunningJobs running) {
+        /** Of a request that is no transaction. */
+        public Call(long stampNanos, Permissions caller) {
+            this(stampNanos, caller, RunningJobs.NONE);
+        }
+    }
 
     public @Nullable String lacking(QueueAccess access, Object operation) {
         return rule.lacking(access, op.type().cast(operation));

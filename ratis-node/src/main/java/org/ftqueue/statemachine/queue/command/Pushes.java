@@ -86,7 +86,7 @@ public final class Pushes {
         Queue queue = queues.write(push.queue());
         return queue == null
                 ? Result.noSuchQueue(push.queue())
-                : store(queue, call.stampNanos(), push, NO_LARGE_ATTRIBUTES, true, parentId);
+                : store(queue, call, push, NO_LARGE_ATTRIBUTES, true, parentId);
     }
 
     /** The most frequent command has no options, and does not pay for looking at them. */
@@ -123,7 +123,7 @@ public final class Pushes {
         long batchId = batch == null ? 0 : batches.idOf(batch);
         StoredItem waiting = UniquePushes.waiting(queue, options, stampNanos);
         if (waiting == null) {
-            return store(queue, stampNanos, push, large, answersIds, batchId);
+            return store(queue, call, push, large, answersIds, batchId);
         }
         if (options.replace() && schedules.isRun(options, queue.idOf(waiting))) {
             QueueAccess access = new QueueAccess(queues, call.caller());
@@ -156,7 +156,8 @@ public final class Pushes {
         }
     }
 
-    private Result store(Queue queue, long stampNanos, Push push, byte[] large, boolean answersIds, long batchId) {
+    private Result store(Queue queue, Handler.Call call, Push push, byte[] large, boolean answersIds, long batchId) {
+        long stampNanos = call.stampNanos();
         PushOptions options = push.options();
         int count = push.items().size();
         Result refusal = Capacity.refusal(
@@ -178,8 +179,9 @@ public final class Pushes {
         }
         refusal = limitRefusal(queue, push);
         refusal = refusal == null && options.unique().isPresent() ? UniquePushes.limitRefusal(queue) : refusal;
-        if (refusal == null) {
-            refusal = GroupCapacity.pushRefusal(queue, options.group().orElse(null), count, Fairness.MAX_GROUPS);
+        Label group = options.group().orElse(null);
+        if (refusal == null && !call.running().include(queue, group)) {
+            refusal = GroupCapacity.pushRefusal(queue, group, count, Fairness.MAX_GROUPS);
         }
         if (refusal != null) {
             return refusal;
@@ -322,9 +324,8 @@ public final class Pushes {
 
     /** Adds items that are moved, as they were in their old queue, all or none. Returns null if they fit. */
     public @Nullable Result move(QueueView from, Queue to, long stampNanos, List<StoredItem> items) {
-        List<StoredItem> arriving = to.kind().ordersGroups()
-                ? items
-                : items.stream().map(this::withTenant).toList();
+        List<StoredItem> arriving =
+                to.ordersGroups() ? items : items.stream().map(this::withTenant).toList();
         Result refusal = GroupCapacity.moveRefusal(to, arriving, Fairness.MAX_GROUPS);
         return refusal != null
                 ? refusal

@@ -43,7 +43,8 @@ public final class Transactions {
     private Result allOrNothing(Handler.Call call, List<QueueCommand> steps) {
         TransactionWants wants = new TransactionWants(queues, cursor, call.stampNanos(), steps);
         batches.beginTransaction(steps);
-        Result result = queues.allOrNothing(Result::isRejected, () -> apply(call, steps, wants));
+        Handler.Call ofSteps = new Handler.Call(call.stampNanos(), call.caller(), RunningJobs.of(queues, steps));
+        Result result = queues.allOrNothing(Result::isRejected, () -> apply(ofSteps, steps, wants));
         batches.endTransaction();
         if (waits(result)) {
             wants.undone();

@@ -95,7 +95,7 @@ enum ByNumber implements DeliveryOrder {
 
     @Override
     public boolean isMissing(QueueView queue) {
-        return queue.missingChunk() != null && ReadyItems.isMissing(queue, firstOnDisk(queue));
+        return queue.missingChunk() != null && queue.isMissing(firstOnDisk(queue));
     }
 
     @Override

@@ -3,9 +3,12 @@ package org.ftqueue.statemachine.queue.delivery;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.Conversion;
 import org.ftqueue.statemachine.queue.items.FairGroup;
 import org.ftqueue.statemachine.queue.items.Turns;
+import org.ftqueue.statemachine.queue.state.FairSteps;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.Wants;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -20,12 +23,17 @@ enum ByTurns implements DeliveryOrder {
 
     @Override
     public Next peek(QueueView queue) {
+        if (queue.isConverting() && turnsOf(queue).next() == null) {
+            return atConversion(queue);
+        }
         return allAreInHeap(queue) ? Next.ITEM : at(queue, queue.tracked().nextInTurn());
     }
 
     @Override
     public Next peekOldest(QueueView queue) {
-        return at(queue, queue.tracked().lowestReadyNumber());
+        return (queue.isConverting() && FairSteps.isOverdue(queue))
+                ? atConversion(queue)
+                : at(queue, queue.tracked().lowestReadyNumber());
     }
 
     @Override
@@ -45,8 +53,14 @@ enum ByTurns implements DeliveryOrder {
             return null;
         } else if (turns.count(Turns.Line.MAX_LEASED) > 0) {
             return Next.GROUP_MAX_LEASED;
+        } else if (turns.count(Turns.Line.RATE) > 0) {
+            return Next.GROUP_RATE;
+        } else if (turns.count(Turns.Line.EXPIRING) > 0) {
+            return Next.EXPIRING;
+        } else if (queue.isConverting()) {
+            return atConversion(queue);
         }
-        return turns.count(Turns.Line.RATE) > 0 ? Next.GROUP_RATE : Next.GROUP_PAUSED;
+        return turns.count(Turns.Line.STALLED) > 0 ? Next.STALLED : Next.GROUP_PAUSED;
     }
 
     @Override
@@ -90,14 +104,17 @@ enum ByTurns implements DeliveryOrder {
 
     @Override
     public boolean isMissing(QueueView queue) {
-        return isStalled(queue)
-                || (queue.missingChunk() != null
-                        && ReadyItems.isMissing(queue, queue.tracked().lowestReadyNumber()));
+        return TurnsAhead.missingNumber(queue) != StoredItem.NO_NUMBER;
     }
 
     @Override
     public boolean isStalled(QueueView queue) {
-        return queue.missingChunk() != null && ReadyItems.isMissing(queue, firstOnDisk(queue));
+        if (queue.missingChunk() == null) {
+            return false;
+        }
+        return (turnsOf(queue).next() == null && queue.follows(LevelRule.BLOCKED_GROUPS_PASSED))
+                ? obstacleOfGroups(queue) == Next.STALLED
+                : queue.isMissing(firstOnDisk(queue));
     }
 
     @Override
@@ -135,7 +152,12 @@ enum ByTurns implements DeliveryOrder {
         if (queue.tracked().inHeap().get(number) != null) {
             return Next.ITEM;
         }
-        return ReadyItems.isMissing(queue, number) ? Next.STALLED : Next.NEEDS_LOAD;
+        return queue.isMissing(number) ? Next.STALLED : Next.NEEDS_LOAD;
+    }
+
+    private static Next atConversion(QueueView queue) {
+        ColdPart part = Conversion.awaitedPart(queue.fresh(), queue.tracked().unconverted());
+        return part != null && part.chunk().equals(queue.missingChunk()) ? Next.STALLED : Next.CONVERTING;
     }
 
     private static boolean allAreInHeap(QueueView queue) {

@@ -5,6 +5,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.FreshList;
+import org.ftqueue.statemachine.queue.state.BlockedGroups;
 import org.ftqueue.statemachine.queue.state.NextItemSearch;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
@@ -14,7 +15,8 @@ import org.ftqueue.statemachine.queue.state.Totals;
 /**
  * Keeps the next item of each queue known: an item at the head of a {@link FreshList} that its group holds back is set aside, to wait
  * with that group. This follows each change, so a request that is rejected changes nothing, and a waiting consumer is woken only for an
- * item that it can get. What exceeds the limits of one command is left to the following entries.
+ * item that it can get. What exceeds the limits of one command is left to the following entries. In a fair queue it passes over the
+ * {@link BlockedGroups} instead.
  */
 public final class GroupSearch implements NextItemSearch {
     /** Most items or parts that one command, or the beginning of one entry, sets aside. */
@@ -36,6 +38,7 @@ public final class GroupSearch implements NextItemSearch {
     private final TreeSet<Integer> searching = new TreeSet<>();
 
     private int stepsLeft;
+    private long nowNanos;
 
     GroupSearch(QueueTable queues, Consumer<QueueView> loadFirst) {
         this.queues = queues;
@@ -48,7 +51,8 @@ public final class GroupSearch implements NextItemSearch {
     }
 
     @Override
-    public void resumeSearches() {
+    public void resumeSearches(long stampNanos) {
+        nowNanos = stampNanos;
         for (Iterator<Integer> ids = searching.iterator(); ids.hasNext(); ) {
             QueueView queue = queues.read(ids.next());
             if (queue == null || !ReadyItems.isSearched(queue)) {
@@ -68,11 +72,14 @@ public final class GroupSearch implements NextItemSearch {
             if (ReadyItems.searchesOnDisk(queue) && canGoOn(queue)) {
                 loadFirst.accept(queue);
             }
+        } else {
+            passBlockedGroups(queue);
         }
     }
 
     /** Sets items aside until the next one is known, as far as the limits allow. */
     void advance(Queue queue) {
+        passBlockedGroups(queue);
         while (ReadyItems.isBehindHead(queue)) {
             if (stepsLeft <= 0 || !canGoOn(queue)) {
                 return;
@@ -83,6 +90,10 @@ public final class GroupSearch implements NextItemSearch {
         if (queue.fresh().coldHead() == null) {
             queue.endSearch();
         }
+    }
+
+    private void passBlockedGroups(Queue queue) {
+        stepsLeft -= BlockedGroups.pass(queue, nowNanos, stepsLeft);
     }
 
     private boolean hasSpace(QueueView queue) {

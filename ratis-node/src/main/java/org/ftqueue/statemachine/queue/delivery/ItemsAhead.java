@@ -33,6 +33,7 @@ public final class ItemsAhead {
     /** Returns whether the next so many items, or all if there are fewer, are tracked. */
     public static boolean areTracked(QueueView queue, int count) {
         return queue.fresh().size() == 0
+                || queue.isConverting()
                 || queue.tracked().hasDeliverableBelow(queue.fresh().first(), count);
     }
 

@@ -27,6 +27,9 @@ public enum Next {
     GROUP_PAUSED,
     /** The next item has expired, because more items expired at once than one log entry removes. */
     EXPIRING,
+    /** The queue is becoming fair, and the item that could come next has not joined the turns yet. */
+    CONVERTING,
+
     /** The {@link GroupSearch} has not found the next item yet. */
     SEARCHING,
     /** The search has reached the limit that a leader has set for lack of heap or disk space. */
@@ -65,6 +68,7 @@ public enum Next {
             case GROUP_PAUSED ->
                 "each ready item of queue '" + label + "' is in a paused group; 'ftq group resume' ends a pause";
             case EXPIRING -> "expired items are being removed; " + SEARCHING.hint(queue);
+            case CONVERTING -> "its backlog is being sorted by group; " + SEARCHING.hint(queue);
             case SEARCHING -> RejectionHints.of(Obstacle.SEARCHING, label, "");
             case SEARCH_STOPPED ->
                 "the heap or the disk has no space for more than " + queue.mostHeldBack()

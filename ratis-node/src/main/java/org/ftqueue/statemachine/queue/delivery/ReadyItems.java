@@ -1,13 +1,11 @@
 package org.ftqueue.statemachine.queue.delivery;
 
 import java.util.Objects;
-import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.LevelRule;
-import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.Due;
+import org.ftqueue.statemachine.queue.state.BlockedGroups;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.Body;
-import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +68,8 @@ public final class ReadyItems {
     public static @Nullable Next throttle(QueueView queue, long stampNanos) {
         Next next = queue.settings().paused() ? Next.PAUSED : withinLimits(queue, stampNanos);
         return switch (next) {
-            case MAX_LEASED, RATE, GROUP_MAX_LEASED, GROUP_RATE, EXPIRING, SEARCHING, SEARCH_STOPPED -> next;
+            case MAX_LEASED, RATE, GROUP_MAX_LEASED, GROUP_RATE, EXPIRING, CONVERTING, SEARCHING, SEARCH_STOPPED ->
+                next;
             case ITEM, NEEDS_LOAD, STALLED, PAUSED, GROUP_PAUSED, HELD_BACK, EMPTY -> null;
         };
     }
@@ -172,24 +171,15 @@ public final class ReadyItems {
 
     /**
      * Returns whether the leader has found no good copy of the chunk with {@link #firstOnDisk}. Items before it are still delivered. In a
-     * fair queue the oldest item counts too, since moves begin with it.
+     * fair queue the first item of any stalled group counts too, and those at which a move or the conversion begins.
      */
     public static boolean isMissing(QueueView queue) {
         return DeliveryOrder.of(queue).isMissing(queue);
     }
 
-    /** Returns whether the tracked item or the part with this number is in the queue's missing chunk. */
-    public static boolean isMissing(QueueView queue, long number) {
-        ChunkName missing = queue.missingChunk();
-        if (missing == null) {
-            return false;
-        }
-        StoredItem tracked = queue.tracked().get(number);
-        if (tracked != null) {
-            return tracked.body() instanceof ColdBody body && missing.equals(body.chunk());
-        }
-        ColdPart part = queue.partAt(number);
-        return part != null && missing.equals(part.chunk());
+    /** Returns whether the queue or one of its groups waits for any chunk that was not to be had. */
+    public static boolean awaitsRepair(QueueView queue) {
+        return isMissing(queue) || BlockedGroups.stalled(queue).hasNext();
     }
 
     static boolean isStalled(QueueView queue) {

@@ -6,10 +6,15 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.Conversion;
 import org.ftqueue.statemachine.queue.items.FairGroup;
 import org.ftqueue.statemachine.queue.items.Lookahead;
 import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.items.Turns.Line;
+import org.ftqueue.statemachine.queue.state.BlockedGroups;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +61,27 @@ public final class TurnsAhead {
         return group.readyCount() == 0
                 ? Collections.emptyIterator()
                 : of(List.of(group).iterator());
+    }
+
+    /** Returns the number of an item in the missing chunk that a delivery, a move or the conversion waits for, or {@link StoredItem#NO_NUMBER}. */
+    public static long missingNumber(QueueView queue) {
+        if (queue.missingChunk() == null) {
+            return StoredItem.NO_NUMBER;
+        }
+        for (Iterator<FairGroup> groups = BlockedGroups.stalled(queue); groups.hasNext(); ) {
+            long first = groups.next().first();
+            if (queue.isMissing(first)) {
+                return first;
+            }
+        }
+        ColdPart part = Conversion.awaitedPart(queue.fresh(), queue.tracked().unconverted());
+        return LongStream.of(
+                        queue.tracked().nextInTurn(),
+                        queue.tracked().lowestReadyNumber(),
+                        part == null ? StoredItem.NO_NUMBER : part.first())
+                .filter(queue::isMissing)
+                .findFirst()
+                .orElse(StoredItem.NO_NUMBER);
     }
 
     private static Iterator<Long> of(Iterator<FairGroup> groups) {

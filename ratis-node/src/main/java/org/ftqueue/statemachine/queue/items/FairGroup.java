@@ -6,12 +6,13 @@ import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One group of a fair queue. All but its ticket and its pace follows from its items. Immutable.
+ * One group of a fair queue. All but its ticket, its pace and its blockage follows from its items. Immutable.
  *
  * @param name      null for the items without a group
  * @param ready     the numbers of its ready {@link TrackedItems}
  * @param firstPart the lowest number in its {@linkplain Groups#parts parts on disk}, or {@link StoredItem#NO_NUMBER}
  * @param unreadyNumbers those of its leased and delayed items
+ * @param bytes     sum of the lengths of its items
  * @param ticket    orders the beginnings of the waits of all groups. A wait begins with a delivery, or with the first ready item
  */
 public record FairGroup(
@@ -21,10 +22,21 @@ public record FairGroup(
         long partItems,
         PackedRows unreadyNumbers,
         int leased,
+        long bytes,
         long ticket,
-        Pace pace) {
+        Pace pace,
+        Blockage blockage) {
+    /** Why the first ready item cannot be delivered. It ends with any change of that item. */
+    public enum Blockage {
+        NONE,
+        /** It has expired, and waits to be removed. */
+        EXPIRED,
+        /** It is in a chunk of which the leader has found no good copy. */
+        MISSING
+    }
+
     /** The record and its place by name. */
-    private static final long OBJECT_BYTES = 56 + HeapSize.TREE_NODE;
+    private static final long OBJECT_BYTES = 72 + HeapSize.TREE_NODE;
 
     private static final long PACE_BYTES = 32;
 
@@ -36,7 +48,17 @@ public record FairGroup(
 
     /** Returns a group without items. */
     static FairGroup named(@Nullable Label name) {
-        return new FairGroup(name, PackedRows.empty(), StoredItem.NO_NUMBER, 0, PackedRows.empty(), 0, 0, Pace.FREE);
+        return new FairGroup(
+                name,
+                PackedRows.empty(),
+                StoredItem.NO_NUMBER,
+                0,
+                PackedRows.empty(),
+                0,
+                0,
+                0,
+                Pace.FREE,
+                Blockage.NONE);
     }
 
     public long readyCount() {
@@ -74,6 +96,7 @@ public record FairGroup(
 
     /** Returns it with one more item for the sign 1, and without that item for -1. */
     FairGroup with(StoredItem item, Standing standing, int sign) {
+        long sum = bytes + (long) sign * item.body().length();
         if (standing == Standing.UNREADY) {
             int leases = item.leaseHolds() ? sign : 0;
             return new FairGroup(
@@ -83,23 +106,39 @@ public record FairGroup(
                     partItems,
                     changed(unreadyNumbers, item, sign),
                     leased + leases,
+                    sum,
                     ticket,
-                    pace);
+                    pace,
+                    blockage);
         }
+        PackedRows numbers = changed(ready, item, sign);
+        Blockage after = blockageAfter(item.number());
+        return new FairGroup(name, numbers, firstPart, partItems, unreadyNumbers, leased, sum, ticket, pace, after);
+    }
+
+    /** The same for a part on disk; {@code first} is the new {@link #firstPart}. */
+    FairGroup with(ColdPart part, long first, int sign) {
+        long items = partItems + (long) sign * part.size();
+        long sum = bytes + (long) sign * part.bytes();
         return new FairGroup(
-                name, changed(ready, item, sign), firstPart, partItems, unreadyNumbers, leased, ticket, pace);
+                name, ready, first, items, unreadyNumbers, leased, sum, ticket, pace, blockageAfter(part.first()));
+    }
+
+    FairGroup with(Blockage next) {
+        return new FairGroup(name, ready, firstPart, partItems, unreadyNumbers, leased, bytes, ticket, pace, next);
+    }
+
+    private Blockage blockageAfter(long changedNumber) {
+        return changedNumber > first() ? blockage : Blockage.NONE;
     }
 
     private static PackedRows changed(PackedRows numbers, StoredItem item, int sign) {
         return sign > 0 ? numbers.plus(Row.of(item.number())) : numbers.minus(item.number());
     }
 
-    FairGroup withParts(long first, long moreItems) {
-        return new FairGroup(name, ready, first, partItems + moreItems, unreadyNumbers, leased, ticket, pace);
-    }
-
     FairGroup withTurn(long nextTicket, Pace nextPace) {
-        return new FairGroup(name, ready, firstPart, partItems, unreadyNumbers, leased, nextTicket, nextPace);
+        return new FairGroup(
+                name, ready, firstPart, partItems, unreadyNumbers, leased, bytes, nextTicket, nextPace, blockage);
     }
 
     /** Returns the bytes of heap that it takes, without its place in a line of {@link Turns}. */

@@ -63,16 +63,20 @@ final class FairGrouping implements Grouping {
 
     @Override
     public void relocate(TrackedItems items, StoredItem item, StoredItem same) {
+        FairGroup group = turns.get(same.extras().group());
         Standing standing = items.drop(item);
-        items.put(TrackedItems.sharing(same, turns.get(same.extras().group()).name()), standing);
+        items.put(TrackedItems.sharing(same, group.name()), standing);
+        if (group.blockage() != FairGroup.Blockage.NONE
+                || item.body().length() != same.body().length()) {
+            turns = turns.changed(group, group.with(item, standing, -1).with(same, standing, 1));
+        }
     }
 
     @Override
     public void countPart(TrackedItems items, ColdPart part, int sign) {
         Label name = Objects.requireNonNull(part.groups().only());
         FairGroup group = turns.get(name);
-        turns = turns.changed(
-                group, group.withParts(items.groups().get(name).firstOnDisk(), (long) sign * part.size()));
+        turns = turns.changed(group, group.with(part, firstPartOf(items, name), sign));
     }
 
     @Override
@@ -81,9 +85,18 @@ final class FairGrouping implements Grouping {
         rest.forEach(items::link);
         Label name = Objects.requireNonNull(part.groups().only());
         FairGroup before = turns.get(name);
-        FairGroup after = before.withParts(items.groups().get(name).firstOnDisk(), -loaded.size());
+        long firstPart = firstPartOf(items, name);
+        FairGroup after = before.with(part, firstPart, -1);
+        // A part counts as converted by its first number, and may reach further.
+        for (ColdPart each : rest) {
+            after = items.unconverted().has(each.first()) ? after : after.with(each, firstPart, 1);
+        }
         for (StoredItem item : loaded) {
-            after = put(items, after, item, Standing.HELD_BACK);
+            if (items.unconverted().has(item.number())) {
+                items.addReady(item);
+            } else {
+                after = put(items, after, item, Standing.HELD_BACK);
+            }
         }
         turns = turns.changed(before, after);
     }
@@ -94,7 +107,7 @@ final class FairGrouping implements Grouping {
     }
 
     @Override
-    public boolean limitsSearches(StoredItem item) {
+    public boolean limitsSearches() {
         return false;
     }
 
@@ -137,5 +150,13 @@ final class FairGrouping implements Grouping {
 
     private static FairGroup drop(TrackedItems items, FairGroup group, StoredItem item) {
         return group.with(item, items.drop(item), -1);
+    }
+
+    private static long firstPartOf(TrackedItems items, Label name) {
+        Group group = items.groups().get(name);
+        return items.unconverted().has(group.firstOnDisk())
+                ? Objects.requireNonNullElse(
+                        group.parts().ceiling(items.unconverted().end()), StoredItem.NO_NUMBER)
+                : group.firstOnDisk();
     }
 }

@@ -169,6 +169,14 @@ public final class FreshList implements FreshListView {
         return removeFirstOf(loaded.isEmpty() ? TAIL_KEY : loaded.firstKey());
     }
 
+    /** Removes the first item, which must be in the heap, and returns it with a record of its own. */
+    public StoredItem removeFirstToTrack() {
+        FreshItemsView head = firstInHeap();
+        StoredItem item = new ItemPack.Entry(head.firstItem(), head.firstTime(), 0).tracked();
+        removeFirst();
+        return item;
+    }
+
     // ---- any item in the heap
 
     @Override
@@ -275,7 +283,7 @@ public final class FreshList implements FreshListView {
     private void count(ColdPart part, int sign) {
         partItems += (long) sign * part.size();
         partBytes += (long) sign * part.bytes();
-        coldHeapBytes += sign * part.heldBytes();
+        coldHeapBytes += sign * (part.heldBytes() + part.moved().markBytes());
         packedBytes += (long) sign * part.packedBytes();
     }
 

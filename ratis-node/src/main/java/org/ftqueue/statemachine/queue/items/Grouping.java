@@ -47,8 +47,8 @@ sealed interface Grouping permits OrderedGrouping, FairGrouping {
     /** See {@link TrackedItems#numbersOf}. */
     LongUnaryOperator numbersOf(TrackedItems items, Label group);
 
-    /** Returns whether this item counts towards the limit of searches while it is held back. */
-    boolean limitsSearches(StoredItem item);
+    /** Returns whether its items count towards the limit of searches while they are held back. */
+    boolean limitsSearches();
 
     /** See {@link TrackedItemsView#firstReady}. */
     @Nullable

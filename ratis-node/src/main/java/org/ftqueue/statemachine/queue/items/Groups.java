@@ -57,6 +57,10 @@ public final class Groups {
         return byName.isEmpty();
     }
 
+    public int size() {
+        return byName.size();
+    }
+
     /** Returns the group with this name, which may have no item. */
     public Group get(Label name) {
         Group group = Objects.equals(name, absent) ? null : byName.get(name);
@@ -167,6 +171,7 @@ public final class Groups {
     private void count(ColdPart part, int sign) {
         partItems += (long) sign * part.size();
         partBytes += (long) sign * part.bytes();
+        groupBytes += sign * part.moved().markBytes();
         referenceBytes += sign * (part.heldBytes() + BYTES_PER_NUMBER);
     }
 }

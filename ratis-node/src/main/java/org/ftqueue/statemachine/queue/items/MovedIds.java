@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
-import java.util.TreeSet;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
+import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
 
@@ -34,8 +34,23 @@ public final class MovedIds {
     /** For each queue id and era: the origin, then for each run its distance from the one before and its length. */
     private final byte[] packed;
 
+    private final RunMarks marks;
+
     private MovedIds(byte[] packed) {
         this.packed = packed;
+        List<RunMarks.Range> origins = new ArrayList<>();
+        for (int at = 0; at + ORIGIN_BYTES <= packed.length; at = runsAt(at).to()) {
+            origins.add(runsAt(at));
+        }
+        this.marks = RunMarks.of(packed, origins);
+    }
+
+    private RunMarks.Range runsAt(int origin) {
+        ByteBuffer in = ByteBuffer.wrap(packed);
+        int from = origin + ORIGIN_BYTES;
+        int length = in.getInt(origin + RUN_BYTES_AT);
+        Objects.checkFromIndexSize(from, length, packed.length);
+        return new RunMarks.Range(from, from + length, in.getLong(origin + LOWEST_AT));
     }
 
     /** Returns those of these items. */
@@ -83,22 +98,26 @@ public final class MovedIds {
 
     /** Returns whether an id with the queue and era of this one, and at least its number, is here. Reads no runs. */
     public boolean reaches(ItemId id) {
-        return overlaps(id, Long.MAX_VALUE);
+        return originOf(id, Long.MAX_VALUE) >= 0;
     }
 
     /** Returns whether this id is here. Reads runs only if it is within their range. */
     public boolean has(ItemId id) {
-        return overlaps(id, id.number()) && !among(new TreeSet<>(List.of(id))).isEmpty();
+        int origin = originOf(id, id.number());
+        return origin >= 0 && marks.has(packed, runsAt(origin), id.number());
     }
 
-    private boolean overlaps(ItemId from, long throughNumber) {
+    /** Returns where the origin of an id begins, if its numbers overlap this range; otherwise -1. */
+    private int originOf(ItemId from, long throughNumber) {
         ByteBuffer in = ByteBuffer.wrap(packed);
         for (int at = 0; at + ORIGIN_BYTES <= packed.length; at += ORIGIN_BYTES + in.getInt(at + RUN_BYTES_AT)) {
             if (in.getInt(at) == from.queueId() && in.getInt(at + Integer.BYTES) == from.era()) {
-                return in.getLong(at + HIGHEST_AT) >= from.number() && in.getLong(at + LOWEST_AT) <= throughNumber;
+                return in.getLong(at + HIGHEST_AT) >= from.number() && in.getLong(at + LOWEST_AT) <= throughNumber
+                        ? at
+                        : -1;
             }
         }
-        return false;
+        return -1;
     }
 
     /** Returns those of the wanted ids that are here. Skips the runs of an origin if none is in their range. */
@@ -132,12 +151,21 @@ public final class MovedIds {
         return isEmpty() ? 0 : HeapSize.WRAPPER + HeapSize.bytes(packed.length);
     }
 
+    /** Returns the heap of the marks. It is apart from {@link #heldBytes}, by which replicas limit a search at level 3. */
+    long markBytes() {
+        return isEmpty() ? 0 : Long.BYTES + marks.heldBytes();
+    }
+
     void writeTo(DataOutputStream out) throws IOException {
         SnapshotFormat.writeBytes(out, packed);
     }
 
     static MovedIds read(DataInputStream in) throws IOException {
         byte[] packed = SnapshotFormat.readBytes(in, "ids", ChunkName.MAX_BYTES);
-        return packed.length == 0 ? NONE : new MovedIds(packed);
+        try {
+            return packed.length == 0 ? NONE : new MovedIds(packed);
+        } catch (WireException | IndexOutOfBoundsException e) {
+            throw new IOException("the ids of a part are malformed", e);
+        }
     }
 }

@@ -95,7 +95,7 @@ enum OrderedGrouping implements Grouping {
     }
 
     @Override
-    public boolean limitsSearches(StoredItem item) {
+    public boolean limitsSearches() {
         return true;
     }
 

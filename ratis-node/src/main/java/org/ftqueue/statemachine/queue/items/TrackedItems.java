@@ -37,6 +37,7 @@ public final class TrackedItems implements TrackedItemsView {
     private Groups groups = Groups.NONE;
 
     private Grouping grouping = OrderedGrouping.INSTANCE;
+    private Unconverted unconverted = Unconverted.NONE;
 
     /** Sum of the lengths of the bodies that could go to disk alone at level 3. */
     private long movableBodyBytes;
@@ -68,6 +69,7 @@ public final class TrackedItems implements TrackedItemsView {
         TrackedItems copy = new TrackedItems(inHeap.copy());
         copy.onDisk = onDisk;
         copy.groups = groups;
+        copy.unconverted = unconverted;
         copy.grouping = grouping.copy();
         copy.movableBodyBytes = movableBodyBytes;
         copy.waitingCount = waitingCount;
@@ -142,7 +144,9 @@ public final class TrackedItems implements TrackedItemsView {
 
     @Override
     public boolean isWaiting(StoredItem item) {
-        return canWait(item) && inHeap.standingOf(item.number()) == Standing.HELD_BACK;
+        return canWait(item)
+                && !unconverted.has(item.number())
+                && inHeap.standingOf(item.number()) == Standing.HELD_BACK;
     }
 
     private static boolean canWait(StoredItem item) {
@@ -176,7 +180,8 @@ public final class TrackedItems implements TrackedItemsView {
         // A dead letter on disk makes its chunk and its group known in its new queue too.
         return ofItems
                 + onDisk.bytesOfSharedChunks(growingOnDisk)
-                + grouping.reservedBytes(this, growing, growingOnDisk);
+                + grouping.reservedBytes(this, growing, growingOnDisk)
+                + (unconverted.isEmpty() ? 0 : OrderedGrouping.INSTANCE.reservedBytes(this, growing, growingOnDisk));
     }
 
     @Override
@@ -203,27 +208,27 @@ public final class TrackedItems implements TrackedItemsView {
 
     /** Adds an item. If it is ready, its group decides whether it is held back. */
     public void add(StoredItem item, Standing standing) {
-        grouping.add(this, item, standing);
+        groupingOf(item.number()).add(this, item, standing);
     }
 
     /** Removes an item, as it is here. */
     public void remove(StoredItem item) {
-        grouping.remove(this, item);
+        groupingOf(item.number()).remove(this, item);
     }
 
     /** Gives an item another record and standing in one step, so that its group keeps its turn. */
     public void replace(StoredItem item, StoredItem after, Standing standing) {
-        grouping.replace(this, item, after, standing);
+        groupingOf(item.number()).replace(this, item, after, standing);
     }
 
     /** Delivers a ready item, which ends the turn of its group. With a null {@code leased}, the item is removed. */
     public void deliver(StoredItem item, @Nullable StoredItem leased, long stampNanos) {
-        grouping.deliver(this, item, leased, stampNanos);
+        groupingOf(item.number()).deliver(this, item, leased, stampNanos);
     }
 
     /** Replaces an item, as it is here, by the same one in the heap or on disk. */
     public void relocate(StoredItem item, StoredItem same) {
-        grouping.relocate(this, item, same);
+        groupingOf(item.number()).relocate(this, item, same);
     }
 
     /** Returns the item with this object for the name of its group. */
@@ -234,7 +239,7 @@ public final class TrackedItems implements TrackedItemsView {
     /** Adds a part on disk whose items all have one group. */
     public void addPart(ColdPart part) {
         link(part);
-        grouping.countPart(this, part, 1);
+        groupingOf(part.first()).countPart(this, part, 1);
     }
 
     void link(ColdPart part) {
@@ -247,12 +252,12 @@ public final class TrackedItems implements TrackedItemsView {
     /** Removes a part of {@link Groups#parts}. */
     public void removePart(ColdPart part) {
         unlink(part);
-        grouping.countPart(this, part, -1);
+        groupingOf(part.first()).countPart(this, part, -1);
     }
 
     /** Replaces one of {@link Groups#parts} by the same items in other forms. A group of a fair queue keeps its turn. */
     public void replacePart(ColdPart part, List<StoredItem> items, List<ColdPart> rest) {
-        grouping.replacePart(this, part, items, rest);
+        groupingOf(part.first()).replacePart(this, part, items, rest);
     }
 
     void unlink(ColdPart part) {
@@ -325,7 +330,7 @@ public final class TrackedItems implements TrackedItemsView {
                             && (item.byTimeOfDay() || item.extras().expires())
                     ? sign
                     : 0;
-        } else if (standing == Standing.HELD_BACK && grouping.limitsSearches(item) && canWait(item)) {
+        } else if (standing == Standing.HELD_BACK && groupingOf(item.number()).limitsSearches() && canWait(item)) {
             waitingCount += sign;
             waitingBytes += sign * recordBytes(item);
         } else if (item.hasMovableBody()) {
@@ -335,9 +340,30 @@ public final class TrackedItems implements TrackedItemsView {
 
     // ---- fair queues
 
+    @Override
+    public Unconverted unconverted() {
+        return unconverted;
+    }
+
+    private Grouping groupingOf(long number) {
+        return unconverted.has(number) ? OrderedGrouping.INSTANCE : grouping;
+    }
+
+    /** Makes an ordered queue fair in constant time. All its items, whose numbers are below {@code end}, are left to a {@link Conversion}. */
+    public void beginConversion(Turns empty, long end) {
+        grouping = new FairGrouping(empty);
+        unconverted = new Unconverted(0, end).from(0);
+    }
+
+    /** No unconverted item may have a lower number. */
+    void convertedBelow(long number) {
+        unconverted = unconverted.from(number);
+    }
+
     /** Returns these items, all of which must be in the heap, as those of a fair queue with these turns; for null, of any other. */
-    public TrackedItems under(@Nullable Turns empty) {
+    public TrackedItems under(@Nullable Turns empty, Unconverted rest) {
         TrackedItems items = new TrackedItems();
+        items.unconverted = rest;
         items.grouping = empty == null ? OrderedGrouping.INSTANCE : new FairGrouping(empty);
         for (Standing standing : Standing.values()) {
             inHeap.from(standing, 0).forEachRemaining(item -> items.add(item, standing));

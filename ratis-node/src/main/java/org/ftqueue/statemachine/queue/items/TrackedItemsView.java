@@ -20,7 +20,9 @@ public interface TrackedItemsView {
 
     QueueKind kind();
 
-    /** Returns null unless the queue is fair. All its items are tracked or in {@link Groups#parts} then. */
+    Unconverted unconverted();
+
+    /** Returns null unless the queue is fair. All its converted items are tracked or in {@link Groups#parts} then. */
     @Nullable
     Turns turns();
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GroupOverrides;
@@ -34,7 +35,11 @@ public final class Turns {
         /** It has ready items, and waits for its rate. In the order of time. */
         RATE,
         /** It has no ready item or is paused, and its pace changes or is forgotten at a time. In the order of time. */
-        RESTING
+        RESTING,
+        /** Its first ready item has expired. In the order of tickets. */
+        EXPIRING,
+        /** Its first ready item is in a missing chunk. In the order of tickets. */
+        STALLED
     }
 
     /**
@@ -57,7 +62,7 @@ public final class Turns {
     /** A queue has fewer leases than fit these bits. */
     private static final int LEASE_BITS = 28;
 
-    private static final long OBJECT_BYTES = 320;
+    private static final long OBJECT_BYTES = 352;
     private static final long PLACE_BYTES = 32 + HeapSize.TREE_NODE;
     private static final long OVERRIDE_BYTES = HeapSize.TREE_NODE + 104;
 
@@ -72,6 +77,12 @@ public final class Turns {
     private TreePSet<Place> atMaxLeased = inTurn;
     private TreePSet<Place> atRate = inTurn;
     private TreePSet<Place> resting = inTurn;
+    private TreePSet<Place> expiring = inTurn;
+    private TreePSet<Place> stalled = inTurn;
+
+    /** The key from which on groups may still wait for an earlier rate of all groups; null if none does. */
+    private byte @Nullable [] oldRateFrom;
+
     private long lastTicket;
     private int withItems;
     private long groupBytes;
@@ -99,6 +110,9 @@ public final class Turns {
         atMaxLeased = other.atMaxLeased;
         atRate = other.atRate;
         resting = other.resting;
+        expiring = other.expiring;
+        stalled = other.stalled;
+        oldRateFrom = other.oldRateFrom;
         lastTicket = other.lastTicket;
         withItems = other.withItems;
         groupBytes = other.groupBytes;
@@ -150,8 +164,7 @@ public final class Turns {
 
     /** Returns the groups of {@link Line#TURN} whose priorities come after this one. */
     public Iterator<FairGroup> inTurnAfter(int priority) {
-        return at(inTurn.tailSet(new Place(Line.TURN, (priority + 1) << LEASE_BITS, 0, NO_NAME), true)
-                .iterator());
+        return at(inTurn.tailSet(before(priority + 1, 0), true).iterator());
     }
 
     private Iterator<FairGroup> at(Iterator<Place> places) {
@@ -243,6 +256,11 @@ public final class Turns {
         return replaced(group, group.withTurn(ticket, pace));
     }
 
+    /** Returns them with a group that has ready items taken out of the turns, or put back. It keeps its ticket. */
+    public Turns with(FairGroup group, FairGroup.Blockage blockage) {
+        return replaced(group, group.with(blockage));
+    }
+
     /** Returns them with other limits for all groups. Passes over the groups, and changes only those that the limits hold or free. */
     public Turns withLimits(Fairness other, long stampNanos) {
         Turns changed = new Turns(this);
@@ -252,6 +270,49 @@ public final class Turns {
             byName.values().forEach(group -> changed.follow(this, group, stampNanos));
         }
         return changed;
+    }
+
+    /** As {@link #withLimits}, but passes only over groups with leases. Those that wait for the old rate are left to {@link #followingRate}. */
+    public Turns withLimitsInSteps(Fairness other, long stampNanos) {
+        Turns changed = new Turns(this);
+        changed.limits = other;
+        changed.oldRateFrom = other.groupRate().equals(limits.groupRate()) ? oldRateFrom : NO_NAME;
+        if (other.groupMaxLeased() != limits.groupMaxLeased()) {
+            Consumer<Place> follow = place -> changed.follow(this, at(place), stampNanos);
+            atMaxLeased.forEach(follow);
+            for (int priority = GroupOverrides.FIRST_PRIORITY; priority <= GroupOverrides.LAST_PRIORITY; priority++) {
+                inTurn.subSet(before(priority, 1), true, before(priority + 1, 0), false)
+                        .forEach(follow);
+            }
+        }
+        return changed;
+    }
+
+    private static Place before(int priority, int leases) {
+        return new Place(Line.TURN, (priority << LEASE_BITS) + leases, 0, NO_NAME);
+    }
+
+    /** Returns whether {@link #followingRate} has groups left. */
+    public boolean hasOldRates() {
+        return oldRateFrom != null;
+    }
+
+    /** Returns them after at most so many further groups have taken over the rate of {@link #withLimitsInSteps}. */
+    public Turns followingRate(int groups, long stampNanos) {
+        if (oldRateFrom == null) {
+            return this;
+        }
+        Turns changed = new Turns(this);
+        Iterator<FairGroup> rest = byName.tailMap(oldRateFrom, true).values().iterator();
+        for (int left = groups; left > 0 && rest.hasNext(); left--) {
+            changed.follow(this, rest.next(), stampNanos);
+        }
+        changed.oldRateFrom = rest.hasNext() ? keyOf(rest.next().name()) : null;
+        return changed;
+    }
+
+    byte @Nullable [] oldRateFrom() {
+        return oldRateFrom;
     }
 
     /** Returns them with other overrides for a group; {@link GroupOverrides#NONE} removes them. */
@@ -278,10 +339,11 @@ public final class Turns {
         return lastTicket;
     }
 
-    /** Returns them with the last ticket of a snapshot. */
-    Turns withLastTicket(long ticket) {
+    /** Returns them with the last ticket of a snapshot, and its progress of {@link #followingRate}. */
+    Turns restored(long ticket, byte @Nullable [] oldRateKey) {
         Turns changed = new Turns(this);
         changed.lastTicket = ticket;
+        changed.oldRateFrom = oldRateKey;
         return changed;
     }
 
@@ -347,6 +409,8 @@ public final class Turns {
             case MAX_LEASED -> atMaxLeased = places;
             case RATE -> atRate = places;
             case RESTING -> resting = places;
+            case EXPIRING -> expiring = places;
+            case STALLED -> stalled = places;
         }
     }
 
@@ -358,13 +422,21 @@ public final class Turns {
             case MAX_LEASED -> atMaxLeased;
             case RATE -> atRate;
             case RESTING -> resting;
+            case EXPIRING -> expiring;
+            case STALLED -> stalled;
         };
     }
 
     private @Nullable Place placeOf(FairGroup group) {
         byte[] key = keyOf(group.name());
         boolean hasReady = group.readyCount() > 0 && !isPaused(group);
-        if (group.isPaced()) {
+        if (group.blockage() != FairGroup.Blockage.NONE) {
+            return new Place(
+                    group.blockage() == FairGroup.Blockage.EXPIRED ? Line.EXPIRING : Line.STALLED,
+                    0,
+                    group.ticket(),
+                    key);
+        } else if (group.isPaced()) {
             return new Place(
                     hasReady ? Line.RATE : Line.RESTING, 0, group.pace().wakeAtNanos(), key);
         } else if (hasReady) {

@@ -16,24 +16,42 @@ import org.ftqueue.wire.WireWriter;
 import org.ftqueue.wire.queue.GroupCodec;
 
 /**
- * A fair queue in a snapshot of level 5: its limits, which are read before its items on disk, and the turns of its groups, which are read
+ * A fair queue in a snapshot: its limits, which are read before its items on disk, and the turns of its groups, which are read
  * after them. All else of {@link Turns} follows from the items.
  */
 public final class TurnsFormat {
     private static final int MAX_OVERRIDES_BYTES = 64;
     private static final int MAX_CONFIGURED = GroupOverrides.MAX_OVERRIDDEN + GroupCommand.MAX_PAUSED;
 
+    /** From level 6 on, this bit of a limit or a count says that an optional field follows. */
+    private static final int MORE = 1 << 30;
+
+    // The bits that say what a group waits for. Level 5 has only the first.
+    private static final int PACED = 1;
+    private static final int EXPIRED = 2;
+    private static final int MISSING = 4;
+
+    /** What is read before the items on disk. */
+    public record Head(Fairness limits, Unconverted unconverted) {}
+
     private TurnsFormat() {}
 
-    public static void writeLimits(DataOutputStream out, Fairness limits) throws IOException {
-        out.writeInt(limits.groupMaxLeased());
+    public static void writeHead(DataOutputStream out, Fairness limits, Unconverted unconverted) throws IOException {
+        out.writeInt(limits.groupMaxLeased() | (unconverted.isEmpty() ? 0 : MORE));
         out.writeInt(limits.groupRate().count());
         out.writeLong(limits.groupRate().periodMillis());
         out.writeLong(limits.groupMaxItems());
+        if (!unconverted.isEmpty()) {
+            out.writeLong(unconverted.first());
+            out.writeLong(unconverted.end());
+        }
     }
 
-    public static Fairness readLimits(DataInputStream in) throws IOException {
-        return new Fairness(true, in.readInt(), new Rate(in.readInt(), in.readLong()), in.readLong());
+    public static Head readHead(DataInputStream in) throws IOException {
+        int maxLeased = in.readInt();
+        Fairness limits = new Fairness(true, maxLeased & ~MORE, new Rate(in.readInt(), in.readLong()), in.readLong());
+        return new Head(
+                limits, (maxLeased & MORE) == 0 ? Unconverted.NONE : new Unconverted(in.readLong(), in.readLong()));
     }
 
     public static void writeGroups(DataOutputStream out, Turns turns) throws IOException {
@@ -48,13 +66,22 @@ public final class TurnsFormat {
                     out, GroupCodec.settings(new WireWriter(), settings).toByteArray());
         }
         out.writeLong(turns.lastTicket());
-        out.writeInt(turns.groups().size());
+        byte[] oldRateFrom = turns.oldRateFrom();
+        out.writeInt(turns.groups().size() | (oldRateFrom == null ? 0 : MORE));
+        if (oldRateFrom != null) {
+            SnapshotFormat.writeBytes(out, oldRateFrom);
+        }
         for (FairGroup group : turns.groups()) {
             SnapshotFormat.writeBytes(
                     out, group.name() == null ? new byte[0] : group.name().utf8());
             out.writeLong(group.ticket());
             out.writeLong(group.pace().evenNanos());
-            out.writeBoolean(group.isPaced());
+            int blocked = switch (group.blockage()) {
+                case NONE -> 0;
+                case EXPIRED -> EXPIRED;
+                case MISSING -> MISSING;
+            };
+            out.writeByte(blocked | (group.isPaced() ? PACED : 0));
         }
     }
 
@@ -68,12 +95,22 @@ public final class TurnsFormat {
             turns = turns.withOverrides(name, settings.overrides(), 0).withPaused(name, settings.paused());
         }
         long lastTicket = in.readLong();
-        for (int left = SnapshotFormat.readCount(in, "groups", Integer.MAX_VALUE); left > 0; left--) {
+        int count = SnapshotFormat.readCount(in, "groups", Integer.MAX_VALUE);
+        byte[] oldRateFrom = (count & MORE) == 0 ? null : SnapshotFormat.readBytes(in, "group", Label.MAX_BYTES);
+        for (int left = count & ~MORE; left > 0; left--) {
             byte[] name = SnapshotFormat.readBytes(in, "group", Label.MAX_BYTES);
             FairGroup group = turns.get(name.length == 0 ? null : Label.ofUtf8(name));
-            turns = turns.withTurn(group, in.readLong(), Pace.of(in.readLong(), in.readBoolean()));
+            long ticket = in.readLong();
+            long evenNanos = in.readLong();
+            int waits = in.readUnsignedByte();
+            turns = turns.withTurn(group, ticket, Pace.of(evenNanos, (waits & PACED) != 0));
+            if ((waits & (EXPIRED | MISSING)) != 0) {
+                turns = turns.with(
+                        turns.get(group.name()),
+                        (waits & EXPIRED) != 0 ? FairGroup.Blockage.EXPIRED : FairGroup.Blockage.MISSING);
+            }
         }
-        return turns.withLastTicket(lastTicket);
+        return turns.restored(lastTicket, oldRateFrom);
     }
 
     private static GroupCodec.Settings settings(byte[] bytes) throws IOException {

@@ -68,9 +68,6 @@ record BacklogView(
         }
         if (queue == null) {
             return List.of();
-        } else if (!want.isUrgent() && ReadyItems.isMissing(queue)) {
-            // A queue knows one missing chunk, and a later one must not take its place.
-            return first(queue);
         }
         Loads loads = new Loads(queue, store, chunks);
         if (!want.ids().isEmpty()) {
@@ -105,7 +102,7 @@ record BacklogView(
     @Override
     public List<Backlog.Load> tidy(long mostBytes, int chunkBytes, long mostParts, IntPredicate busy, boolean mayGrow) {
         List<Backlog.Load> loads = new ArrayList<>();
-        window.queues().stream().filter(ReadyItems::isMissing).forEach(queue -> loads.addAll(first(queue)));
+        window.queues().stream().filter(ReadyItems::awaitsRepair).forEach(queue -> loads.addAll(first(queue)));
         // If all queues together exceed a limit, some window exceeds its share.
         loads.addAll(new TidyPlan(store, chunks, mostBytes, busy, mayGrow)
                 .loads(
@@ -122,8 +119,10 @@ record BacklogView(
         for (QueueView queue : window.queues()) {
             boolean limited = queue.mostHeldBack() > 0;
             boolean stops = Math.max(queue.mostHeldBack(), queue.heldBackCount()) >= leastHeldBack
-                    || (queue.tracked().waitingCount() > 0 && queue.tracked().movableBytes(true) > mostHeapBytes);
-            if (now.indexes() && stops != limited && queue.kind().usesList()) {
+                    || ((queue.tracked().waitingCount() > 0 || queue.isConverting())
+                            && queue.tracked().movableBytes(true) > mostHeapBytes);
+            stops &= queue.kind().usesList() || queue.isConverting();
+            if (now.indexes() && stops != limited) {
                 commands.add(
                         new BacklogCommand.LimitSearch(queue.id(), stops ? queue.heldBackCount() : 0).encode(store));
             }
@@ -154,7 +153,7 @@ record BacklogView(
             bytes += queue.fresh().coldBytes()
                     + queue.groups().partBytes()
                     + queue.tracked().onDisk().bytes();
-            if (ReadyItems.isMissing(queue) && stalledQueues++ < MOST_STALLED_LINES) {
+            if (ReadyItems.awaitsRepair(queue) && stalledQueues++ < MOST_STALLED_LINES) {
                 stalled.add(Next.STALLED.hint(queue));
             }
         }

@@ -129,6 +129,11 @@ final class Loads {
         addStep(part, pack -> add(picks.of(part, pack, itemsOf(part))));
     }
 
+    /** Adds the first items of a part of the list as tracked ones, whose bodies stay where they are. */
+    void addToIndex(QueueView queue, ColdPart part) {
+        addPicked(part, Picks.ofFront(queue, store));
+    }
+
     private void addStep(ColdPart part, Use use) {
         steps.add(new Step(
                 part.chunk(),

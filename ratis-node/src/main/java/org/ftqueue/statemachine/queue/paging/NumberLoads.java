@@ -23,6 +23,10 @@ record NumberLoads(QueueView queue, Loads loads, long aheadBytes) implements Rea
         if (want.count() == Backlog.Want.OF_TASK) {
             add(new Backlog.Want(queue.id(), 1, List.of(), ReadyItems.firstOnDisk(queue)), now);
             return;
+        } else if (!want.isUrgent() && ReadyItems.isMissing(queue)) {
+            // A queue knows one missing chunk, and a later one must not take its place.
+            addMissing();
+            return;
         }
         // A transaction can need more than fills one reply, since each of its steps has that limit.
         long lacking = ItemsAhead.lacking(queue, want.count());

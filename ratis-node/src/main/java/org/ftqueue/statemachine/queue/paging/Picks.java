@@ -37,14 +37,25 @@ final class Picks {
     private final ItemIds ids;
     private final ItemStore store;
     private final boolean keepsGaps;
+    private final boolean picksAll;
     private final NavigableSet<ItemId> wanted;
     private final NavigableSet<Long> ownNumbers = new TreeSet<>();
 
     Picks(QueueView queue, List<ItemId> wanted, ItemStore store, Moment now) {
+        this(queue, wanted, store, now.indexes(), false);
+    }
+
+    /** Returns picks of as many of the first items as one command holds. They go to the index, so no body is written again. */
+    static Picks ofFront(QueueView queue, ItemStore store) {
+        return new Picks(queue, List.of(), store, true, true);
+    }
+
+    private Picks(QueueView queue, List<ItemId> wanted, ItemStore store, boolean keepsGaps, boolean picksAll) {
+        this.picksAll = picksAll;
         this.queueId = queue.id();
         this.ids = queue.ids();
         this.store = store;
-        this.keepsGaps = now.indexes();
+        this.keepsGaps = keepsGaps;
         this.wanted = new TreeSet<>(wanted);
         wanted.stream().filter(id -> id.queueId() == queue.id()).forEach(id -> ownNumbers.add(id.number()));
     }
@@ -65,7 +76,7 @@ final class Picks {
         List<ItemPack.Entry> staying = new ArrayList<>();
         long leftBytes = mostBytes(part);
         for (ItemPack.Entry entry : items) {
-            boolean picks = leftBytes > 0 && isWanted(entry.item());
+            boolean picks = leftBytes > 0 && (picksAll || isWanted(entry.item()));
             if (!keepsGaps && !staying.isEmpty() && (picks || (leftBytes > 0 && followsGone(part, staying, entry)))) {
                 rest.add(ColdPart.of(part.chunk(), staying));
                 staying.clear();
@@ -110,7 +121,7 @@ final class Picks {
         int length = item.body().length();
         return StoredItem.of(
                 item.number(),
-                length > LONGEST_PICKED_BYTES
+                length > (picksAll ? 0 : LONGEST_PICKED_BYTES)
                         ? ColdBody.in(part.chunk(), pack, store.offsetOf(item.body()), length, 0)
                         : item.body(),
                 entry.time().stampNanos(),

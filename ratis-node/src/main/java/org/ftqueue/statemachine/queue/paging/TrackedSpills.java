@@ -45,7 +45,7 @@ final class TrackedSpills {
         this.tracked = queue.tracked();
         this.plan = plan;
         this.indexes = now.indexes();
-        this.keptWaiting = queue.kind().ordersGroups() ? keptWaiting : Integer.MAX_VALUE;
+        this.keptWaiting = queue.ordersGroups() ? keptWaiting : Integer.MAX_VALUE;
         if (keptBytes > 0) {
             Upcoming.of(queue, now, Math.min(keptBytes / 2, MOST_KEPT_BYTES), Upcoming.Reach.KEPT)
                     .forEach(this::keep);

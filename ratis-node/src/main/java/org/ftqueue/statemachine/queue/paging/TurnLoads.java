@@ -5,11 +5,13 @@ import java.util.Map;
 import java.util.Objects;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.delivery.TurnsAhead;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.items.Turns;
+import org.ftqueue.statemachine.queue.state.FairSteps;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
@@ -42,10 +44,15 @@ final class TurnLoads implements ReadAhead {
             addAwaited(oldest, ITEMS_OF_TASK);
             addOldest(oldest, ITEMS_OF_TASK);
             return;
+        } else if (!want.isUrgent() && !queue.follows(LevelRule.BLOCKED_GROUPS_PASSED) && ReadyItems.isMissing(queue)) {
+            addMissing();
+            return;
         } else if (want.isUrgent()) {
             int ofEach = 1 + want.count() / Math.max(1, turns.count(Turns.Line.TURN));
             addAwaited(want.place(), want.place() == oldest ? want.count() : ofEach);
-            addAwaited(queue.tracked().nextInTurn(), ofEach);
+            if (!queue.isMissing(queue.tracked().nextInTurn())) {
+                addAwaited(queue.tracked().nextInTurn(), ofEach);
+            }
             addWalk(TurnsAhead.ofFirstPriority(turns), want.count(), ofEach);
             if (want.place() == oldest) {
                 // The request may be a move.
@@ -61,15 +68,28 @@ final class TurnLoads implements ReadAhead {
             Upcoming.of(queue, now, aheadBytes, Upcoming.Reach.LOADED).forEach(loads::addAhead);
         }
         // A load that fails delays the next one, so only a request tries the missing chunk again.
-        ofGroups.addAhead(near.parts().stream()
-                .filter(first -> !ReadyItems.isMissing(queue, first))
-                .iterator());
+        ofGroups.addAhead(
+                near.parts().stream().filter(first -> !queue.isMissing(first)).iterator());
+        ColdPart unconverted = FairSteps.awaitedPart(queue);
+        // Nothing is read ahead while space is short.
+        if (unconverted != null && (aheadBytes > 0 || FairSteps.isOverdue(queue))) {
+            loads.addToIndex(queue, unconverted);
+        }
     }
 
     @Override
     public void addMissing() {
-        long next = queue.tracked().nextInTurn();
-        addAwaited(ReadyItems.isMissing(queue, next) ? next : queue.tracked().lowestReadyNumber(), 1);
+        long number = TurnsAhead.missingNumber(queue);
+        ColdPart head = queue.fresh().coldHead();
+        if (head != null && head.first() == number) {
+            loads.addToIndex(queue, head);
+        } else {
+            addAwaited(
+                    number == StoredItem.NO_NUMBER
+                            ? turns.in(Turns.Line.STALLED).next().first()
+                            : number,
+                    1);
+        }
     }
 
     /** Adds the item with this number if it is on disk; of a part, so many items. */
@@ -88,7 +108,7 @@ final class TurnLoads implements ReadAhead {
             StoredItem item = queue.tracked().get(number);
             if (item != null) {
                 loads.addAhead(item);
-            } else if (!ReadyItems.isMissing(queue, number)) {
+            } else if (!queue.isMissing(number)) {
                 ofGroups.addNeeded(number, ofPart);
             }
         }

@@ -64,7 +64,7 @@ public final class SqsDeletes {
 
     private static boolean keepsOrder(QueueView queue, StoredItem item, Lease lease) {
         Label group = item.extras().group();
-        if (group == null || !queue.kind().ordersGroups()) {
+        if (group == null || !queue.ordersGroups()) {
             return true;
         }
         boolean newest = item.leaseHolds() && item.deliveries() == lease.delivery();
@@ -188,7 +188,7 @@ public final class SqsDeletes {
 
     private boolean mayDeleteMoved(Handler.Call call, Lease lease, QueueView queue, StoredItem item) {
         boolean grouped = item.extras().group() != null
-                && queues.existing(QueueRef.of(lease.queueId())).kind().ordersGroups();
+                && queues.existing(QueueRef.of(lease.queueId())).ordersGroups();
         StoredFailure failure = failureAtSource(lease, item);
         if (queue.id() == lease.queueId()) {
             return !grouped;

@@ -265,7 +265,7 @@ public final class SqsReceives {
             if (!reply.addForSqs(head, queue, item, extras.id() != null && queues.follows(LevelRule.SQS_LATE_DELETE))) {
                 return false;
             }
-            if (extras.group() != null && queue.kind().ordersGroups()) {
+            if (extras.group() != null && queue.ordersGroups()) {
                 groups.put(extras.group(), item.number());
             }
             return leases.add(lease);

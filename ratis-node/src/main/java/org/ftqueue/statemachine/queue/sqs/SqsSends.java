@@ -146,7 +146,7 @@ public final class SqsSends {
                 sender.isEmpty() ? message.attributes() : message.attributes().with(SqsCommands.SENDER, sender),
                 Optional.empty(),
                 0,
-                queue.kind().ordersGroups() ? message.group() : message.group().or(() -> groupIdOf(message)));
+                queue.ordersGroups() ? message.group() : message.group().or(() -> groupIdOf(message)));
         Result result = pushes.pushMessage(call, QueueRef.of(queue.id()), message, options);
         return result instanceof Result.Rejected ? failed(Status.QUEUE_FULL) : done(queue, queue.pushed() - 1);
     }

@@ -2,6 +2,7 @@ package org.ftqueue.statemachine.queue.state;
 
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.statemachine.queue.items.Deadline;
 
 /**
@@ -15,6 +16,7 @@ public final class Bookkeeping {
     private final QueueChanges changes;
     private final Timers timers;
     private final NextItemSearch search;
+    private final FairSteps fairSteps;
 
     public Bookkeeping(QueueTable queues, QueueChanges changes, NextItemSearch search) {
         this.queues = queues;
@@ -22,6 +24,7 @@ public final class Bookkeeping {
         this.changes = changes;
         this.timers = new Timers(queues);
         this.search = search;
+        this.fairSteps = new FairSteps(queues);
     }
 
     /** Begins a command, whose operations share the steps of the search. */
@@ -53,6 +56,7 @@ public final class Bookkeeping {
         }
         queue.countGroups();
         search.update(queue);
+        fairSteps.note(queue);
         timers.note(id, queue);
         if (queue.readyCount() > 0) {
             changes.itemsArrived(id);
@@ -92,13 +96,17 @@ public final class Bookkeeping {
                 stampNanos,
                 queue -> queue.setTurns(Objects.requireNonNull(queue.turns()).woken()));
         beginCommand();
-        search.resumeSearches();
+        fairSteps.run(stampNanos);
+        search.resumeSearches(stampNanos);
         afterChange();
     }
 
     /** Returns the replicated time at which an entry would change an item or carry a search on, or {@link Deadline#NEVER}. */
     public long nextDueNanos(long nowNanos) {
-        return search.needsEntry() ? nowNanos : timers.nextNanos(nowNanos);
+        if (fairSteps.canGoOn() || timers.of(Timer.EXPIRY).hasPutOffSteps()) {
+            return ReplicatedStateMachine.AT_ONCE;
+        }
+        return search.needsEntry() || fairSteps.awaitsLoad() ? nowNanos : timers.nextNanos(nowNanos);
     }
 
     /** Returns whether an item or a key waits for replicated time to pass. */
@@ -118,6 +126,7 @@ public final class Bookkeeping {
         queues.clear();
         timers.clear();
         search.clear();
+        fairSteps.clear();
     }
 
     /** Adds a queue from a snapshot. Its head stays where it was, as on the replicas that did not restart. */
@@ -125,5 +134,6 @@ public final class Bookkeeping {
         queues.restore(queue);
         timers.note(queue.id(), queue);
         search.note(queue);
+        fairSteps.note(queue);
     }
 }

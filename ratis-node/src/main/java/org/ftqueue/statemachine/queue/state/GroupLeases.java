@@ -18,7 +18,7 @@ final class GroupLeases {
         Label group = item.extras().group();
         if (group == null
                 || item.deliveries() == 0
-                || !queue.kind().ordersGroups()
+                || !queue.ordersGroups()
                 || !LevelRule.REDELIVERY_ENDS_LATER_LEASES.appliesAt(level)) {
             return;
         }

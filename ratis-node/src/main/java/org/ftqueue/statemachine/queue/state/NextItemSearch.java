@@ -8,8 +8,8 @@ public interface NextItemSearch {
     /** Searches in a queue that was written. */
     void update(Queue queue);
 
-    /** Marks the queues as written whose search can go on. */
-    void resumeSearches();
+    /** Begins the entry of this replicated time, and marks the queues as written whose search can go on. */
+    void resumeSearches(long stampNanos);
 
     /** Returns whether an entry would carry a search on. */
     boolean needsEntry();

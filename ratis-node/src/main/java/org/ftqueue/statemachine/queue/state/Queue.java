@@ -12,11 +12,9 @@ import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshItems;
-import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.FreshList;
 import org.ftqueue.statemachine.queue.items.FreshListView;
 import org.ftqueue.statemachine.queue.items.ItemIds;
-import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.items.Pace;
 import org.ftqueue.statemachine.queue.items.PushKeys;
 import org.ftqueue.statemachine.queue.items.PushKeysView;
@@ -26,6 +24,7 @@ import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.items.TrackedItems;
 import org.ftqueue.statemachine.queue.items.TrackedItemsView;
 import org.ftqueue.statemachine.queue.items.Turns;
+import org.ftqueue.statemachine.queue.items.Unconverted;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.BodyList;
 import org.ftqueue.statemachine.queue.store.ColdBody;
@@ -258,6 +257,9 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     public void setMissingChunk(@Nullable ChunkName chunk) {
         missingChunk = chunk;
+        if (chunk == null) {
+            BlockedGroups.releaseStalled(this);
+        }
     }
 
     /** The items that are here have an age from now on, if they had none. */
@@ -276,9 +278,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
             fresh.removeCold(part);
             tracked.addPart(part);
         } else {
-            FreshItemsView head = fresh.firstInHeap();
-            StoredItem item = new ItemPack.Entry(head.firstItem(), head.firstTime(), 0).tracked();
-            fresh.removeFirst();
+            StoredItem item = fresh.removeFirstToTrack();
             tracked.addReady(item);
             setAsideBytes += item.body().length() + SET_ASIDE_RECORD_BYTES;
         }
@@ -338,8 +338,8 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     }
 
     /** Makes the queue fair, or for null no longer. It must be empty, or be read from a snapshot and have no items on disk yet. */
-    public void resetTurns(@Nullable Turns empty) {
-        tracked = tracked.under(empty);
+    public void resetTurns(@Nullable Turns empty, Unconverted unconverted) {
+        tracked = tracked.under(empty, unconverted);
         context.anyFair |= empty != null;
     }
 

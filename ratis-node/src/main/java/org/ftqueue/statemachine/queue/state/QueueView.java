@@ -19,6 +19,7 @@ import org.ftqueue.statemachine.queue.items.QueueKind;
 import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.items.TrackedItemsView;
 import org.ftqueue.statemachine.queue.items.Turns;
+import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +56,20 @@ public interface QueueView {
     @Nullable
     ChunkName missingChunk();
 
+    /** Returns whether the tracked item or the part with this number is in the {@link #missingChunk}. */
+    default boolean isMissing(long number) {
+        ChunkName missing = missingChunk();
+        if (missing == null) {
+            return false;
+        }
+        StoredItem item = tracked().get(number);
+        if (item != null) {
+            return item.body() instanceof ColdBody body && missing.equals(body.chunk());
+        }
+        ColdPart part = partAt(number);
+        return part != null && missing.equals(part.chunk());
+    }
+
     /** Returns since when the oldest ready item has been ready; the largest number if there is none, or nobody knows. */
     default long readySinceNanos() {
         return Math.min(fresh().firstSinceNanos(), tracked().readySinceNanos());
@@ -68,6 +83,16 @@ public interface QueueView {
         return tracked().kind();
     }
 
+    /** See {@link QueueKind#ordersGroups}. */
+    default boolean ordersGroups() {
+        return kind().ordersGroups();
+    }
+
+    /** Returns whether the queue is fair, and some of its earlier items have yet to join the turns. */
+    default boolean isConverting() {
+        return !tracked().unconverted().isEmpty();
+    }
+
     /** Returns null unless the queue is fair. For what only fair queues have; a rule for all queues goes by {@link #kind}. */
     default @Nullable Turns turns() {
         return tracked().turns();
@@ -75,7 +100,7 @@ public interface QueueView {
 
     /** Returns whether an item, as it is here, must wait for an earlier one of its group. In a fair queue none does. */
     default boolean holdsBack(StoredItem item) {
-        return kind().ordersGroups() && groups().holdBack(item.extras().group(), item.number());
+        return ordersGroups() && groups().holdBack(item.extras().group(), item.number());
     }
 
     /** Returns how many bytes were set aside, item by item, in the search that is going on. */

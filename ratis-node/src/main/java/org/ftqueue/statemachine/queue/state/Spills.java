@@ -13,6 +13,7 @@ import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.Conversion;
 import org.ftqueue.statemachine.queue.items.FreshItems;
 import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.FreshList;
@@ -66,6 +67,7 @@ public final class Spills {
             loadBodies(queue, load);
         } else if (command instanceof BacklogCommand.Stall stall) {
             queue.setMissingChunk(stall.chunk());
+            BlockedGroups.stall(queue, stall.chunk());
         } else if (!queues.follows(LevelRule.TRACKED_ITEMS_ON_DISK)) {
             throw new IOException("it needs level 4");
         } else if (command instanceof BacklogCommand.Relist relist) {
@@ -225,8 +227,12 @@ public final class Spills {
         if (!front.isEmpty()) {
             list.addLoaded(front.get(front.size() - 1).item().number(), FreshItems.of(front, store));
         }
-        load.picked().forEach(queue.trackedToPage()::addReady);
         load.rest().forEach(list::addCold);
+        if (queue.isConverting()) {
+            // Items from the head of the list then join their groups in one step.
+            new Conversion(list, queue.trackedToPage()).skipGap();
+        }
+        load.picked().forEach(queue.trackedToPage()::addReady);
         loaded(queue, part.chunk());
     }
 

@@ -1,7 +1,9 @@
 package org.ftqueue.statemachine.queue.state;
 
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.Deadline;
 import org.ftqueue.statemachine.queue.items.Due;
+import org.ftqueue.statemachine.queue.items.QueueKind;
 
 /** The kinds of things that become due in a queue. All but {@link #TIME_OF_DAY} go by replicated time. */
 public enum Timer {
@@ -45,5 +47,12 @@ public enum Timer {
                 || queue.tracked().groupDueNanos() != Deadline.NEVER
                 || queue.sqs().isUsed()
                 || queue.holdsDone();
+    }
+
+    /** Returns how many things of this kind one entry handles in the queue. The other tenants of a fair queue wait meanwhile. */
+    int mostSteps(QueueView queue) {
+        return this == EXPIRY && queue.kind() == QueueKind.FAIR && queue.follows(LevelRule.FAIR_WORK_IN_SMALL_STEPS)
+                ? FairSteps.MOST_EXPIRIES
+                : TimerIndex.MAX_STEPS;
     }
 }

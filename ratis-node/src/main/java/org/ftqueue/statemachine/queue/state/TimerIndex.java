@@ -24,6 +24,11 @@ final class TimerIndex {
     private final TreeSet<Due> byTime = new TreeSet<>();
     private final TreeMap<Integer, Due> byQueue = new TreeMap<>();
 
+    /** The steps of this run, for the queues that have a lower limit of their own. */
+    private final TreeMap<Integer, Integer> stepsByQueue = new TreeMap<>();
+
+    private boolean putOff;
+
     private record Due(long atNanos, int queueId) implements Comparable<Due> {
         @Override
         public int compareTo(Due other) {
@@ -96,10 +101,24 @@ final class TimerIndex {
      */
     int runUntil(long stampNanos, Consumer<Queue> step) {
         int steps = 0;
+        putOff = false;
         for (; steps < MAX_STEPS && nextNanos(stampNanos) <= stampNanos; steps++) {
-            step.accept(queues.write(byTime.first().queueId()));
+            Queue queue = queues.write(byTime.first().queueId());
+            step.accept(queue);
+            int most = timer.mostSteps(queue);
+            if (most < MAX_STEPS && stepsByQueue.merge(queue.id(), 1, Integer::sum) == most) {
+                // The caller notes all written queues again.
+                remove(queue.id());
+                putOff |= timer.dueNanos(queue) <= stampNanos;
+            }
         }
+        stepsByQueue.clear();
         return steps;
+    }
+
+    /** Returns whether a queue has reached its own limit in the last run, and had more to do. */
+    boolean hasPutOffSteps() {
+        return putOff;
     }
 
     long heldBytes() {

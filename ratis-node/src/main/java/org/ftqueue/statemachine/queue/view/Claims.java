@@ -1,24 +1,33 @@
 package org.ftqueue.statemachine.queue.view;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.GroupCommand;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.Claim.Purpose;
+import org.ftqueue.ordering.SpaceOwner;
 import org.ftqueue.schedule.Step;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.command.DeadLetters;
+import org.ftqueue.statemachine.queue.command.FairQueues;
 import org.ftqueue.statemachine.queue.command.ScheduledPushes;
 import org.ftqueue.statemachine.queue.delivery.ItemsAhead;
 import org.ftqueue.statemachine.queue.delivery.ReadyItems;
+import org.ftqueue.statemachine.queue.items.QueueKind;
 import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
@@ -48,6 +57,9 @@ public final class Claims {
     /** How many items the request acknowledges, by queue id. */
     private final Map<Integer, Integer> acknowledged = new TreeMap<>();
 
+    /** The groups of fair queues that it pushes to, by queue id. */
+    private final Map<Integer, Set<Optional<Label>>> pushedGroups = new TreeMap<>();
+
     private long requestBytes;
     private long addedBytes;
     private long freedBytes;
@@ -71,6 +83,12 @@ public final class Claims {
     private boolean exists(QueueCommand step) {
         if (step instanceof QueueCommand.AddSchedule add) {
             return schedules.definitionOf(add.schedule().name()).equals(Optional.of(add.schedule()));
+        } else if (step instanceof GroupCommand.PauseGroup pause) {
+            // The tenant that has filled the cluster must be stoppable, and a pause is smaller than its group.
+            return Optional.ofNullable(queues.read(pause.queue()))
+                    .map(QueueView::turns)
+                    .filter(turns -> turns.get(pause.group()).itemCount() > 0)
+                    .isPresent();
         }
         return step instanceof QueueCommand.OpenBatch open
                 && queues.batches().get(open.batch().name()) != null;
@@ -116,6 +134,7 @@ public final class Claims {
         }
         operations.forEach(this::claim);
         steps.forEach(this::claimBatch);
+        steps.forEach(this::claimConversion);
         return claims;
     }
 
@@ -160,6 +179,13 @@ public final class Claims {
             if (queue != null && turns != null) {
                 requestBytes += (push.items().size() + 1L) * RECORD_BYTES;
                 fairResults.countPush(queue, turns, push);
+                notePush(queue, push.options().group());
+            }
+        } else if (plain instanceof SqsCommands.SqsSend send) {
+            for (QueueView queue : existing(QueueOps.growth(send))) {
+                send.messages()
+                        .forEach(message ->
+                                notePush(queue, message.group().or(() -> FairQueues.tenantIn(message.attributes()))));
             }
         }
     }
@@ -257,6 +283,33 @@ public final class Claims {
                 bytes + queue.heldBytes() + (dead == null ? 0 : dead.heldBytes()),
                 bytes + queue.diskBytes() + (dead == null ? 0 : dead.diskBytes()),
                 queue.unacknowledged() - acknowledged.getOrDefault(queue.id(), 0),
-                items));
+                items,
+                purpose == Purpose.DATA ? ofGroups(queue, dead) : null));
+    }
+
+    private void notePush(QueueView queue, Optional<Label> group) {
+        pushedGroups.computeIfAbsent(queue.id(), id -> new LinkedHashSet<>()).add(group);
+    }
+
+    private SpaceOwner.@Nullable Part ofGroups(QueueView queue, @Nullable QueueView dead) {
+        Set<Optional<Label>> names = pushedGroups.get(queue.id());
+        if (names == null || queue.ordersGroups()) {
+            return null;
+        }
+        SpaceOwner.Part here = GroupSpace.of(queue, names);
+        SpaceOwner.Part failed = GroupSpace.of(dead, names);
+        return GroupSpace.part(
+                requestBytes + here.heapBytes() + failed.heapBytes(),
+                requestBytes + here.diskBytes() + failed.diskBytes());
+    }
+
+    private void claimConversion(QueueCommand step) {
+        if (step instanceof QueueCommand.Configure change
+                && change.fairness().fair().orElse(false)) {
+            QueueView queue = queues.read(change.queue());
+            if (queue != null && queue.kind() == QueueKind.ORDERED && queue.follows(LevelRule.FAIR_AT_ANY_TIME)) {
+                claims.add(GroupSpace.conversionOf(queue));
+            }
+        }
     }
 }

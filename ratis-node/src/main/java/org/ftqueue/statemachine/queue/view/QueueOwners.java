@@ -16,7 +16,7 @@ import org.ftqueue.statemachine.queue.state.BytesByQueue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 
-/** Lists frozen queues with all that they own, on any thread. Passes over all queues, and over no items, batches or schedules. */
+/** Lists frozen queues with all that they own, on any thread. Passes over all queues and tenants, and over no items, batches or schedules. */
 public record QueueOwners(
         Map<Label, Integer> ids, NavigableMap<Integer, QueueView> queues, BatchTable batches, BytesByQueue schedules)
         implements Supplier<Stream<SpaceOwner>> {
@@ -53,6 +53,6 @@ public record QueueOwners(
                 batches.unfinishedBytes().of(label) + batches.finishedBytes().of(label);
         parts.add(Part.inHeap(Kind.BATCHES, ofBatches));
         parts.add(Part.inHeap(Kind.SCHEDULES, schedules.of(label)));
-        return new SpaceOwner(Optional.of(label), parts);
+        return new SpaceOwner(Optional.of(label), parts, queue == null ? List.of() : GroupSpace.largest(queue));
     }
 }

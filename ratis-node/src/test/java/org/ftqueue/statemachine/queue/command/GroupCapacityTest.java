@@ -10,6 +10,7 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.Reason;
 import org.ftqueue.statemachine.queue.items.Turns;
+import org.ftqueue.statemachine.queue.items.Unconverted;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
@@ -25,7 +26,7 @@ class GroupCapacityTest {
         Queue queue = new QueueTable(store)
                 .create(Label.of("jobs"), QueueOptions.DEFAULT)
                 .orElseThrow();
-        queue.resetTurns(new Turns(new Fairness(true, 0, Rate.NONE, 0)));
+        queue.resetTurns(new Turns(new Fairness(true, 0, Rate.NONE, 0)), Unconverted.NONE);
         for (int group = 0; group < 2; group++) {
             assertThat(GroupCapacity.pushRefusal(queue, Label.of(group), 1, 2)).isNull();
             ItemExtras extras = ItemExtras.NONE.withGroup(Label.of(group));

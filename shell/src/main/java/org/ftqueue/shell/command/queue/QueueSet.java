@@ -112,6 +112,15 @@ final class QueueSet extends ShellCommand implements DashedWords {
                 : operations.change(command);
         given.warnOfZero("--", "ftq queue pause", shell.output());
         given.warnOfZero("--group-", "ftq group pause", shell.output());
+        long items = now.summary().size() + now.leased() + now.delayed();
+        if (items > 0
+                && !now.settings().fairness().fair()
+                && changes.fairness().fair().orElse(false)) {
+            shell.output()
+                    .remark(
+                            "strict order has ended in queue '" + label
+                                    + "': items of one group can now run at the same time. Its items keep their groups and ids, and join the turns in the background, oldest first");
+        }
         List<Field> fields = new ArrayList<>(List.of(
                 Field.notPlain("maxDeliveries", Cell.Limit.onDeliveries(options.maxDeliveries())),
                 Field.notPlain("deadLetters", options.deadLettersOf(label)),

@@ -1,0 +1,98 @@
+package org.ftqueue.statemachine.queue.items;
+
+import java.util.Objects;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the {@link Unconverted} items of one queue to their {@link FairGroup}s, in the order of their numbers. Used for one step. */
+public final class Conversion {
+
+    private final FreshList list;
+    private final TrackedItems tracked;
+    private final Lookahead<StoredItem> items;
+
+    public Conversion(FreshList list, TrackedItems tracked) {
+        this.list = list;
+        this.tracked = tracked;
+        long first = tracked.unconverted().first();
+        this.items = Lookahead.merge(
+                StoredItem.BY_NUMBER,
+                tracked.from(Standing.UNREADY, first),
+                Lookahead.merge(
+                        StoredItem.BY_NUMBER,
+                        tracked.from(Standing.DELIVERABLE, first),
+                        tracked.from(Standing.HELD_BACK, first)));
+    }
+
+    /** Returns whether the conversion has reached the head of the list. */
+    public static boolean isAtList(FreshListView list, Unconverted unconverted) {
+        return !unconverted.isEmpty() && list.size() > 0 && list.first() == unconverted.first();
+    }
+
+    /** Returns the part that the leader must read before the conversion can go on, or null. A part with one group is converted unread. */
+    public static @Nullable ColdPart awaitedPart(FreshListView list, Unconverted unconverted) {
+        return isAtList(list, unconverted) && list.firstGroup() == null ? list.coldHead() : null;
+    }
+
+    /**
+     * Converts at most so many items or parts, and returns how many steps that took: at least one.
+     *
+     * @param mayGrow false if it must stop at the list, whose items take more heap afterwards
+     */
+    public int run(int most, boolean mayGrow) {
+        int steps = 1;
+        for (skipGap(); steps <= most && !tracked.unconverted().isEmpty(); skipGap(), steps++) {
+            if (!isAtList(list, tracked.unconverted())) {
+                convertTracked();
+            } else if (mayGrow && awaitedPart(list, tracked.unconverted()) == null) {
+                convertHead();
+            } else {
+                break;
+            }
+        }
+        return steps;
+    }
+
+    /** Moves on to the lowest number that an unconverted item has. Items that are added below it count as converted. */
+    public void skipGap() {
+        StoredItem item = items.peek();
+        Long part = tracked.groups().parts().ceilingKey(tracked.unconverted().first());
+        long next = Math.min(
+                item == null ? StoredItem.NO_NUMBER : item.number(), part == null ? StoredItem.NO_NUMBER : part);
+        tracked.convertedBelow(list.size() == 0 ? next : Math.min(next, list.first()));
+    }
+
+    private void convertTracked() {
+        long number = tracked.unconverted().first();
+        ColdPart part = tracked.groups().parts().get(number);
+        if (part != null) {
+            tracked.removePart(part);
+            add(part);
+            return;
+        }
+        StoredItem item = items.next();
+        Standing standing = Objects.requireNonNull(tracked.standingOf(number));
+        tracked.remove(item);
+        add(item, standing);
+    }
+
+    private void convertHead() {
+        ColdPart part = list.coldHead();
+        if (part != null) {
+            list.removeCold(part);
+            add(part);
+        } else {
+            add(list.removeFirstToTrack(), Standing.DELIVERABLE);
+        }
+    }
+
+    private void add(ColdPart part) {
+        tracked.convertedBelow(part.first() + 1);
+        tracked.addPart(part);
+    }
+
+    private void add(StoredItem item, Standing standing) {
+        tracked.convertedBelow(item.number() + 1);
+        tracked.add(item, standing);
+    }
+}

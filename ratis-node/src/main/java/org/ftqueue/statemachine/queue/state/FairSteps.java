@@ -1,0 +1,129 @@
+package org.ftqueue.statemachine.queue.state;
+
+import java.util.Iterator;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.Conversion;
+import org.ftqueue.statemachine.queue.items.Turns;
+import org.ftqueue.statemachine.queue.items.Unconverted;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Spreads the work that concerns a whole fair queue over the log entries: its {@link Conversion}, and a new rate for all groups. The
+ * progress is in the queue, so it survives snapshots and changes of leader. For the thread that applies entries.
+ */
+public final class FairSteps {
+
+    /** Most items or groups of one command, and of the beginning of one entry. */
+    public static final int MOST_STEPS = 512;
+
+    /** Most items that expire in one fair queue in one entry. Each takes several times as long as a step. */
+    public static final int MOST_EXPIRIES = 128;
+
+    private final QueueTable queues;
+
+    /** Has at least the queues with steps left. Derived. */
+    private final TreeSet<Integer> unfinished = new TreeSet<>();
+
+    FairSteps(QueueTable queues) {
+        this.queues = queues;
+    }
+
+    /** Makes an ordered queue fair with the limits in its settings, and does the first steps. */
+    public static void beginConversion(Queue queue, QueueContext context) {
+        context.anyFair = true;
+        queue.endSearch();
+        queue.trackedToPage().beginConversion(new Turns(queue.settings().fairness()), queue.pushed());
+        convert(queue, MOST_STEPS);
+    }
+
+    /** Returns the part on disk that a conversion waits for; null if there is none, or it may not go on. Any thread, for a frozen queue. */
+    public static @Nullable ColdPart awaitedPart(QueueView queue) {
+        ColdPart part = Conversion.awaitedPart(queue.fresh(), queue.tracked().unconverted());
+        return part != null && mayGrow(queue) && !part.chunk().equals(queue.missingChunk()) ? part : null;
+    }
+
+    /** At the limit that a leader has set for lack of space, a conversion goes on only as far as consumers need it. */
+    private static boolean mayGrow(QueueView queue) {
+        return queue.mostHeldBack() == 0 || queue.heldBackCount() < queue.mostHeldBack() || isOverdue(queue);
+    }
+
+    /** Returns whether none of the items that were converted so far is still ready. Any thread, for a frozen queue. */
+    public static boolean isOverdue(QueueView queue) {
+        return queue.tracked().lowestReadyNumber()
+                >= queue.tracked().unconverted().first();
+    }
+
+    private static boolean canConvert(QueueView queue) {
+        Unconverted rest = queue.tracked().unconverted();
+        return Conversion.isAtList(queue.fresh(), rest)
+                ? mayGrow(queue) && Conversion.awaitedPart(queue.fresh(), rest) == null
+                : !rest.isEmpty();
+    }
+
+    private static int convert(Queue queue, int most) {
+        return new Conversion(queue.freshToPage(), queue.trackedToPage()).run(most, mayGrow(queue));
+    }
+
+    private static boolean hasOldRates(QueueView queue) {
+        Turns turns = queue.turns();
+        return turns != null && turns.hasOldRates();
+    }
+
+    /** Must be called for each queue that was written or restored. */
+    void note(QueueView queue) {
+        if (queue.isConverting() || hasOldRates(queue)) {
+            unfinished.add(queue.id());
+            askForPart(queue);
+        }
+    }
+
+    private void askForPart(QueueView queue) {
+        if (awaitedPart(queue) != null) {
+            queues.wants().noteFirst(queue, 0);
+        }
+    }
+
+    /** Does the steps with which an entry begins. */
+    void run(long stampNanos) {
+        if (unfinished.isEmpty()) {
+            return;
+        }
+        int left = MOST_STEPS;
+        for (Iterator<Integer> ids = unfinished.iterator(); ids.hasNext() && left > 0; ) {
+            QueueView queue = queues.read(ids.next());
+            if (queue == null || !(queue.isConverting() || hasOldRates(queue))) {
+                ids.remove();
+            } else if (hasOldRates(queue)) {
+                Turns turns = Objects.requireNonNull(queue.turns());
+                queues.write(queue).setTurns(turns.followingRate(left, stampNanos));
+                left = 0;
+            } else if (canConvert(queue)) {
+                left -= convert(queues.write(queue), left);
+            } else {
+                askForPart(queue);
+            }
+        }
+    }
+
+    /** Returns whether the next entry would do a step. */
+    boolean canGoOn() {
+        return any(queue -> canConvert(queue) || hasOldRates(queue));
+    }
+
+    /** Returns whether the next entry would ask the leader for a part, which a new leader must hear again. */
+    boolean awaitsLoad() {
+        return any(queue -> awaitedPart(queue) != null);
+    }
+
+    private boolean any(Predicate<QueueView> test) {
+        return !unfinished.isEmpty()
+                && unfinished.stream().map(queues::read).anyMatch(queue -> queue != null && test.test(queue));
+    }
+
+    void clear() {
+        unfinished.clear();
+    }
+}
