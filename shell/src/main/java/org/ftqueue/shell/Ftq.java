@@ -17,6 +17,7 @@ public final class Ftq {
         if (arguments.length > 1 && arguments[0].equals("node") && arguments[1].equals("start")) {
             // Here and not in logback.xml, of which an upgrade keeps the operator's copy.
             System.setOut(new PrintStream(LogOutput.standard(), false, StandardCharsets.UTF_8));
+            Runtime.getRuntime().addShutdownHook(new Thread(LogOutput.standard()::drain, "drain-log"));
         }
         System.exit(exitCode(arguments));
     }
