@@ -152,7 +152,8 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     }
 
     private Permissions rightsOf(Identity creator) {
-        return access.permissions(Optional.of(creator));
+        boolean earlier = creator.equals(Identity.UNKNOWN) && LevelRule.EARLIER_WORK_KEEPS_RIGHTS.appliesAt(level);
+        return earlier ? Permissions.ALL : access.permissions(Optional.of(creator));
     }
 
     private Optional<Identity> owner(Envelope request) {

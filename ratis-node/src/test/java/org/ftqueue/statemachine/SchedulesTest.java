@@ -17,6 +17,7 @@ import java.util.Random;
 import org.ftqueue.Tier;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
@@ -30,6 +31,7 @@ import org.ftqueue.api.QueueCommand.AddSchedule;
 import org.ftqueue.api.QueueCommand.Query.ListSchedules;
 import org.ftqueue.api.QueueCommand.RemoveSchedule;
 import org.ftqueue.api.QueueLimits;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.ScheduleDefinition;
@@ -337,6 +339,25 @@ class SchedulesTest {
         assertThat(List.of(add(HOURLY), add(HOURLY))).containsExactly(1L, 0L);
         lead(ofHours(1));
         assertThat(pushedHours()).containsExactly(2L);
+    }
+
+    @Test
+    void fromLevelSixOnEarlierSchedulesAndBatchesGoOn() throws IOException {
+        cluster = ItemRig.at(Level.SIXTH);
+        add(HOURLY);
+        cluster.apply(Rig.create("reports"));
+        Label reports = Label.of("reports");
+        cluster.apply(new QueueCommand.OpenBatch(
+                new BatchDefinition(Label.of("import"), reports, Item.of("x"), 60_000, Optional.empty())));
+        enableAccessControl();
+        elect(Duration.ZERO);
+        cluster.as("root");
+        lead(ofHours(1));
+        assertThat(pushedHours()).containsExactly(1L);
+        assertThat(cluster.list(QueueRef.of(reports), ItemFilter.ALL)).hasSize(1);
+
+        assertThat(add(HOURLY)).isOne();
+        assertThat(listed().get(0).creator()).isEqualTo("root");
     }
 
     @Test

@@ -99,7 +99,9 @@ public enum LevelRule {
     FAIR_WORK_IN_SMALL_STEPS(Level.SIXTH, "many expiries, or a new `--group-rate`"),
 
     /** The limit on the items of a group does not refuse a transaction that acknowledges an item of that group and queue. */
-    RUNNING_JOB_PASSES_GROUP_LIMIT(Level.SIXTH, "the pushes of a job to its own full group");
+    RUNNING_JOB_PASSES_GROUP_LIMIT(Level.SIXTH, "the pushes of a job to its own full group"),
+    /** Schedules, batches and move tasks from before access control keep all rights. Before, they had none. */
+    EARLIER_WORK_KEEPS_RIGHTS(Level.SIXTH, "a schedule, batch or SQS move task from before `access enable`");
 
     private final int firstLevel;
     private final @Nullable String upgradeNote;

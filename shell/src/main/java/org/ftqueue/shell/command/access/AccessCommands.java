@@ -68,7 +68,9 @@ public final class AccessCommands extends CommandGroup {
         @Override
         protected ExitCode run(Invocation shell) {
             try {
-                return change(shell, new AccessCommand.Enable(), Field.notPlain("enabled", true));
+                ExitCode code = change(shell, new AccessCommand.Enable(), Field.notPlain("enabled", true));
+                new EarlierWork(shell).report();
+                return code;
             } catch (Failure failure) {
                 throw failure.detail(LockedOut.class)
                         .map(caller -> RejectionHints.of(caller, ShellWord.operands(caller.name(), "admin")))
