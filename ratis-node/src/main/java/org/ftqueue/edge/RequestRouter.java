@@ -24,7 +24,6 @@ import org.ftqueue.observe.AccessLog;
 import org.ftqueue.observe.RequestMetrics;
 import org.ftqueue.ordering.OrderingEngine;
 import org.ftqueue.ordering.Recipient;
-import org.ftqueue.wire.AccessCodec;
 
 /**
  * Brings each envelope to where it is ordered: to this node's engine while it leads, else to the leader, else to a
@@ -112,10 +111,9 @@ public final class RequestRouter {
         }
 
         private void answer(Outcome outcome) {
-            metrics.answered(OperationName.of(envelope), outcome, clock.monotonicNanos() - arrivedNanos);
-            if (envelope.machine() == Machine.ACCESS || outcome instanceof Outcome.Rejected) {
-                audit(origin, envelope, outcome);
-            }
+            String operation = OperationName.of(envelope);
+            metrics.answered(operation, outcome, clock.monotonicNanos() - arrivedNanos);
+            audit(origin, operation, envelope, outcome);
             client.accept(outcome);
         }
     }
@@ -228,23 +226,26 @@ public final class RequestRouter {
 
     // ---- what is logged of access control
 
-    private void audit(Origin origin, Envelope envelope, Outcome outcome) {
-        boolean changed = outcome instanceof Outcome.Applied && envelope.kind() == Envelope.Kind.COMMAND;
-        if (changed) {
-            changed(origin, "access: " + AccessCodec.decodeCommand(envelope.command()));
-        } else {
-            refusedIfDenied(origin, OperationName.of(envelope), outcome);
+    private void audit(Origin origin, String operation, Envelope envelope, Outcome outcome) {
+        if (!(outcome instanceof Outcome.Rejected refusal)) {
+            Optional<String> line = AuditedCommands.line(operation, envelope, outcome);
+            if (line.isPresent()) {
+                changed(origin, line.get());
+            }
+        } else if (refusal.reason() == Reason.ACCESS_DENIED) {
+            accessLog.refused(operation, origin.place(), refusal.hint());
         }
     }
 
-    /** Notes who changed what only admins may change. Any thread. */
+    /** Writes a line of the audit log. Any thread. */
     public void changed(Origin origin, String change) {
         accessLog.changed(origin.identity().withoutKey().toString(), origin.place(), change);
     }
 
-    /** Notes the refusal if it is for want of a right. Any thread. */
+    /** Logs and counts the refusal of a request that was not routed, if it is for want of a right. Any thread. */
     public void refusedIfDenied(Origin origin, String operation, Outcome outcome) {
         if (outcome instanceof Outcome.Rejected refusal && refusal.reason() == Reason.ACCESS_DENIED) {
+            metrics.denied();
             accessLog.refused(operation, origin.place(), refusal.hint());
         }
     }

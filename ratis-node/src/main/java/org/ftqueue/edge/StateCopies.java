@@ -1,12 +1,11 @@
 package org.ftqueue.edge;
 
 import java.io.BufferedOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -20,6 +19,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.StateCopy;
+import org.ftqueue.env.Clock;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ReplicatedStateMachine;
@@ -46,6 +46,7 @@ public final class StateCopies implements AutoCloseable {
     private final Room room;
     private final AtomicReference<Copy> held = new AtomicReference<>();
     private final ThreadPoolExecutor thread;
+    private volatile long lastBackupMillis;
 
     /** How many bytes a copy may still take. */
     @FunctionalInterface
@@ -60,7 +61,8 @@ public final class StateCopies implements AutoCloseable {
      */
     public StateCopies(Path directory, Supplier<ReplicatedStateMachine.Frozen> state, Supplier<HeldChunks> chunks) {
         this(directory, state, chunks, () -> {
-            FileStore disk = Files.getFileStore(directory);
+            // Not a FileStore, which needs the mount table, and so fails in a chroot.
+            File disk = directory.toFile();
             return disk.getUsableSpace() - Math.min(KEPT_FREE_BYTES, disk.getTotalSpace() / 4);
         });
     }
@@ -94,6 +96,16 @@ public final class StateCopies implements AutoCloseable {
         copy.progress = new StateCopy(copy.frozen.index(), copy.frozen.stampNanos(), 0, Optional.empty());
         thread.execute(copy::write);
         return Optional.of(copy);
+    }
+
+    /** Notes that a client has stored a whole copy now. Any thread. */
+    public void backedUp() {
+        lastBackupMillis = Clock.system().timeOfDayMillis();
+    }
+
+    /** Returns the time of the last {@link #backedUp}, in milliseconds since 1970; 0 if there was none. Any thread. */
+    public long lastBackupMillis() {
+        return lastBackupMillis;
     }
 
     @Override

@@ -153,9 +153,9 @@ public final class FtqNode implements AutoCloseable {
                         events.notice(line);
                         waiting.accept(line);
                     });
-            NodeIdentity identity = found.orElseGet(() -> startMode == StartMode.JOIN
-                    ? startupCheck.join()
-                    : NodeIdentity.founder(config.name(), id, config.nodes()));
+            NodeIdentity identity = found.isEmpty() && startMode == StartMode.JOIN
+                    ? JoinProbes.during(startupCheck::join, self, tls)
+                    : found.orElseGet(() -> NodeIdentity.founder(config.name(), id, config.nodes()));
             OwnIdentity own = new OwnIdentity(directory, identity, found.isPresent());
             node = new FtqNode(config, self, own, lock, sockets, events, clock);
             node.open(startupCheck);
@@ -275,7 +275,9 @@ public final class FtqNode implements AutoCloseable {
         metrics.showQueues(queues::counted);
         metrics.showHistory(queues::historyBytes);
         sockets.tls()
-                .ifPresent(tls -> metrics.showCertificate(() -> tls.identity().end(), tls::isRenewalRefused));
+                .ifPresent(tls ->
+                        metrics.showCredentials(new NodeCredentials(tls, replica, self.id(), clock, events::warning)));
+        metrics.showBackup(copies::lastBackupMillis);
         engine.onLeadershipChange(this::leadershipChanged);
         new SlowDiskKeepAlive(
                         () -> view.disk().fsyncMillis(), () -> view.status().appliedIndex(), binary::keepAlive)

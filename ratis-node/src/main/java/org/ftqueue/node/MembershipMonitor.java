@@ -204,9 +204,12 @@ final class MembershipMonitor {
      */
     private void endIfOutnumbered(NodeId other, NodeInfo who) {
         NodeIdentity us = identity.get();
+        // A node that was restored from another backup has another group, and could never get a majority of its own.
+        boolean competes = who.membership().group().equals(us.group())
+                || engine.membership().member(other).isPresent();
         if (members.countsAgainstTheLog(other, who)
                 && us.isOfAnotherClusterThan(who)
-                && who.membership().group().equals(us.group())
+                && competes
                 && who.membership().member(us.id()).isPresent()) {
             rivals.add(other);
         } else {

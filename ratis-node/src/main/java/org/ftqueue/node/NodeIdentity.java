@@ -195,9 +195,13 @@ public record NodeIdentity(
 
     /** What to do then, in one line. */
     String misplaced(NodeId other, NodeInfo who, Path directory) {
+        boolean restored = !founder && incarnation == 1;
+        String remedy = restored
+                ? "; after a restore, every node needs the same backup file, and --paused on all or none; otherwise keep"
+                : "; keep";
         return other + " belongs to cluster " + cluster + " " + who.clusterId().orElseThrow() + ", but " + directory
                 + " belongs to another cluster of that name, " + clusterId.orElseThrow()
-                + "; keep the directory, and start " + id
+                + remedy + " the directory, and start " + id
                 + " on an empty one with --join";
     }
 

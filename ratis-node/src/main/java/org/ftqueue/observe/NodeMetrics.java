@@ -6,9 +6,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.ftqueue.api.QueueOverview;
@@ -83,13 +81,16 @@ public final class NodeMetrics implements AutoCloseable {
                 .register(registry);
     }
 
-    /** Adds when the node's certificate ends; {@code end} is called by any thread, and may tell of a new one. */
-    public void showCertificate(Supplier<Instant> end, BooleanSupplier renewalRefused) {
-        Gauge.builder("ftqueue_certificate_renewal_refused", () -> renewalRefused.getAsBoolean() ? 1 : 0)
-                .description("1 while the node refuses its changed certificate files and uses the old certificate")
-                .register(registry);
-        Gauge.builder("ftqueue_certificate_end_time_seconds", () -> end.get().getEpochSecond())
-                .description("Expiry time of the node's certificate, since 1970")
+    /** Adds the certificates and access keys of a node with TLS. */
+    public void showCredentials(CredentialMetrics.Source credentials) {
+        CredentialMetrics.register(registry, credentials);
+    }
+
+    /** Adds the time of the last backup, in milliseconds since 1970; {@code millis} is called by any thread. */
+    public void showBackup(LongSupplier millis) {
+        Gauge.builder("ftqueue_backup_time_seconds", () -> millis.getAsLong() / 1000)
+                .description(
+                        "Time of the last complete backup that this node served, since 1970; 0 if none since its start")
                 .register(registry);
     }
 

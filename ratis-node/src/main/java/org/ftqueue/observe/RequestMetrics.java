@@ -81,6 +81,11 @@ public final class RequestMetrics {
         }
     }
 
+    /** Counts an access key or a request that the node has denied by itself, without ordering it. */
+    public void denied() {
+        rejections.get(Reason.ACCESS_DENIED).increment();
+    }
+
     private Endings endings(String operation) {
         return new Endings(
                 counter(operation, "applied"), counter(operation, "rejected"), counter(operation, "unknown"));

@@ -14,6 +14,7 @@ import org.ftqueue.api.Member;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.env.FileAccess;
 import org.ftqueue.env.FileTree;
+import org.ftqueue.node.DirectoryLock;
 import org.ftqueue.node.NodeIdentity;
 import org.ftqueue.node.NodeStartException;
 import org.ftqueue.ordering.ReplicatedStateMachine;
@@ -82,7 +83,12 @@ public final class ClusterSeed {
     public void writeTo(Map<NodeId, Path> directories) throws IOException {
         for (Path directory : directories.values()) {
             FileAccess.createDirectory(directory);
-            if (!contents(directory).isEmpty()) {
+            // A node that has waited here with --join leaves its lock file.
+            Path lock = directory.resolve(DirectoryLock.FILE);
+            if (Files.exists(lock)) {
+                DirectoryLock.take(directory).close();
+            }
+            if (!contents(directory).stream().allMatch(lock::equals)) {
                 throw new NodeStartException(
                         directory + " is not empty; a new cluster begins with empty directories, so move it away");
             }

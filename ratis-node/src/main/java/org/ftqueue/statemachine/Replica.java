@@ -43,6 +43,7 @@ import org.ftqueue.statemachine.chat.ChatStateMachine;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
+import org.ftqueue.statemachine.queue.RestoredQueues;
 import org.ftqueue.statemachine.queue.state.QueueChanges;
 import org.ftqueue.statemachine.queue.view.OutcomeCounts;
 import org.ftqueue.statemachine.queue.view.QueueCounts;
@@ -331,6 +332,16 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     public synchronized void refound(UUID clusterId) {
         host.refound(clusterId);
         noteLevel();
+    }
+
+    /** Returns the queues, for a replica that no engine drives. */
+    public RestoredQueues restoredQueues() {
+        return queues.restored();
+    }
+
+    /** Executes a command of access control without a log entry, for a replica that no engine drives. */
+    public synchronized Outcome changeRestoredAccess(Identity caller, byte[] command) {
+        return host.access().apply(Position.NONE, host.stampNanos(), Optional.of(caller), command);
     }
 
     /**

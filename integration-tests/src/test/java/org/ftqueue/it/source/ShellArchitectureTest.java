@@ -46,7 +46,7 @@ class ShellArchitectureTest {
             commands("completion"),
             commands("doctor"),
             commands("group", "command.queue"),
-            commands("local", "command.cert", "command.cluster"),
+            commands("local", "command.backup", "command.cert", "command.cluster"),
             commands("node"),
             commands("outbox"),
             commands("queue", "command.queue.load", "jobfile"),

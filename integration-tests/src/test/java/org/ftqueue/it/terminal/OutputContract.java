@@ -260,7 +260,7 @@ final class OutputContract {
                                 "backup verify",
                                 file,
                                 NUMBER,
-                                "file backupId clusterId cluster index bytes content queues items accounts sessions")
+                                "file backupId clusterId cluster index bytes content queues items accounts sessions createdAt")
                         .after("backup create " + file + " --force"));
     }
 

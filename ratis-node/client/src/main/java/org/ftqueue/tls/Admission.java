@@ -2,12 +2,14 @@ package org.ftqueue.tls;
 
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import javax.net.ssl.SSLSession;
 
@@ -21,6 +23,11 @@ public final class Admission {
 
     /** Guarded by itself. */
     private final Map<String, Integer> connectionsByClient = new HashMap<>();
+
+    /** Guarded by {@link #connectionsByClient}. */
+    private final ClientCertificates certificates = new ClientCertificates();
+
+    private final AtomicLong refusedCertificates = new AtomicLong();
 
     private volatile CallerRules rules = CallerRules.NONE;
     private volatile int maxPerClient = Integer.MAX_VALUE;
@@ -119,7 +126,7 @@ public final class Admission {
      */
     public Ticket atClientPort(SSLSession session, Runnable disconnect) throws CertificateException {
         List<X509Certificate> anchors = tls.identity().authorities();
-        Caller certified = tls.caller(session);
+        Caller certified = identify(session);
         Caller caller = certified.isNode() && !rules.isMember(certified.name())
                 ? Caller.client(certified.name() + " (not a member)")
                 : certified;
@@ -130,6 +137,35 @@ public final class Admission {
             throw new CertificateException(refusal.get());
         }
         return watched(ticket);
+    }
+
+    private Caller identify(SSLSession session) throws CertificateException {
+        List<X509Certificate> chain = Tls.chain(session);
+        try {
+            Caller caller = tls.caller(chain);
+            if (caller.kind() == Caller.Kind.CLIENT) {
+                synchronized (connectionsByClient) {
+                    certificates.shown(
+                            new ClientCertificates.Expiry(caller.name(), IdentityFile.end(chain), Instant.now()));
+                }
+            }
+            return caller;
+        } catch (CertificateException refused) {
+            refusedCertificates.incrementAndGet();
+            throw refused;
+        }
+    }
+
+    /** Returns the certificate that expires first, of the clients that are connected or have connected in the last 25 hours. */
+    public Optional<ClientCertificates.Expiry> firstClientExpiry(Instant now) {
+        synchronized (connectionsByClient) {
+            return certificates.first(now, connectionsByClient.keySet());
+        }
+    }
+
+    /** Returns how many certificates were refused at the ports for clients. */
+    public long refusedCertificates() {
+        return refusedCertificates.get();
     }
 
     /** Admits a caller at the Raft port; otherwise as {@link #atClientPort}. */

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
+import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -114,10 +115,34 @@ public record IdentityFile(PrivateKey key, List<X509Certificate> chain, List<X50
 
     /** When the first of those ends that the other side is sent. */
     public Instant end() {
+        return end(chain);
+    }
+
+    static Instant end(List<X509Certificate> chain) {
         return chain.stream()
                 .map(certificate -> certificate.getNotAfter().toInstant())
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
+    }
+
+    /**
+     * Returns when the trusted CA of the chain expires; empty if no trusted CA has signed it. Java ignores that date, but OpenSSL and Go
+     * refuse the chain from then on.
+     */
+    public Optional<Instant> authorityEnd() {
+        return authorities.stream()
+                .filter(authority -> chain.stream().anyMatch(each -> hasSigned(authority, each)))
+                .map(authority -> authority.getNotAfter().toInstant())
+                .max(Comparator.naturalOrder());
+    }
+
+    private static boolean hasSigned(X509Certificate authority, X509Certificate certificate) {
+        try {
+            certificate.verify(authority.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException another) {
+            return false;
+        }
     }
 
     /** What its owner should know about a file that works all the same, in one line. */

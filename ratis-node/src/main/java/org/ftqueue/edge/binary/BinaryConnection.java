@@ -126,7 +126,7 @@ final class BinaryConnection implements Connection.Handler {
     public void opened(Connection opened) {
         connection = opened;
         identify(Origin.of(opened));
-        download = new StateDownload(node.self(), node.copies(), opened.thread());
+        download = new StateDownload(node.self(), node.copies(), opened.thread(), line -> router.changed(origin, line));
         connections.add(this);
         helloExchange = new HelloExchange(node, keys, opened, this::welcome, this::goodbye);
     }

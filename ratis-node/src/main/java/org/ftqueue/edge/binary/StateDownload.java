@@ -24,11 +24,16 @@ final class StateDownload {
     private final NodeId node;
     private final StateCopies copies;
     private final EventThread thread;
+    private final Consumer<String> audit;
     private StateCopies.Copy copy;
     private EventThread.Timer idle;
     private int parts;
 
-    StateDownload(NodeId node, StateCopies copies, EventThread thread) {
+    /** The copy whose parts the client reads. It outlasts {@link #copy}, since the client's fsync can take long. */
+    private Optional<StateCopy> reading = Optional.empty();
+
+    StateDownload(NodeId node, StateCopies copies, EventThread thread, Consumer<String> audit) {
+        this.audit = audit;
         this.node = node;
         this.copies = copies;
         this.thread = thread;
@@ -42,6 +47,7 @@ final class StateDownload {
                 return Outcome.rejected(Reason.BUSY, "another client is backing up node " + node);
             }
             copy = begun.get();
+            reading = Optional.empty();
         }
         StateCopy progress = copy.progress();
         Optional<String> failure = copy.failure();
@@ -57,9 +63,15 @@ final class StateDownload {
         return new Outcome.Applied(new Position(progress.index(), 0), StatusCodec.encode(progress));
     }
 
-    /** Reads a part; {@code answer} is called once, on any thread. */
+    /** Reads a part; {@code answer} is called once, on any thread. Reading the empty part at the end completes a backup. */
     void read(long offset, Consumer<Outcome> answer) {
-        if (copy == null) {
+        if (reading.isPresent() && offset == reading.get().bytes()) {
+            long index = reading.get().index();
+            reading = Optional.empty();
+            copies.backedUp();
+            audit.accept("backup at index " + index + " completed, " + offset + " bytes");
+            answer.accept(new Outcome.Applied(new Position(index, 0), new byte[0]));
+        } else if (copy == null) {
             answer.accept(Outcome.rejected(
                     Reason.NO_SUCH_POSITION,
                     "there is no copy to read; a copy is discarded after " + IDLE_MILLIS / 1000
@@ -67,6 +79,11 @@ final class StateDownload {
         } else if (parts >= MAX_PARTS) {
             answer.accept(Outcome.rejected(Reason.BUSY, MAX_PARTS + " parts are in flight, which is the limit"));
         } else {
+            StateCopy progress = copy.progress();
+            if (reading.isEmpty() && progress.complete() && offset < progress.bytes()) {
+                reading = Optional.of(progress);
+                audit.accept("backup at index " + progress.index() + " started");
+            }
             used();
             parts++;
             copy.read(offset, outcome -> {

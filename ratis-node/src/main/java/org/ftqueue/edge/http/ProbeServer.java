@@ -6,12 +6,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.ftqueue.env.ServerSockets;
 import org.ftqueue.observe.Health.Check;
+import org.ftqueue.tls.Tls;
 
-/** Answers {@code /livez}, {@code /readyz} and {@code /metrics} as a node does, for a process that is not a node. It has no TLS. */
+/** Answers {@code /livez}, {@code /readyz} and {@code /metrics} as a node does, for a process that is not a node, or not yet. */
 public final class ProbeServer implements AutoCloseable {
     private final Supplier<List<Check>> ready;
     private final Supplier<String> metrics;
-    private final ServerSockets sockets = ServerSockets.portable(1, "http-io").with(Optional.empty());
+    private final ServerSockets sockets;
     private final HttpConnections connections = new HttpConnections(
             HttpServer.LIMITS,
             () -> (request, connection, answer) -> answer.accept(page(request).response()));
@@ -20,15 +21,17 @@ public final class ProbeServer implements AutoCloseable {
      * Creates a server that does not listen yet. Both suppliers are called on its I/O thread, and must not block.
      *
      * @param metrics in the text format of Prometheus
+     * @param tls     empty for plain HTTP
      */
-    public ProbeServer(Supplier<List<Check>> ready, Supplier<String> metrics) {
+    public ProbeServer(Supplier<List<Check>> ready, Supplier<String> metrics, Optional<Tls> tls) {
+        this.sockets = ServerSockets.portable(1, "http-io").with(tls);
         this.ready = ready;
         this.metrics = metrics;
     }
 
-    /** Listens until {@link #close}. Throws if the address cannot be bound. */
-    public void listen(String host, int port) throws IOException {
-        sockets.listenToEveryone(host, port, connections::accept);
+    /** Listens until {@link #close}, or until the result is closed, which also awaits the free port. Throws if the address cannot be bound. */
+    public ServerSockets.Listening listen(String host, int port) throws IOException {
+        return sockets.listenToEveryone(host, port, connections::accept);
     }
 
     private Page page(HttpRequest request) {

@@ -1,5 +1,6 @@
 package org.ftqueue.node.backup;
 
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -60,6 +61,17 @@ public final class BackupFile {
 
         Interruption(InterruptedException cause) {
             super(cause);
+        }
+    }
+
+    /**
+     * Reads only the header of a backup.
+     *
+     * @throws IOException if the file has no intact header
+     */
+    public static BackupHeader header(Path file) throws IOException {
+        try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
+            return BackupHeader.read(in);
         }
     }
 

@@ -594,6 +594,10 @@ public final class QueueStateMachine implements StateMachine {
         queues.restore(header);
     }
 
+    public RestoredQueues restored() {
+        return new RestoredQueues(queues);
+    }
+
     /** Sets the replicated time of the snapshot's last entry, by which reads and timers go until the next entry. */
     public void restoreTime(long stampNanos) {
         nowNanos = stampNanos;

@@ -90,7 +90,7 @@ class StateDownloadTest {
         if (copies == null) {
             copies = new StateCopies(directory, Gated::new, ChunksInMemory::new);
         }
-        return new StateDownload(NODE, copies, thread);
+        return new StateDownload(NODE, copies, thread, line -> {});
     }
 
     @AfterEach

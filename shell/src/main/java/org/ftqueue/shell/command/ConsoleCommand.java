@@ -12,6 +12,7 @@ import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.edge.http.ConsoleToken;
 import org.ftqueue.env.FileErrors;
+import org.ftqueue.node.NodeIdentity;
 import org.ftqueue.shell.command.doctor.Subject;
 import org.ftqueue.shell.command.doctor.SubjectOptions;
 import org.ftqueue.shell.environment.ClusterView;
@@ -46,6 +47,9 @@ final class ConsoleCommand extends ShellCommand {
     private static final List<Column> COLUMNS =
             List.of(Column.everywhere("id"), Column.everywhere("address"), Column.onlyData("hasToken"));
 
+    private static final Optional<String> NEEDS_KEY =
+            Optional.of("access control is on, so the console asks for an access key; 'ftq access key NAME' makes one");
+
     @Mixin
     private SubjectOptions options = new SubjectOptions();
 
@@ -70,7 +74,9 @@ final class ConsoleCommand extends ShellCommand {
         // An address that is cut to the terminal's width would have lost its token.
         new Output(output.out(), output.err(), output.format(), OptionalInt.empty())
                 .print(Result.rows("consoles", COLUMNS, rows));
-        if (consoles.stream().allMatch(console -> console.whyNoToken().isPresent())) {
+        if (consoles.stream().anyMatch(console -> console.whyNoToken().equals(NEEDS_KEY))) {
+            output.remark(NEEDS_KEY.orElseThrow());
+        } else if (consoles.stream().allMatch(console -> console.whyNoToken().isPresent())) {
             output.remark(
                     "no token is included: " + consoles.get(0).whyNoToken().orElseThrow()
                             + "; run 'ftq console --config FILE' on a node's machine, with its user and its FTQ_DATA");
@@ -95,7 +101,13 @@ final class ConsoleCommand extends ShellCommand {
                 try {
                     String fragment =
                             ConsoleToken.read(config.dataOf(node.id())).fragment();
-                    consoles.add(new Console(node.id().value(), address + fragment, Optional.empty()));
+                    boolean guarded = NodeIdentity.find(config.dataOf(node.id()), config.name(), node.id())
+                            .filter(NodeIdentity::guarded)
+                            .isPresent();
+                    consoles.add(
+                            guarded
+                                    ? new Console(node.id().value(), address, NEEDS_KEY)
+                                    : new Console(node.id().value(), address + fragment, Optional.empty()));
                 } catch (IOException e) {
                     consoles.add(new Console(node.id().value(), address, Optional.of(FileErrors.line(e))));
                 }

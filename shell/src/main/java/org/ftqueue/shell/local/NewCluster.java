@@ -41,13 +41,14 @@ public record NewCluster(String name, int nodes, LocalSettings settings) {
     }
 
     /** The same, and its nodes begin with the state of a backup. */
-    public LocalCluster writeTo(LocalDirectory directory, OpenBackup backup) throws IOException {
+    public LocalCluster writeTo(LocalDirectory directory, OpenBackup backup, Restore.Changes changes)
+            throws IOException {
         ClusterConfig config = configure(directory);
         Map<NodeId, Path> directories = new TreeMap<>();
         for (NodeConfig node : config.nodes()) {
             directories.put(node.id(), directory.root().resolve(config.dataOf(node.id())));
         }
-        Restore.of(backup, config).writeTo(directories);
+        Restore.of(backup, config, changes).writeTo(directories);
         // Last: an attempt that ended before leaves no cluster.
         Files.writeString(directory.clusterFile(), ClusterConfigFile.write(config));
         return LocalCluster.open(directory);

@@ -3,6 +3,7 @@ package org.ftqueue.shell.command.backup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.ftqueue.api.QueueCommand.Query;
@@ -32,20 +33,39 @@ import picocli.CommandLine.Parameters;
             "Protect the file: it contains all queues, messages and salted password hashes.",
             "Plain output is the index of the last log entry in the backup."
         },
-        footer = {"", "Examples:", "  ftq backup create monday.ftqb", "  ftq backup create monday.ftqb --force"})
+        footer = {
+            "",
+            "Examples:",
+            "  ftq backup create monday.ftqb",
+            "  ftq backup create monday.ftqb --force",
+            "  ftq backup create backups --keep 24"
+        })
 final class BackupCreate extends ShellCommand {
     private static final Pattern STREAM = Pattern.compile("/dev/(std(in|out|err)|fd/[0-9]+)");
 
-    @Parameters(paramLabel = "FILE", description = "The file to write.")
+    @Parameters(paramLabel = "FILE", description = "The file to write; with --keep, a directory.")
     private Path file;
 
     @Option(names = "--force", description = "Overwrite an existing file.")
     private boolean force;
 
+    @Option(
+            names = "--keep",
+            paramLabel = "N",
+            description =
+                    "Write CLUSTER-TIME.ftqb into the directory, and then delete all but the newest N such backups of this cluster.")
+    private Integer keep;
+
     @Override
     protected ExitCode run(Invocation shell) {
         shell.raftCluster("'backup create'");
-        requireWritable();
+        if (keep == null) {
+            requireWritable();
+        } else if (keep < 1) {
+            throw Failure.usage("--keep is at least 1, not " + keep);
+        } else {
+            requireDirectory(file);
+        }
         AtomicBoolean complete = new AtomicBoolean();
         return shell.print(new PartialWork(shell)
                 .run(
@@ -76,8 +96,7 @@ final class BackupCreate extends ShellCommand {
         for (ClusterView.Member node : StateSource.candidates(shell.view())) {
             try (StateSource state = StateSource.open(node, index, shell.deadline())) {
                 try {
-                    BackupHeader header = write(state, shell);
-                    return BackupTable.of(file, header, state.node().id());
+                    return keep == null ? write(state, file, shell) : rotate(state, shell);
                 } catch (RejectedException e) {
                     unreadable = e;
                 }
@@ -88,7 +107,16 @@ final class BackupCreate extends ShellCommand {
         throw unreadable == null ? last : unreadable;
     }
 
-    private BackupHeader write(StateSource state, Invocation shell) throws IOException, InterruptedException {
+    private Result rotate(StateSource state, Invocation shell) throws IOException, InterruptedException {
+        BackupRotation rotation = new BackupRotation(file, keep);
+        rotation.deleteAbandoned(Instant.now());
+        Result written = write(state, rotation.file(state.node().cluster(), Instant.now()), shell);
+        rotation.deleteOldest(state.node().clusterId().orElseThrow());
+        return written;
+    }
+
+    private static Result write(StateSource state, Path file, Invocation shell)
+            throws IOException, InterruptedException {
         BackupHeader header = new BackupHeader(
                 Randomness.system().uuid(),
                 state.node().clusterId().orElseThrow(),
@@ -103,7 +131,18 @@ final class BackupCreate extends ShellCommand {
                 return state.next();
             });
         }
-        return header;
+        if (!state.confirm()) {
+            shell.output()
+                    .remark("the backup is complete, but node " + state.node().id()
+                            + " no longer answers, so its metrics may not show it");
+        }
+        return BackupTable.of(file, header, state.node().id());
+    }
+
+    private static void requireDirectory(Path directory) {
+        if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
+            throw Failure.configuration("there is no directory " + directory + " to write to");
+        }
     }
 
     private void requireWritable() {
@@ -114,10 +153,7 @@ final class BackupCreate extends ShellCommand {
                         || STREAM.matcher(file.toString()).matches())) {
             throw Failure.configuration(file + " is a pipe or a device; write the backup to a file, and copy that");
         }
-        Path directory = file.toAbsolutePath().getParent();
-        if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
-            throw Failure.configuration("there is no directory " + directory + " to write to");
-        }
+        requireDirectory(file.toAbsolutePath().getParent());
         if (Files.exists(file) && !force) {
             throw Failure.configuration(file + " already exists; add --force to overwrite it");
         }

@@ -2,6 +2,8 @@ package org.ftqueue.shell.command.backup;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.ClusterConfig;
@@ -26,14 +28,14 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description = {
             "Restore a backup into the data directory of one node of a new cluster.",
-            "Run it for every node of the configuration, with the same file, and then start the nodes without",
+            "Run it for every node of the configuration, with the same file and options. Start them without",
             "--bootstrap. On one machine, 'ftq local start --dir NEW --from FILE' does all of it.",
             "Plain output is the data directory."
         },
         footer = {
             "",
             "Examples:",
-            "  ftq backup restore monday.ftqb --config cluster.yaml --id n1",
+            "  ftq backup restore monday.ftqb --config cluster.yaml --id n1 --paused",
             "  ftq node start --config cluster.yaml --id n1"
         })
 final class BackupRestore extends ShellCommand {
@@ -53,6 +55,11 @@ final class BackupRestore extends ShellCommand {
             required = true,
             description = "Id of the node in that file, such as n1 or 1.")
     private String id;
+
+    @Option(
+            names = "--paused",
+            description = "Pause all queues, so that no job repeats before 'ftq queue resume --all'.")
+    private boolean paused;
 
     @Mixin
     private SetOption overrides;
@@ -82,16 +89,29 @@ final class BackupRestore extends ShellCommand {
         ClusterConfig config = overrides.read(configuration, shell).config();
         SetOption.requireNode(config, node, configuration);
         ClusterSeed cluster;
+        Optional<Instant> date;
         try (OpenBackup backup = OpenBackup.of(file)) {
-            cluster = Restore.of(backup, config);
+            if (backup.state().isAccessControlled() && !config.isSecured()) {
+                throw Failure.configuration(
+                        "access control is on in " + file + ", so the nodes need TLS; set tls.certificate in "
+                                + configuration + ", with tls.mode required");
+            }
+            date = RestoreNotes.date(backup.state());
+            List<String> notes = RestoreNotes.of(backup.state(), paused, Instant.now());
+            cluster = Restore.of(backup, config, new Restore.Changes(paused, Optional.empty()));
             requireNotBegun(cluster, config);
             cluster.writeTo(config.dataOf(node), node);
+            if (!shell.output().format().isData()) {
+                notes.forEach(shell.output()::remark);
+            }
         }
         return shell.print(Result.one(
                 Field.everywhere("directory", config.dataOf(node)),
                 Field.notPlain("node", node.value()),
                 Field.notPlain("cluster", config.name()),
                 Field.onlyData("clusterId", cluster.clusterId()),
-                Field.notPlain("index", cluster.index())));
+                Field.notPlain("index", cluster.index()),
+                Field.onlyData("createdAt", date),
+                Field.onlyData("paused", paused)));
     }
 }

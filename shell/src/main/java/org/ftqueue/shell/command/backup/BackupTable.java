@@ -32,6 +32,7 @@ final class BackupTable {
         fields.add(Field.notPlain("items", figures.items()));
         fields.add(Field.notPlain("accounts", figures.accounts()));
         fields.add(Field.notPlain("sessions", figures.sessions()));
+        fields.add(Field.notPlain("createdAt", RestoreNotes.date(loaded.state())));
         return Result.one(fields);
     }
 

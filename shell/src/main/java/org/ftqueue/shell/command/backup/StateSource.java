@@ -88,10 +88,18 @@ final class StateSource implements BackupFile.Source, AutoCloseable {
     public byte[] next() throws InterruptedException {
         byte[] piece = get(coming);
         offset += piece.length;
-        if (piece.length > 0) {
-            coming = reader.read(offset);
-        }
+        coming = offset < copy.bytes() ? reader.read(offset) : CompletableFuture.completedFuture(new byte[0]);
         return piece;
+    }
+
+    /** Tells the node that the backup is on disk, by reading the empty piece at the end. Returns whether the node heard it. */
+    boolean confirm() throws InterruptedException {
+        try {
+            reader.read(offset).get();
+            return true;
+        } catch (ExecutionException gone) {
+            return false;
+        }
     }
 
     private static <T> T get(CompletableFuture<T> answer) throws InterruptedException {

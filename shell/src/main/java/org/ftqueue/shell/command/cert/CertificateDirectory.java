@@ -63,7 +63,10 @@ record CertificateDirectory(Path path) {
 
     CertificateAuthority authority() throws IOException {
         Path file = file(AUTHORITY);
-        if (!Files.exists(file)) {
+        if (!Files.exists(file) && Files.isDirectory(path) && !files().isEmpty()) {
+            throw Failure.configuration(path + " has certificates, but not the key of their CA; copy it back to " + file
+                    + ", or ask the issuing CA");
+        } else if (!Files.exists(file)) {
             throw Failure.configuration("there is no CA in " + path + "; 'ftq cert init" + option() + "' makes one");
         }
         IdentityFile identity = IdentityFile.read(file);

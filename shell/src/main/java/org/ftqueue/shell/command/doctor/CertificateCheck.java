@@ -54,6 +54,15 @@ record CertificateCheck(TlsFiles file, Instant now) implements Check {
         if (now.isAfter(end)) {
             return failed("the certificate of " + whose + " expired on " + end, renew);
         }
+        Optional<Instant> authorityEnd =
+                identity.authorityEnd().filter(end::isAfter).filter(now.plus(WARNING)::isAfter);
+        if (authorityEnd.isPresent()) {
+            String replace =
+                    "replace the CA, as operating/security.md says; Python, curl and Prometheus refuse an expired one";
+            return now.isAfter(authorityEnd.get())
+                    ? failed("the CA of " + whose + " expired on " + authorityEnd.get(), replace)
+                    : warning("the CA of " + whose + " is valid only until " + authorityEnd.get(), replace);
+        }
         Optional<String> fault = identity.chainFault();
         if (fault.isPresent()) {
             return warning(fault.get(), "nodes that trust the same CAs as this file refuse it");

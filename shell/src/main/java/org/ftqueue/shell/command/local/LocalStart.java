@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.local;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,10 +15,13 @@ import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.RaftTransport;
 import org.ftqueue.config.Overrides;
 import org.ftqueue.node.backup.OpenBackup;
+import org.ftqueue.offline.Restore;
+import org.ftqueue.shell.command.backup.RestoreNotes;
 import org.ftqueue.shell.command.cert.LocalCertificates;
 import org.ftqueue.shell.command.cluster.ClusterSwitch;
 import org.ftqueue.shell.command.cluster.NodeTable;
 import org.ftqueue.shell.command.cluster.ReportedTransport;
+import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -59,8 +63,14 @@ final class LocalStart extends ShellCommand {
     @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes in a new cluster, 1 to 9 (default: 3).")
     private Integer nodes;
 
-    @Option(names = "--from", paramLabel = "FILE", description = "Restore this backup into a new cluster.")
+    @Option(
+            names = "--from",
+            paramLabel = "FILE",
+            description = "Restore this backup into a new cluster. If it has access control, this implies --tls.")
     private Path backup;
+
+    @Option(names = "--paused", description = "With --from: pause all queues, until 'ftq queue resume --all'.")
+    private boolean paused;
 
     @Option(
             names = "--tls",
@@ -83,7 +93,7 @@ final class LocalStart extends ShellCommand {
                 .directory()
                 .orElseGet(() -> shell.environment().state().defaultCluster());
         DeadElsewhere.ofCluster(shell, path);
-        LocalCluster cluster = openOrCreate(path);
+        LocalCluster cluster = openOrCreate(path, shell);
         if (tls && !cluster.hasTls()) {
             cluster = cluster.withTls();
         }
@@ -136,17 +146,30 @@ final class LocalStart extends ShellCommand {
                         + "/ ('ftq console' prints addresses that also show items)");
     }
 
-    private LocalCluster openOrCreate(Path path) throws IOException {
+    private LocalCluster openOrCreate(Path path, Invocation shell) throws IOException {
         if (nodes != null && (nodes < 1 || nodes > MAX_NODES)) {
             throw Failure.usage("a local cluster has 1 to " + MAX_NODES + " nodes, not " + nodes);
         }
         if (backup == null) {
+            if (paused) {
+                throw Failure.usage("--paused is for a restore; add --from FILE");
+            }
             return openOrCreate(path, Optional.empty());
         }
         // Before anything is made for it.
         Failure.refuseDirectory(backup);
         try (OpenBackup state = OpenBackup.of(backup)) {
-            return openOrCreate(path, Optional.of(state));
+            List<String> notes = new ArrayList<>(RestoreNotes.of(state.state(), paused, Instant.now()));
+            if (state.state().isAccessControlled()) {
+                tls = true;
+                notes.add("access control is on, so this cluster has TLS; your client '" + ClusterChoice.USER
+                        + "' is admin in it");
+            }
+            LocalCluster cluster = openOrCreate(path, Optional.of(state));
+            if (!shell.output().format().isData()) {
+                notes.forEach(shell.output()::remark);
+            }
+            return cluster;
         }
     }
 
@@ -156,7 +179,10 @@ final class LocalStart extends ShellCommand {
             // The keys of TLS follow when --tls has named the certificates.
             LocalSettings first = settings(flag -> !tls || !flag.startsWith("tls."));
             NewCluster cluster = new NewCluster("local", nodes == null ? DEFAULT_NODES : nodes, first);
-            return state.isPresent() ? cluster.writeTo(directory, state.get()) : cluster.writeTo(directory);
+            return state.isPresent()
+                    ? cluster.writeTo(
+                            directory, state.get(), new Restore.Changes(paused, Optional.of(ClusterChoice.USER)))
+                    : cluster.writeTo(directory);
         }
         if (state.isPresent()) {
             throw Failure.configuration(

@@ -76,7 +76,7 @@ final class RelayCommand extends ShellCommand {
             clients.usesSession(client);
             try (OutboxRelay relay = new OutboxRelay(database, client);
                     RelayMonitor monitor = new RelayMonitor(relay, client);
-                    ProbeServer probes = new ProbeServer(monitor::checks, monitor::metrics)) {
+                    ProbeServer probes = new ProbeServer(monitor::checks, monitor::metrics, Optional.empty())) {
                 if (address.isPresent()) {
                     listen(probes, address.get());
                     monitor.start();

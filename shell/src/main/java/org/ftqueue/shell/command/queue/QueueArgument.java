@@ -18,6 +18,10 @@ final class QueueArgument {
                 .get(0);
     }
 
+    boolean isGiven() {
+        return label != null || id != null;
+    }
+
     /** As the person named it. */
     String display() {
         return id != null ? "id " + id : "'" + label + "'";

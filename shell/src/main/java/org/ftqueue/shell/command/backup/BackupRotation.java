@@ -1,0 +1,82 @@
+package org.ftqueue.shell.command.backup;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import org.ftqueue.node.backup.BackupFile;
+import org.ftqueue.node.backup.BackupHeader;
+
+/**
+ * A directory of dated backups.
+ *
+ * @param keep how many backups of one cluster stay; at least 1
+ */
+record BackupRotation(Path directory, int keep) {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final String NAMES = "*-????????T??????Z.ftqb";
+
+    /** A partial file that was not written to for so long belongs to a command that was killed. */
+    private static final Duration ABANDONED = Duration.ofMinutes(30);
+
+    private record Stored(Path file, long index) {}
+
+    /** Returns the file for a new backup. */
+    Path file(String cluster, Instant now) {
+        return directory.resolve(cluster.replaceAll("[^\\w.-]", "_") + "-" + TIME.format(now) + ".ftqb");
+    }
+
+    /** Deletes the partial files of killed commands, which would fill the disk. */
+    void deleteAbandoned(Instant now) throws IOException {
+        for (Path part : files(NAMES + ".part")) {
+            if (Files.getLastModifiedTime(part).toInstant().plus(ABANDONED).isBefore(now)) {
+                Files.deleteIfExists(part);
+            }
+        }
+    }
+
+    /**
+     * Deletes the oldest backups of this cluster, by log index, since a clock can be wrong. Those with another cluster id stay: a cluster
+     * that began empty after a disaster must not displace the backups of the lost one.
+     */
+    void deleteOldest(UUID clusterId) throws IOException {
+        List<Stored> oldest = files(NAMES).stream()
+                .flatMap(file -> stored(file, clusterId).stream())
+                .sorted(Comparator.comparingLong(Stored::index).reversed())
+                .skip(keep)
+                .toList();
+        for (Stored backup : oldest) {
+            Files.deleteIfExists(backup.file());
+        }
+    }
+
+    private static Optional<Stored> stored(Path file, UUID clusterId) {
+        try {
+            BackupHeader header = BackupFile.header(file);
+            return header.clusterId().equals(clusterId)
+                    ? Optional.of(new Stored(file, header.index()))
+                    : Optional.empty();
+        } catch (IOException unknownOwner) {
+            return Optional.empty();
+        }
+    }
+
+    private List<Path> files(String glob) throws IOException {
+        List<Path> files = new ArrayList<>();
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, glob)) {
+            entries.forEach(files::add);
+        }
+        return files.stream().filter(Files::isRegularFile).toList();
+    }
+}

@@ -1,0 +1,57 @@
+package org.ftqueue.shell.command.backup;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.ftqueue.api.Label;
+import org.ftqueue.shell.render.Cell;
+import org.ftqueue.statemachine.Replica;
+import org.ftqueue.text.ShellWord;
+
+/** Tells the operator what a restore undoes and repeats. */
+public final class RestoreNotes {
+    private RestoreNotes() {}
+
+    /** Returns when the backup with this state was made, by its cluster's clock; empty below level 3. */
+    static Optional<Instant> date(Replica state) {
+        return state.restoredQueues().timeOfDay().map(time -> time.truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    /** Returns the lines for a backup's state. Call it before the restore changes that state. */
+    public static List<String> of(Replica state, boolean paused, Instant now) {
+        Replica.Figures figures = state.figures();
+        List<String> lines = new ArrayList<>();
+        lines.add("the backup "
+                + date(state).map(date -> "is from " + date + age(date, now)).orElse("has no date") + "; queues: "
+                + figures.queues() + ", items: " + figures.items() + ", schedules: "
+                + state.schedules().size());
+        lines.add(
+                "jobs that finished since then run again, with the same idempotency keys; jobs pushed since then are lost");
+        lines.add(
+                "delays, leases and times to live continue where they stood; each schedule pushes once for its missed times");
+        lines.add(
+                "access keys, certificates and rights that were revoked since then are valid again; revoke them again");
+        lines.add(
+                paused
+                        ? "all queues are paused; to let workers continue, run: "
+                                + resume(state.restoredQueues().paused())
+                        : "workers get jobs as soon as the nodes run; a restore with --paused would hold them back");
+        return lines;
+    }
+
+    private static String age(Instant date, Instant now) {
+        return date.isAfter(now)
+                ? ""
+                : ", " + new Cell.Millis(Duration.between(date, now).toMillis()).withUnit() + " ago";
+    }
+
+    private static String resume(List<Label> pausedBefore) {
+        return pausedBefore.stream()
+                .map(label -> " --except=" + ShellWord.of(label))
+                .collect(Collectors.joining("", "ftq queue resume --all", ""));
+    }
+}

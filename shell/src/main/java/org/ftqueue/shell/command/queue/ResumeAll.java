@@ -1,0 +1,62 @@
+package org.ftqueue.shell.command.queue;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.PartialWork;
+import org.ftqueue.shell.render.Field;
+import org.ftqueue.shell.render.Result;
+import org.ftqueue.wire.queue.QueueOps;
+
+/** One run of {@code ftq queue resume --all}. */
+final class ResumeAll {
+    private final Invocation shell;
+    private final PartialWork work;
+    private final AtomicLong resumed = new AtomicLong();
+
+    ResumeAll(Invocation shell) {
+        this.shell = shell;
+        this.work = new PartialWork(shell);
+    }
+
+    /** Resumes the paused queues without these labels. If a label names no queue, it resumes none. */
+    ExitCode run(List<String> except) {
+        long count = work.run(
+                failure -> PartialWork.repeatable(failure, resumed.get(), "queue", "resumed"),
+                () -> resume(ids(except)));
+        return shell.print(Result.one(Field.everywhere("resumed", count)));
+    }
+
+    private Set<Integer> ids(List<String> labels) {
+        return labels.stream()
+                .map(label -> new Query.Id(Invocation.checked(() -> Label.of(label))))
+                .map(query -> (int) work.operations().readNow(query).number())
+                .collect(Collectors.toSet());
+    }
+
+    private long resume(Set<Integer> except) {
+        QueueDetails.Page page = new QueueDetails.Page(List.of(), 0, true);
+        while (page.more()) {
+            var query = new Query.DescribeAll(new Query.ListQueues("*", page.lastId(), Query.MAX_PAGE));
+            page = QueueOps.DESCRIBE_ALL.decodeReply(
+                    work.operations().readNow(query).applied().reply());
+            for (QueueDetails queue : page.queues()) {
+                int id = queue.summary().id();
+                if (queue.settings().paused() && !except.contains(id)) {
+                    var resume =
+                            new QueueCommand.Resume(QueueRef.of(queue.summary().label()));
+                    resumed.addAndGet(work.operations().changeAnew(resume).number());
+                }
+            }
+        }
+        return resumed.get();
+    }
+}
