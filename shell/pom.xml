@@ -252,7 +252,7 @@
                 <data>
                   <type>directory</type>
                   <src>${project.build.directory}/ftqueue-${project.version}</src>
-                  <excludes>bin/ftq,lib/make-class-archive,lib/classes.*,licences.txt,licences/Apache-2.0.txt,licences/LGPL-2.1.txt,README.md,docs/**,conf/jvm.options,conf/logback.xml,conf/systemd/**</excludes>
+                  <excludes>bin/ftq,lib/make-class-archive,lib/classes.*,licences.txt,licences/Apache-2.0.txt,licences/LGPL-2.1.txt,README.md,docs/**,conf/jvm.options,conf/logback.xml,conf/systemd/*.service,conf/systemd/*.timer</excludes>
                   <mapper>
                     <type>perm</type>
                     <prefix>/usr/share/ftqueue</prefix>
@@ -311,6 +311,21 @@
                   <type>file</type>
                   <src>${project.build.directory}/packaging/ftq-outbox@.service</src>
                   <dst>/usr/lib/systemd/system/ftq-outbox@.service</dst>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.build.directory}/packaging/ftq-move-data@.service</src>
+                  <dst>/usr/lib/systemd/system/ftq-move-data@.service</dst>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.build.directory}/packaging/ftq-backup.service</src>
+                  <dst>/usr/lib/systemd/system/ftq-backup.service</dst>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.basedir}/../conf/systemd/ftq-backup.timer</src>
+                  <dst>/usr/lib/systemd/system/ftq-backup.timer</dst>
                 </data>
                 <data>
                   <type>file</type>

@@ -2,6 +2,8 @@
 #   docker compose up --detach
 #   docker compose exec n1 ftq queue create jobs
 #   docker compose exec n1 ftq queue push jobs hello
+# If the data matters, do this once the cluster runs. Lost volumes then stop it, instead of becoming an empty cluster:
+#   echo FTQ_START_OPTIONS=--join >> .env; docker compose up --detach
 # From this machine, with the binary ports 7201 to 7203 (gRPC: 7401 to 7403; SQS: 7601 to 7603):
 #   (umask 077; docker compose run --rm -T certificates 'cat certs/operator.pem' > operator.pem)
 #   ftq queue pop jobs --connect 127.0.0.1:7201,127.0.0.1:7202 --certificate operator.pem
@@ -44,7 +46,7 @@ services:
         for node in n1 n2 n3; do install -o 10001 -g 10001 -m 0600 certs/$$node.pem $$node/; done
   n1:
     <<: *node
-    command: node start --config /etc/ftqueue/cluster.yaml --id n1 --bootstrap
+    command: node start --config /etc/ftqueue/cluster.yaml --id n1 ${FTQ_START_OPTIONS:---bootstrap}
     # What 'docker compose exec n1 ftq …' talks to, and as whom.
     environment: {FTQ_CONNECT: "n1:7201,n2:7201,n3:7201", FTQ_CERTIFICATE: /etc/ftqueue/certs/n1.pem}
     volumes:
@@ -54,7 +56,7 @@ services:
     ports: ["127.0.0.1:7201:7201", "127.0.0.1:7301:7301", "127.0.0.1:7401:7401", "127.0.0.1:7601:7601"]
   n2:
     <<: *node
-    command: node start --config /etc/ftqueue/cluster.yaml --id n2 --bootstrap
+    command: node start --config /etc/ftqueue/cluster.yaml --id n2 ${FTQ_START_OPTIONS:---bootstrap}
     environment: {FTQ_CONNECT: "n1:7201,n2:7201,n3:7201", FTQ_CERTIFICATE: /etc/ftqueue/certs/n2.pem}
     volumes:
       - ./cluster.yaml:/etc/ftqueue/cluster.yaml:ro,z
@@ -63,7 +65,7 @@ services:
     ports: ["127.0.0.1:7202:7201", "127.0.0.1:7302:7301", "127.0.0.1:7402:7401", "127.0.0.1:7602:7601"]
   n3:
     <<: *node
-    command: node start --config /etc/ftqueue/cluster.yaml --id n3 --bootstrap
+    command: node start --config /etc/ftqueue/cluster.yaml --id n3 ${FTQ_START_OPTIONS:---bootstrap}
     environment: {FTQ_CONNECT: "n1:7201,n2:7201,n3:7201", FTQ_CERTIFICATE: /etc/ftqueue/certs/n3.pem}
     volumes:
       - ./cluster.yaml:/etc/ftqueue/cluster.yaml:ro,z

@@ -1,5 +1,6 @@
-# The secrets of ftqueue.yaml, made and renewed by cert-manager. Name your issuer in issuerRef. It must write ca.crt, and must issue
-# certificates with these subjects to nobody else: O is the cluster's name, and CN the node's id.
+# The secrets of ftqueue.yaml and backup.yaml, made and renewed by cert-manager. Replace "default" in dnsNames with your namespace.
+# The last three resources make a CA. An issuer of your own must write ca.crt, and must issue certificates with these subjects to
+# nobody else: O is the cluster's name, and CN the node's id or the client's name.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
@@ -9,7 +10,15 @@ spec:
   issuerRef: {kind: Issuer, name: ftqueue}
   commonName: n1
   subject: {organizations: [demo], organizationalUnits: [nodes]}
-  dnsNames: [ftqueue-n1-0.ftqueue, ftqueue-client]
+  dnsNames:
+    - ftqueue-n1-0.ftqueue
+    - ftqueue-n1-0.ftqueue.default
+    - ftqueue-n1-0.ftqueue.default.svc
+    - ftqueue-n1-0.ftqueue.default.svc.cluster.local
+    - ftqueue-client
+    - ftqueue-client.default
+    - ftqueue-client.default.svc
+    - ftqueue-client.default.svc.cluster.local
   usages: [digital signature, server auth, client auth]
   privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Always}
 ---
@@ -22,7 +31,15 @@ spec:
   issuerRef: {kind: Issuer, name: ftqueue}
   commonName: n2
   subject: {organizations: [demo], organizationalUnits: [nodes]}
-  dnsNames: [ftqueue-n2-0.ftqueue, ftqueue-client]
+  dnsNames:
+    - ftqueue-n2-0.ftqueue
+    - ftqueue-n2-0.ftqueue.default
+    - ftqueue-n2-0.ftqueue.default.svc
+    - ftqueue-n2-0.ftqueue.default.svc.cluster.local
+    - ftqueue-client
+    - ftqueue-client.default
+    - ftqueue-client.default.svc
+    - ftqueue-client.default.svc.cluster.local
   usages: [digital signature, server auth, client auth]
   privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Always}
 ---
@@ -35,6 +52,54 @@ spec:
   issuerRef: {kind: Issuer, name: ftqueue}
   commonName: n3
   subject: {organizations: [demo], organizationalUnits: [nodes]}
-  dnsNames: [ftqueue-n3-0.ftqueue, ftqueue-client]
+  dnsNames:
+    - ftqueue-n3-0.ftqueue
+    - ftqueue-n3-0.ftqueue.default
+    - ftqueue-n3-0.ftqueue.default.svc
+    - ftqueue-n3-0.ftqueue.default.svc.cluster.local
+    - ftqueue-client
+    - ftqueue-client.default
+    - ftqueue-client.default.svc
+    - ftqueue-client.default.svc.cluster.local
   usages: [digital signature, server auth, client auth]
   privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Always}
+---
+# A client. Copy it for each application.
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata:
+  name: ftqueue-backup
+spec:
+  secretName: ftqueue-backup
+  issuerRef: {kind: Issuer, name: ftqueue}
+  commonName: backup
+  subject: {organizations: [demo], organizationalUnits: [clients]}
+  usages: [digital signature, client auth]
+  privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Always}
+---
+apiVersion: cert-manager.io/v1
+kind: Issuer
+metadata:
+  name: ftqueue-self-signed
+spec:
+  selfSigned: {}
+---
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata:
+  name: ftqueue-ca
+spec:
+  secretName: ftqueue-ca
+  issuerRef: {kind: Issuer, name: ftqueue-self-signed}
+  isCA: true
+  commonName: FTQueue CA
+  duration: 87600h
+  # With a new key, renewed nodes would not trust the others.
+  privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Never}
+---
+apiVersion: cert-manager.io/v1
+kind: Issuer
+metadata:
+  name: ftqueue
+spec:
+  ca: {secretName: ftqueue-ca}

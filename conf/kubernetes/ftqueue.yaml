@@ -63,10 +63,23 @@ items:
         metadata:
           labels: {app: ftqueue, node: n1}
         spec:
-          # Two nodes on one machine fail together. DoNotSchedule forbids that.
+          # Two nodes on one machine would fail together. For a trial on fewer than three machines, delete the required rule.
+          affinity: &apart
+            podAntiAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                - topologyKey: kubernetes.io/hostname
+                  labelSelector:
+                    matchLabels: {app: ftqueue}
+              preferredDuringSchedulingIgnoredDuringExecution:
+                - weight: 100
+                  podAffinityTerm:
+                    topologyKey: topology.kubernetes.io/zone
+                    labelSelector:
+                      matchLabels: {app: ftqueue}
+          # Zones are only preferred, since machines may have none, and an existing volume cannot leave its zone. DoNotSchedule requires them.
           topologySpreadConstraints: &spread
             - maxSkew: 1
-              topologyKey: kubernetes.io/hostname
+              topologyKey: topology.kubernetes.io/zone
               whenUnsatisfiable: ScheduleAnyway
               labelSelector:
                 matchLabels: {app: ftqueue}
@@ -156,6 +169,7 @@ items:
         metadata:
           labels: {app: ftqueue, node: n2}
         spec:
+          affinity: *apart
           topologySpreadConstraints: *spread
           automountServiceAccountToken: false
           enableServiceLinks: false
@@ -182,6 +196,7 @@ items:
         metadata:
           labels: {app: ftqueue, node: n3}
         spec:
+          affinity: *apart
           topologySpreadConstraints: *spread
           automountServiceAccountToken: false
           enableServiceLinks: false

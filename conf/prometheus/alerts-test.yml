@@ -2,6 +2,170 @@
 rule_files: [alerts.yml]
 evaluation_interval: 1m
 tests:
+  # One of two clusters vanishes.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="ftqueue", instance="n1:7301"}', values: '1x4 stale _x9 1x10'}
+      - {series: 'ftqueue_ready{job="ftqueue", instance="n1:7301"}', values: '1x4 stale _x9 1x10'}
+      - {series: 'up{job="ftqueue-other", instance="m1:7301"}', values: '1x25'}
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: FtqueueNodesGone
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', severity: 'critical'}
+            exp_annotations:
+              summary: 'Prometheus finds no node of cluster ftqueue'
+              description: 'Check whether its machines or pods exist, and the service discovery; if all data is lost, follow operating/backups.md.'
+      - {eval_time: 4m, alertname: FtqueueNodesGone, exp_alerts: []}
+      - {eval_time: 20m, alertname: FtqueueNodesGone, exp_alerts: []}
+  # There never was a node, and a relay is none.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="ftqueue-outbox", instance="r:7701"}', values: '1x10'}
+      - {series: 'ftqueue_outbox_ready{job="ftqueue-outbox", instance="r:7701"}', values: '1x10'}
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: FtqueueNodesGone
+        exp_alerts:
+          - exp_labels: {severity: 'critical'}
+            exp_annotations:
+              summary: 'Prometheus finds no node of any cluster'
+              description: 'Check whether its machines or pods exist, and the service discovery; if all data is lost, follow operating/backups.md.'
+  - interval: 1m
+    input_series:
+      - {series: 'ftqueue_ca_end_time_seconds{job="ftqueue", instance="n1:7301"}', values: '5000000x9 90000000x9'}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: FtqueueCaEnds
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', severity: 'warning'}
+            exp_annotations:
+              summary: 'The CA of cluster ftqueue expires within 60 days, or has expired'
+              description: 'Change the CA as operating/security.md says; Python, curl and Prometheus refuse the nodes once it has expired.'
+      - {eval_time: 15m, alertname: FtqueueCaEnds, exp_alerts: []}
+  - interval: 1m
+    input_series:
+      - {series: 'ftqueue_client_certificate_end_time_seconds{job="ftqueue", instance="n1:7301"}', values: '1000000x9 2000000x9'}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: FtqueueClientCertificateEnds
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', instance: 'n1:7301', severity: 'warning'}
+            exp_annotations:
+              summary: 'The certificate of a client of n1:7301 expires within 14 days, or has expired'
+              description: 'The node''s log names the client; renew its certificate, and let it connect again.'
+      - {eval_time: 15m, alertname: FtqueueClientCertificateEnds, exp_alerts: []}
+  - interval: 1m
+    input_series:
+      - {series: 'ftqueue_access_key_end_time_seconds{job="ftqueue", instance="n1:7301"}', values: '1000000x9 NaN'}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: FtqueueAccessKeyEnds
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', severity: 'warning'}
+            exp_annotations:
+              summary: 'An access key of cluster ftqueue expires within 14 days'
+              description: 'Find it with ''ftq access keys'', give its client a new key, and revoke the old one.'
+      - {eval_time: 11m, alertname: FtqueueAccessKeyEnds, exp_alerts: []}
+  # One denial, and later steady ones.
+  - interval: 1m
+    input_series:
+      - {series: 'ftqueue_rejections_total{job="ftqueue", instance="n1:7301", reason="ACCESS_DENIED"}', values: '0 1x19 2+1x20 22x15'}
+    alert_rule_test:
+      - eval_time: 38m
+        alertname: FtqueueAccessDenied
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', severity: 'warning'}
+            exp_annotations:
+              summary: 'Cluster ftqueue keeps denying requests or connections'
+              description: 'The nodes'' logs name the client and the cause; grant the right, renew the key or certificate, or stop the client.'
+      - {eval_time: 9m, alertname: FtqueueAccessDenied, exp_alerts: []}
+      - {eval_time: 17m, alertname: FtqueueAccessDenied, exp_alerts: []}
+      - {eval_time: 55m, alertname: FtqueueAccessDenied, exp_alerts: []}
+  - interval: 1m
+    input_series:
+      - {series: 'ftqueue_certificates_refused_total{job="ftqueue", instance="n1:7301"}', values: '0x4 1x4 2x4 3x4 4x4 5x15'}
+    alert_rule_test:
+      - eval_time: 25m
+        alertname: FtqueueAccessDenied
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', severity: 'warning'}
+            exp_annotations:
+              summary: 'Cluster ftqueue keeps denying requests or connections'
+              description: 'The nodes'' logs name the client and the cause; grant the right, renew the key or certificate, or stop the client.'
+      - {eval_time: 39m, alertname: FtqueueAccessDenied, exp_alerts: []}
+  # A backup after an hour, a restart, and the next backup after 29 hours.
+  - interval: 1h
+    input_series:
+      - {series: 'ftqueue_backup_time_seconds{job="ftqueue", instance="n1:7301"}', values: '0 3600 0x26 104400'}
+    alert_rule_test:
+      - eval_time: 28h
+        alertname: FtqueueBackupOld
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', severity: 'warning'}
+            exp_annotations:
+              summary: 'Cluster ftqueue has had no backup for a day'
+              description: 'Read why with ''journalctl -u ftq-backup'' or in the log of the CronJob; operating/backups.md says how to schedule backups.'
+      - {eval_time: 26h30m, alertname: FtqueueBackupOld, exp_alerts: []}
+      - {eval_time: 29h, alertname: FtqueueBackupOld, exp_alerts: []}
+  # A relay that is down raises no alert of a node.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="ftqueue", instance="n1:7301"}', values: '1x30'}
+      - {series: 'ftqueue_ready{job="ftqueue", instance="n1:7301"}', values: '1x30'}
+      - {series: 'up{job="ftqueue-outbox", instance="r:7701"}', values: '1x4 0x9 1x15'}
+      - {series: 'ftqueue_outbox_ready{job="ftqueue-outbox", instance="r:7701"}', values: '1x4 stale _x9 1x10 1x9'}
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: FtqueueRelayGone
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue-outbox', severity: 'critical'}
+            exp_annotations:
+              summary: 'No outbox relay of ftqueue-outbox answers'
+              description: 'Start a relay; until then, jobs wait in the database.'
+      - {eval_time: 20m, alertname: FtqueueRelayGone, exp_alerts: []}
+    promql_expr_test:
+      - expr: 'group by (alertname) (max_over_time(ALERTS{alertstate="firing"}[30m]))'
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="FtqueueRelayGone"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'ftqueue_outbox_ready{job="ftqueue-outbox", instance="r:7701"}', values: '1x4 0x9 1x9'}
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: FtqueueRelayNotReady
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue-outbox', instance: 'r:7701', severity: 'warning'}
+            exp_annotations:
+              summary: 'Outbox relay r:7701 is not ready'
+              description: 'Read the reason with curl http://r:7701/readyz'
+      - {eval_time: 7m, alertname: FtqueueRelayNotReady, exp_alerts: []}
+      - {eval_time: 20m, alertname: FtqueueRelayNotReady, exp_alerts: []}
+  - interval: 1m
+    input_series:
+      - {series: 'ftqueue_outbox_age_seconds{job="ftqueue-outbox", instance="r:7701"}', values: '0+60x15 0x9'}
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: FtqueueRelayStuck
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue-outbox', severity: 'critical'}
+            exp_annotations:
+              summary: 'Jobs have waited in the outbox of ftqueue-outbox for over 5 minutes'
+              description: 'Read the relay''s log, and the column refusal of the table ftq_outbox.'
+      - {eval_time: 7m, alertname: FtqueueRelayStuck, exp_alerts: []}
+      - {eval_time: 20m, alertname: FtqueueRelayStuck, exp_alerts: []}
+  # A healthy relay raises none.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="ftqueue", instance="n1:7301"}', values: '1x30'}
+      - {series: 'ftqueue_ready{job="ftqueue", instance="n1:7301"}', values: '1x30'}
+      - {series: 'up{job="ftqueue-outbox", instance="r:7701"}', values: '1x30'}
+      - {series: 'ftqueue_outbox_ready{job="ftqueue-outbox", instance="r:7701"}', values: '1x30'}
+      - {series: 'ftqueue_outbox_age_seconds{job="ftqueue-outbox", instance="r:7701"}', values: '2x30'}
+    promql_expr_test:
+      - expr: 'group by (alertname) (max_over_time(ALERTS{alertstate="firing"}[30m]))'
+        eval_time: 30m
+        exp_samples: []
   - interval: 1m
     input_series:
       - {series: 'up{job="ftqueue", instance="n1:7301"}', values: '1x4 1x6 1x20'}
@@ -39,7 +203,7 @@ tests:
           - exp_labels: {job: 'ftqueue', instance: 'n1:7301', severity: 'warning'}
             exp_annotations:
               summary: 'Node n1:7301 runs, but serves no requests'
-              description: 'Read the reason: curl n1:7301/readyz'
+              description: 'Read the reason: curl http://n1:7301/readyz; with TLS, curl --cacert authority.crt https://n1:7301/readyz'
       - {eval_time: 20m, alertname: FtqueueNodeNotReady, exp_alerts: []}
   - interval: 1m
     input_series:

@@ -1,19 +1,31 @@
 # Alert rules for FTQueue. Each tells in one sentence what to do. Limits that depend on what your queues are for: the age in
 # FtqueueItemsWaitLong and FtqueuePausedQueueWaits, the rest of the disk in FtqueueDiskFills, the ratio in FtqueueJobsFail.
-# Each cluster is one job, and the names of these jobs begin with "ftqueue".
+# Each cluster is one job, and the names of these jobs begin with "ftqueue". A target that showed the metrics of an outbox relay
+# in the last day is not taken for a node.
 groups:
   - name: ftqueue-nodes
     rules:
       - alert: FtqueueNoLeader
-        expr: sum by (job) (ftqueue_ready or 0 * up{job=~"ftqueue.*"}) == 0
+        expr: sum by (job) (ftqueue_ready or 0 * (up{job=~"ftqueue.*"} unless on (job, instance) last_over_time(ftqueue_outbox_ready[1d]))) == 0
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: Cluster {{ $labels.job }} serves no requests
           description: Start the nodes that are down until a majority runs; 'ftq cluster status' and 'ftq doctor' tell what is missing.
 
+      # One of several clusters is missed for a day; the only one, until it is back.
+      - alert: FtqueueNodesGone
+        expr: >-
+          group by (job) (last_over_time(ftqueue_ready[1d])) unless on (job) up
+          or on () absent(ftqueue_ready or (up{job=~"ftqueue.*"} unless on (job, instance) last_over_time(ftqueue_outbox_ready[1d])))
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: Prometheus finds no node of {{ with $labels.job }}cluster {{ . }}{{ else }}any cluster{{ end }}
+          description: Check whether its machines or pods exist, and the service discovery; if all data is lost, follow operating/backups.md.
+
       - alert: FtqueueNodeDown
-        expr: up{job=~"ftqueue.*"} == 0
+        expr: (up{job=~"ftqueue.*"} unless on (job, instance) last_over_time(ftqueue_outbox_ready[1d])) == 0
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -26,7 +38,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Node {{ $labels.instance }} runs, but serves no requests
-          description: "Read the reason: curl {{ $labels.instance }}/readyz"
+          description: "Read the reason: curl http://{{ $labels.instance }}/readyz; with TLS, curl --cacert authority.crt https://{{ $labels.instance }}/readyz"
 
       - alert: FtqueueDiskHangs
         expr: max_over_time(ftqueue_disk_wait_seconds[2m]) >= 3
@@ -82,6 +94,78 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} refuses its new certificate files'
           description: Its log says why. It uses the old certificate; fix the files before it restarts.
+
+  - name: ftqueue-access
+    rules:
+      - alert: FtqueueCaEnds
+        expr: min by (job) (ftqueue_ca_end_time_seconds) - time() < 60 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: The CA of cluster {{ $labels.job }} expires within 60 days, or has expired
+          description: Change the CA as operating/security.md says; Python, curl and Prometheus refuse the nodes once it has expired.
+
+      - alert: FtqueueClientCertificateEnds
+        expr: ftqueue_client_certificate_end_time_seconds - time() < 14 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: The certificate of a client of {{ $labels.instance }} expires within 14 days, or has expired
+          description: The node's log names the client; renew its certificate, and let it connect again.
+
+      - alert: FtqueueAccessKeyEnds
+        expr: min by (job) (ftqueue_access_key_end_time_seconds) - time() < 14 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: An access key of cluster {{ $labels.job }} expires within 14 days
+          description: Find it with 'ftq access keys', give its client a new key, and revoke the old one.
+
+      # One denial raises no alert. A client that is restarted every 5 minutes does.
+      - alert: FtqueueAccessDenied
+        expr: >-
+          sum by (job) (increase(ftqueue_rejections_total{reason="ACCESS_DENIED"}[10m])) > 0
+          or sum by (job) (increase(ftqueue_certificates_refused_total[10m])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Cluster {{ $labels.job }} keeps denying requests or connections
+          description: The nodes' logs name the client and the cause; grant the right, renew the key or certificate, or stop the client.
+
+  - name: ftqueue-backups
+    rules:
+      # Suits daily backups too; shorten both days for hourly ones. A restarted node shows 0, hence the range.
+      - alert: FtqueueBackupOld
+        expr: time() - max by (job) (max_over_time(ftqueue_backup_time_seconds[1d])) > 86400
+        for: 2h
+        labels: {severity: warning}
+        annotations:
+          summary: Cluster {{ $labels.job }} has had no backup for a day
+          description: Read why with 'journalctl -u ftq-backup' or in the log of the CronJob; operating/backups.md says how to schedule backups.
+
+  - name: ftqueue-outbox
+    rules:
+      # Give the relays of each database a job of their own. They are missed for a day.
+      - alert: FtqueueRelayGone
+        expr: group by (job) (last_over_time(ftqueue_outbox_ready[1d])) unless on (job) ftqueue_outbox_ready
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: No outbox relay of {{ $labels.job }} answers
+          description: Start a relay; until then, jobs wait in the database.
+
+      - alert: FtqueueRelayNotReady
+        expr: ftqueue_outbox_ready == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Outbox relay {{ $labels.instance }} is not ready
+          description: Read the reason with curl http://{{ $labels.instance }}/readyz
+
+      - alert: FtqueueRelayStuck
+        expr: max by (job) (ftqueue_outbox_age_seconds) > 300
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: Jobs have waited in the outbox of {{ $labels.job }} for over 5 minutes
+          description: Read the relay's log, and the column refusal of the table ftq_outbox.
 
   - name: ftqueue-room
     rules:

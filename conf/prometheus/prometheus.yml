@@ -11,3 +11,7 @@ scrape_configs:
     # With TLS:
     # scheme: https
     # tls_config: {ca_file: authority.crt}
+  # The relays of one database, started with --http, are a job of their own:
+  # - job_name: outbox-shop
+  #   static_configs:
+  #     - targets: ['127.0.0.1:7701']

@@ -10,8 +10,9 @@ final class ServiceUnit {
 
     static String ofPackage(String unit) {
         String settings = unit.substring(unit.indexOf("[Unit]"));
-        settings = replaced(settings, "=/usr/local/ftqueue/bin/ftq ", "=/usr/bin/ftq ");
-        settings = replaced(settings, "\nDynamicUser=yes\n", "\nUser=ftqueue\nGroup=ftqueue\n");
+        settings = replaced(settings, "/usr/local/ftqueue/", "/usr/share/ftqueue/")
+                .replace("/usr/share/ftqueue/bin/ftq ", "/usr/bin/ftq ")
+                .replace("\nDynamicUser=yes\n", "\nUser=ftqueue\nGroup=ftqueue\n");
         return replaced(
                 settings,
                 "\n[Service]\n",

@@ -23,8 +23,8 @@ class ServiceUnitTest {
 
     @Test
     void aUnitThatItDoesNotKnowFailsTheBuild() throws IOException {
-        String changed = Files.readString(UNIT).replace("DynamicUser=yes", "User=nobody");
+        String changed = Files.readString(UNIT).replace("/usr/local/", "/opt/");
 
-        assertThatThrownBy(() -> ServiceUnit.ofPackage(changed)).hasMessageContaining("DynamicUser=yes");
+        assertThatThrownBy(() -> ServiceUnit.ofPackage(changed)).hasMessageContaining("/usr/local/ftqueue/");
     }
 }
