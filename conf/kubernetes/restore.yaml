@@ -43,7 +43,7 @@ items:
                 - name: NODE
                   valueFrom: {fieldRef: {fieldPath: "metadata.labels['node']"}}
                 # A restore needs the heap of a node.
-                - {name: FTQ_OPTS, value: '-XX:MaxRAMPercentage=75'}
+                - {name: FTQ_CLI_OPTS, value: -Xmx1500m}
               resources:
                 requests: {cpu: 500m, memory: 2Gi}
                 limits: {memory: 2Gi}

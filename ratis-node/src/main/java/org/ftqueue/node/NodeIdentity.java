@@ -193,10 +193,14 @@ public record NodeIdentity(
                 && !who.clusterId().equals(clusterId);
     }
 
+    /** Returns whether the directory was written by a restore or a recovery. */
+    boolean isHeir() {
+        return !founder && incarnation == 1;
+    }
+
     /** What to do then, in one line. */
     String misplaced(NodeId other, NodeInfo who, Path directory) {
-        boolean restored = !founder && incarnation == 1;
-        String remedy = restored
+        String remedy = isHeir()
                 ? "; after a restore, every node needs the same backup file, and --paused on all or none; otherwise keep"
                 : "; keep";
         return other + " belongs to cluster " + cluster + " " + who.clusterId().orElseThrow() + ", but " + directory

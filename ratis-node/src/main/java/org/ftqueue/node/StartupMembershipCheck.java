@@ -18,6 +18,7 @@ import org.ftqueue.config.NodeConfig;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.ordering.NewerVersionException;
+import org.ftqueue.statemachine.Replica;
 import org.ftqueue.text.ShellWord;
 
 /**
@@ -71,11 +72,22 @@ final class StartupMembershipCheck {
     void requireSameCluster(NodeIdentity us, Storage storage) {
         KnownMembers members = new KnownMembers(config, () -> us, () -> storage.membership(config.nodes()));
         early.known().forEach((id, who) -> {
-            if ((isTooNew(who) || us.isOfAnotherClusterThan(who)) && members.counts(id, who)) {
+            if ((isTooNew(who) || (us.isOfAnotherClusterThan(who) && !isUndecided(us, who)))
+                    && members.counts(id, who)) {
                 requireLevel(who);
                 throw new NodeStartException(us.misplaced(id, who, config.dataOf(self.id())));
             }
         });
+    }
+
+    /**
+     * Returns whether both nodes were restored, and the other has had no leader since. Either may have the wrong backup, so {@link
+     * MembershipMonitor} leaves that to the majority.
+     */
+    private static boolean isUndecided(NodeIdentity us, NodeInfo who) {
+        return us.isHeir()
+                && who.membership().members().size() > 2
+                && Replica.beginsEra(who.membership().index());
     }
 
     /**

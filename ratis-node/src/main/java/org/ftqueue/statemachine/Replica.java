@@ -334,6 +334,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         noteLevel();
     }
 
+    /** Returns whether a restored or recovered cluster begins at this log index. */
+    public static boolean beginsEra(long index) {
+        return index > 0 && index % StateMachineHost.ERA == 0;
+    }
+
     /** Returns the queues, for a replica that no engine drives. */
     public RestoredQueues restoredQueues() {
         return queues.restored();

@@ -59,7 +59,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
             Outcome.rejected(Reason.NO_LEADER, "access control begins just now; ask again");
 
     /** More entries than a cluster writes in thirty years. */
-    private static final long ERA = 1_000_000_000_000L;
+    static final long ERA = 1_000_000_000_000L;
 
     private final QueueStateMachine queues;
     private final ChatStateMachine chat;

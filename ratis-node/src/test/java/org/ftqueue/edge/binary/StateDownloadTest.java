@@ -49,6 +49,7 @@ class StateDownloadTest {
     private final CountDownLatch gate = new CountDownLatch(1);
     private final ChunksInMemory chunks = new ChunksInMemory();
     private ChunkList needed = ChunkList.EMPTY;
+    private final List<String> audit = new ArrayList<>();
     private StateCopies copies;
 
     /** A state at index 7 that is written up to its middle until the gate opens. */
@@ -90,7 +91,7 @@ class StateDownloadTest {
         if (copies == null) {
             copies = new StateCopies(directory, Gated::new, ChunksInMemory::new);
         }
-        return new StateDownload(NODE, copies, thread, line -> {});
+        return new StateDownload(NODE, copies, thread, audit::add);
     }
 
     @AfterEach
@@ -117,6 +118,22 @@ class StateDownloadTest {
 
     private static Reason refusal(Outcome outcome) {
         return ((Outcome.Rejected) outcome).reason();
+    }
+
+    @Test
+    void aBackupCountsOnlyWhenItsClientHasConfirmedItAlsoAfterTheCopyIsGone() throws Exception {
+        gate.countDown();
+        StateDownload download = download();
+        awaitComplete(download);
+        for (int offset = 0; offset < STATE.length; offset += StateCopies.PART_BYTES) {
+            read(download, offset);
+        }
+        download.end();
+        assertThat(copies.lastBackupMillis()).isZero();
+
+        assertThat(read(download, STATE.length)).isInstanceOf(Outcome.Applied.class);
+        assertThat(copies.lastBackupMillis()).isPositive();
+        assertThat(audit).containsExactly("backup at index 7 started", "backup at index 7 completed, 655360 bytes");
     }
 
     @Test

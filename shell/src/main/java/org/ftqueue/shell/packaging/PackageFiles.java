@@ -49,7 +49,8 @@ final class PackageFiles {
                 directory.resolve("licences.txt"),
                 new Licences(Path.of(arguments[3]), Path.of(arguments[4])).of(libraries));
         compress(directory.resolve("changelog.gz"), changes(version, time));
-        for (String unit : List.of("ftq@.service", "ftq-outbox@.service", "ftq-backup.service", "ftq-move-data@.service")) {
+        for (String unit :
+                List.of("ftq@.service", "ftq-outbox@.service", "ftq-backup.service", "ftq-move-data@.service")) {
             Files.writeString(
                     directory.resolve(unit), ServiceUnit.ofPackage(Files.readString(Path.of(arguments[5], unit))));
         }

@@ -189,6 +189,11 @@ class BadInputTest {
             7 | pom.xml: is not a backup of FTQueue | local start --from pom.xml
             7 | no node n7, only n1 | backup restore pom.xml --config ../conf/raft-3.yaml --id 7
             7 | pom.xml already exists; add --force | backup create pom.xml --connect h:1
+            2 | --keep is at least 1, not 0 | backup create . --keep 0 --connect h:1
+            7 | no directory pom.xml to write to | backup create pom.xml --keep 2 --connect h:1
+            2 | --paused is for a restore | local start --paused
+            2 | --all takes neither a queue | queue resume jobs --all
+            2 | --except needs --all | queue resume --except jobs
             7 | /no to write to | backup create no/x.ftqb --connect h:1
             7 | no cluster is chosen: start one with 'ftq local start' | backup create x.ftqb
             2 | DIR is missing; see | recover

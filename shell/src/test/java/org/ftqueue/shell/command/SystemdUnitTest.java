@@ -110,5 +110,9 @@ class SystemdUnitTest {
         assertThat(value("Environment")).isEqualTo("FTQ_DATA=%S/ftqueue");
         assertThat(value("StateDirectory")).isEqualTo("ftqueue/%i");
         assertThat(value("ProtectSystem")).isEqualTo("strict");
+        assertThat(lines)
+                .as("DynamicUser would store it in /var/lib/private")
+                .contains("User=ftqueue")
+                .noneMatch(line -> line.startsWith("DynamicUser"));
     }
 }

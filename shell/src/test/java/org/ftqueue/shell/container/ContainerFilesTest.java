@@ -30,6 +30,11 @@ class ContainerFilesTest {
     /** In place of a program: prints its command line, and fails if that contains {@code $FAILING}. */
     private static final String STAND_IN = """
             #!/bin/sh
+            case "$*" in
+              'get pods '*) printf '%s\\n' ${PODS-true:n1 true:n2 true:n3}; exit ;;
+              "get pod ftqueue-$CRASHING-0 --output"*) echo false; exit ;;
+              'get pod '*) echo true; exit ;;
+            esac
             echo "${0##*/} $*"
             case "$*" in *"${FAILING:-nothing fails}"*) exit 1 ;; esac
             """;
@@ -95,7 +100,11 @@ class ContainerFilesTest {
 
     @Test
     void theyNameTheImageOfThisVersion() throws IOException {
-        for (Path file : List.of(COMPOSE.resolve("compose.yaml"), KUBERNETES.resolve("ftqueue.yaml"))) {
+        for (Path file : List.of(
+                COMPOSE.resolve("compose.yaml"),
+                KUBERNETES.resolve("ftqueue.yaml"),
+                KUBERNETES.resolve("backup.yaml"),
+                KUBERNETES.resolve("restore.yaml"))) {
             assertThat(values(documents(file), "image")).isNotEmpty().containsOnly("ftqueue:" + FtqNode.version());
         }
     }
@@ -120,7 +129,8 @@ class ContainerFilesTest {
         for (String node : NODES) {
             Map<?, ?> service = service(node);
 
-            assertIsCommand("ftq " + service.get("command"));
+            assertIsCommand(
+                    linesOf("ftq " + service.get("command"), Map.of(), 0).get(0));
             assertThat(service.get("command").toString()).contains("--id " + node);
             assertThat(service.get("volumes"))
                     .isEqualTo(List.of(
@@ -192,6 +202,54 @@ class ContainerFilesTest {
         assertThat(linesOf(script, Map.of("FAILING", "Ready pod/ftqueue-n1-0"), 1))
                 .hasSize(3);
         assertThat(linesOf(script, Map.of(), 0)).hasSize(3 * 3);
+    }
+
+    @Test
+    void theRestartScriptBeginsWithACrashingPodAndFindsFurtherNodes() throws Exception {
+        String script = Files.readString(KUBERNETES.resolve("restart-nodes"));
+        assertThat(linesOf(script, Map.of("PODS", "true:n1 false:n2 true:n3 true:n4", "CRASHING", "n2"), 0))
+                .startsWith("kubectl delete pod ftqueue-n2-0")
+                .contains("kubectl exec ftqueue-n4-0 -- ftq cluster drain n4 --deadline 2m");
+        assertThat(linesOf(script, Map.of("PODS", ""), 1))
+                .singleElement()
+                .asString()
+                .contains("no pod");
+    }
+
+    @Test
+    void podsNeedMachinesOfTheirOwnAndPreferZonesOfTheirOwn() throws IOException {
+        for (Object set : resources("StatefulSet")) {
+            assertThat(value(value(set, "requiredDuringSchedulingIgnoredDuringExecution"), "topologyKey"))
+                    .isEqualTo("kubernetes.io/hostname");
+            assertThat(value(value(set, "topologySpreadConstraints"), "topologyKey"))
+                    .isEqualTo("topology.kubernetes.io/zone");
+        }
+    }
+
+    @Test
+    void eachRestoreJobWritesTheNewestBackupOfTheCronJobIntoTheVolumeOfItsNode() throws Exception {
+        List<Object> backup = documents(KUBERNETES.resolve("backup.yaml"));
+        assertIsCommand(lastLineOf(backup, Map.of()));
+        Files.createFile(directory.resolve("demo-20270104T090000Z.ftqb"));
+        Files.createFile(directory.resolve("demo-20270104T100000Z.ftqb"));
+        List<?> jobs = (List<?>) value(documents(KUBERNETES.resolve("restore.yaml")), "items");
+        assertThat(values(jobs, "node")).containsExactlyElementsOf(NODES);
+        // The Services and the disruption budget would take these pods for nodes.
+        assertThat(values(List.of(backup, jobs), "app")).doesNotContain("ftqueue");
+        for (Object job : jobs) {
+            String node = value(job, "node").toString();
+            assertThat(values(job, "claimName"))
+                    .containsExactly("data-ftqueue-" + node + "-0", value(backup, "claimName"));
+            assertThat(lastLineOf(job, Map.of("NODE", node, "FILE", "")))
+                    .contains(" demo-20270104T100000Z.ftqb ", "--id " + node + " --paused")
+                    .satisfies(ContainerFilesTest::assertIsCommand);
+        }
+    }
+
+    private String lastLineOf(Object job, Map<String, String> variables) throws Exception {
+        List<?> words = (List<?>) value(job, "command");
+        List<String> lines = linesOf(words.get(words.size() - 1).toString().replace("/backups", "."), variables, 0);
+        return lines.get(lines.size() - 1);
     }
 
     @Test

@@ -52,6 +52,27 @@ class CertificateCheckTest {
         assertThat(after(days)).extracting(Finding::verdict).containsExactly(verdict);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, OK, the certificate", "80, WARNING, the CA", "101, FAILED, the CA"})
+    void aRootThatExpiresBeforeTheCertificateIsToldInTime(int days, Verdict verdict, String subject)
+            throws IOException {
+        CertificateAuthority root = CertificateAuthority.create(
+                new CertificateName("orders", Role.OTHER, "authority").subject(),
+                Validity.lasting(Duration.ofDays(100), START));
+        Files.writeString(
+                file,
+                root.issue(
+                                new Profile(
+                                        new CertificateName("orders", Role.NODE, "n1").subject(),
+                                        Purpose.NODE,
+                                        List.of()),
+                                YEAR)
+                        .pem());
+
+        assertThat(after(days)).extracting(Finding::verdict).containsExactly(verdict);
+        assertThat(after(days).get(0).finding()).startsWith(subject + " of node n1");
+    }
+
     @Test
     void itTellsWhoseAndUntilWhen() {
         assertThat(after(365 - 12).get(0).finding())

@@ -1,0 +1,51 @@
+package org.ftqueue.edge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Machine;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Position;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.RequestId;
+import org.ftqueue.api.SessionId;
+import org.ftqueue.wire.queue.Op;
+import org.ftqueue.wire.queue.QueueOps;
+import org.junit.jupiter.api.Test;
+
+class AuditedCommandsTest {
+    private static Optional<String> line(byte[] command) {
+        Envelope request =
+                Envelope.command(Machine.QUEUE, new RequestId(new SessionId(new Position(1, 0)), 1), 0, command);
+        return AuditedCommands.line(
+                OperationName.of(request), request, new Outcome.Applied(new Position(2, 0), new byte[0]));
+    }
+
+    @Test
+    void everyCommandThatIsNamedForPurgingOrPausingIsAudited() {
+        List<String> names = QueueOps.all().stream().map(Op::name).toList();
+        assertThat(AuditedCommands.OF_QUEUES)
+                .isSubsetOf(names)
+                .containsAll(names.stream()
+                        .filter(Pattern.compile("purge|destroy|pause|resume|clear")
+                                .asPredicate())
+                        .toList());
+    }
+
+    @Test
+    void aPurgeNamesItsQueueAndAPushLeavesNoLine() {
+        QueueRef jobs = QueueRef.of(Label.of("jobs"));
+        byte[] purge = QueueOps.encode(new QueueCommand.Purge(jobs));
+        assertThat(line(purge).orElseThrow()).contains("purge", "jobs");
+        assertThat(line(Arrays.copyOf(purge, 1))).contains("purge (unreadable for this node)");
+        assertThat(line(QueueOps.encode(new QueueCommand.Push(jobs, List.of(Item.of(1))))))
+                .isEmpty();
+    }
+}
