@@ -2,6 +2,19 @@
 rule_files: [alerts.yml]
 evaluation_interval: 1m
 tests:
+  - interval: 1m
+    input_series:
+      - {series: 'ftqueue_clock_offset_seconds{job="ftqueue", instance="n1:7301"}', values: '0.1x2 -60x3 0x3'}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: FtqueueClockWrong
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', instance: 'n1:7301', severity: 'warning'}
+            exp_annotations:
+              summary: 'The clock of n1:7301 differs from the cluster''s time of day'
+              description: 'Synchronize it; a second wrong clock would make dated jobs early or late, as reference/time.md says.'
+      - {eval_time: 2m, alertname: FtqueueClockWrong, exp_alerts: []}
+      - {eval_time: 9m, alertname: FtqueueClockWrong, exp_alerts: []}
   # One of two clusters vanishes.
   - interval: 1m
     input_series:

@@ -55,6 +55,14 @@ groups:
           summary: The disk of node {{ $labels.instance }} is slow
           description: Requests and elections wait for its fsyncs. Check the disk's load and its limits, such as burst credits.
 
+      - alert: FtqueueClockWrong
+        expr: abs(ftqueue_clock_offset_seconds) > 2
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The clock of {{ $labels.instance }} differs from the cluster's time of day
+          description: Synchronize it; a second wrong clock would make dated jobs early or late, as reference/time.md says.
+
       - alert: FtqueueMemberMissing
         expr: >-
           ftqueue_raft_last_heard_seconds > 30

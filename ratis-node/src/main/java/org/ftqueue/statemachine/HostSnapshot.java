@@ -19,7 +19,7 @@ import org.ftqueue.ordering.NewerVersionException;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.machine.StateMachine;
-import org.ftqueue.statemachine.queue.QueueStateMachine;
+import org.ftqueue.statemachine.queue.FrozenQueues;
 import org.ftqueue.wire.LevelCodec;
 import org.ftqueue.wire.WireException;
 
@@ -37,7 +37,7 @@ record HostSnapshot(
         long stampNanos,
         UUID clusterId,
         List<StateMachine.Frozen> parts,
-        QueueStateMachine.FrozenQueues queues)
+        FrozenQueues queues)
         implements ReplicatedStateMachine.Frozen {
     private static final int MAGIC = 0x46545153; // "FTQS"
 

@@ -36,6 +36,7 @@ import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.chat.ChatStateMachine;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.machine.StateMachine;
+import org.ftqueue.statemachine.queue.FrozenQueues;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.view.SpaceRanking;
@@ -521,7 +522,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
 
     @Override
     public Frozen freeze() {
-        QueueStateMachine.FrozenQueues frozenQueues = queues.freeze();
+        FrozenQueues frozenQueues = queues.freeze();
         List<StateMachine.Frozen> parts = new ArrayList<>(List.of(sessions.freeze(level), frozenQueues, chat.freeze()));
         if (LevelRule.ACCESS_CONTROL.appliesAt(level)) {
             parts.add(access.freeze(level));

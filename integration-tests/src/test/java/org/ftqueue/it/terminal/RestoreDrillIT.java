@@ -59,8 +59,8 @@ class RestoreDrillIT {
         startWorker();
         Set<String> firstRuns = awaitAllJobs();
         ftq("access revoke-key " + keyId);
-        ftq("queue purge held");
-        ftq("queue destroy held");
+        ftq("queue purge held --yes");
+        ftq("queue destroy held --yes");
         assertThat(type("cat n?.log"))
                 .containsPattern("changed by 'backup' from .*: backup at index \\d+ completed")
                 .containsPattern("changed by 'ann' from .*: pause.*held")
@@ -77,7 +77,7 @@ class RestoreDrillIT {
                 .contains("run again", "are valid again", "ftq queue resume --all --except=held");
         assertThat(ftq("access keys")).contains(keyId);
         assertThat(ftq("queue show imports -o json")).contains("\"paused\":true");
-        ftq("queue purge reports");
+        ftq("queue purge reports --yes");
         Awaitility.await("the schedule")
                 .atMost(TIMEOUT)
                 .until(() -> !ftq("queue size reports").equals("0\n"));

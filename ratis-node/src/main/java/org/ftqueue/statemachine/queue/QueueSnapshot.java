@@ -57,7 +57,7 @@ record QueueSnapshot(
         SqsMemory.Frozen sqs,
         Collection<StoredSchedule> schedules,
         Collection<QueueView> queues)
-        implements QueueStateMachine.FrozenQueues {
+        implements FrozenQueues {
 
     // The bits that say which optional parts of a queue follow.
     private static final int MISSING_CHUNK = 1;

@@ -26,9 +26,6 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.ordering.Backlog;
-import org.ftqueue.ordering.ChunkList;
-import org.ftqueue.ordering.ChunkName;
-import org.ftqueue.ordering.ChunkOwner;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.ReplicatedStateMachine;
@@ -122,15 +119,6 @@ public final class QueueStateMachine implements StateMachine {
 
     /** Returns what the creator of a batch may do now. */
     private Function<Identity, Permissions> creators = creator -> Permissions.ALL;
-
-    /** The queues at one moment. */
-    public interface FrozenQueues extends Frozen {
-        /** Returns the chunks that they need. Passes over all queues. */
-        ChunkList chunks();
-
-        /** Returns the first queue that has an item in this chunk. Passes over all queues. */
-        Optional<ChunkOwner> queueWith(ChunkName chunk);
-    }
 
     public QueueStateMachine(QueueChanges changes) {
         this(changes, Traffic.UNSEEN, Chunks.NONE);

@@ -286,7 +286,7 @@ class GroupsTest {
             queue.push("a", 0, BATCH);
         }
         queue.machine.apply(Position.NONE, 0, QueueOps.encode(PagedQueue.taking(1)));
-        QueueStateMachine.FrozenQueues frozen = queue.machine.freeze();
+        FrozenQueues frozen = queue.machine.freeze();
         byte[] atOnce = QueueModelTest.write(frozen);
 
         assertThat(queue.machine.apply(Position.NONE, 0, QueueOps.encode(new QueueCommand.Purge(JOBS))))
