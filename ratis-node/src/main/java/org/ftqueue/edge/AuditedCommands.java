@@ -3,8 +3,12 @@ package org.ftqueue.edge;
 import java.util.Optional;
 import java.util.Set;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.GroupCommand;
+import org.ftqueue.api.GroupCommand.PurgeGroup;
+import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.queue.QueueOps;
@@ -17,6 +21,9 @@ final class AuditedCommands {
             "destroy",
             "pause",
             "resume",
+            "purge-group",
+            "pause-group",
+            "resume-group",
             "skip-lost",
             "set-limits",
             "sqs-clear",
@@ -32,13 +39,20 @@ final class AuditedCommands {
             return Optional.empty();
         }
         try {
-            String text = access
-                    ? "access: " + AccessCodec.decodeCommand(request.command())
-                    : QueueOps.describe(QueueOps.decodeCommand(request.command()), false);
-            return Optional.of(outcome instanceof Outcome.Applied ? text : text + " (outcome unknown)");
+            Optional<String> text = access
+                    ? Optional.of("access: " + AccessCodec.decodeCommand(request.command()))
+                    : text(QueueOps.decodeCommand(request.command()));
+            return outcome instanceof Outcome.Applied ? text : text.map(line -> line + " (outcome unknown)");
         } catch (WireException unreadable) {
             // A leader of a later version may know more fields.
             return Optional.of(operation + " (unreadable for this node)");
         }
+    }
+
+    /** The purge of a group has many steps, and one line. The only payload of a group's command is its name. */
+    private static Optional<String> text(QueueCommand command) {
+        return command instanceof PurgeGroup purge && purge.end() != GroupStep.FIRST
+                ? Optional.empty()
+                : Optional.of(QueueOps.describe(command, command instanceof GroupCommand));
     }
 }

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.GroupCommand.PurgeGroup;
+import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Machine;
@@ -26,6 +28,15 @@ class AuditedCommandsTest {
                 Envelope.command(Machine.QUEUE, new RequestId(new SessionId(new Position(1, 0)), 1), 0, command);
         return AuditedCommands.line(
                 OperationName.of(request), request, new Outcome.Applied(new Position(2, 0), new byte[0]));
+    }
+
+    @Test
+    void thePurgeOfAGroupHasOneLineWithItsName() {
+        assertThat(line(QueueOps.encode(new PurgeGroup(QueueRef.of(1), Label.of("acme"), GroupStep.FIRST)))
+                        .orElseThrow())
+                .contains("purge-group", "acme");
+        assertThat(line(QueueOps.encode(new PurgeGroup(QueueRef.of(1), Label.of("acme"), 500))))
+                .isEmpty();
     }
 
     @Test
