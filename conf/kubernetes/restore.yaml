@@ -42,8 +42,7 @@ items:
                 - {name: FILE, value: ''}
                 - name: NODE
                   valueFrom: {fieldRef: {fieldPath: "metadata.labels['node']"}}
-                # A restore needs the heap of a node.
-                - {name: FTQ_CLI_OPTS, value: -Xmx1500m}
+              # As much memory as a node has.
               resources:
                 requests: {cpu: 500m, memory: 2Gi}
                 limits: {memory: 2Gi}

@@ -4,6 +4,19 @@ evaluation_interval: 1m
 tests:
   - interval: 1m
     input_series:
+      - {series: 'ftqueue_output_lines_dropped_total{job="ftqueue", instance="n1:7301"}', values: '0x2 50x12'}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: FtqueueLogNotRead
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', instance: 'n1:7301', severity: 'warning'}
+            exp_annotations:
+              summary: 'Node n1:7301 drops log and audit lines'
+              description: 'Its standard output is read too slowly or not at all; check the journal or the log collector.'
+      - {eval_time: 2m, alertname: FtqueueLogNotRead, exp_alerts: []}
+      - {eval_time: 14m, alertname: FtqueueLogNotRead, exp_alerts: []}
+  - interval: 1m
+    input_series:
       - {series: 'ftqueue_clock_offset_seconds{job="ftqueue", instance="n1:7301"}', values: '0.1x2 -60x3 0x3'}
     alert_rule_test:
       - eval_time: 5m

@@ -63,6 +63,13 @@ groups:
           summary: The clock of {{ $labels.instance }} differs from the cluster's time of day
           description: Synchronize it; a second wrong clock would make dated jobs early or late, as reference/time.md says.
 
+      - alert: FtqueueLogNotRead
+        expr: increase(ftqueue_output_lines_dropped_total[10m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.instance }} drops log and audit lines
+          description: Its standard output is read too slowly or not at all; check the journal or the log collector.
+
       - alert: FtqueueMemberMissing
         expr: >-
           ftqueue_raft_last_heard_seconds > 30
