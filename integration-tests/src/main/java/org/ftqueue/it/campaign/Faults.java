@@ -336,6 +336,7 @@ public final class Faults {
             }
         }
         System.err.println("seed " + plan.seed() + ", " + plan.faults() + " faults, into " + files.directory());
+        ProcessorShare atStart = ProcessorShare.now();
         try (Campaign campaign = new Campaign(plan, distribution, System.err::println)) {
             Recorded run = run(campaign);
             files.write(run);
@@ -344,6 +345,8 @@ public final class Faults {
                 keepEvidence(campaign, files);
             }
             return code;
+        } finally {
+            System.err.println(ProcessorShare.now().since(atStart));
         }
     }
 
