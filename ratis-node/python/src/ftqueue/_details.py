@@ -3,9 +3,9 @@
 import re
 
 from ._wire import Reader
-from .errors import Detail, GroupFull, Obstacle, QueueFull, Reason
+from .errors import Detail, GroupFull, Moved, Obstacle, QueueFull, Reason
 
-_QUEUE_FULL, _GROUP_FULL = 16, 20
+_QUEUE_FULL, _GROUP_FULL, _MOVED = 16, 20, 32
 _HINT_ENDS = {
     Obstacle.PAUSED: r"' is paused; 'ftq queue resume' lets it deliver again$",
     Obstacle.RATE: r"' has reached its rate, \S+$",
@@ -14,6 +14,7 @@ _HINT_ENDS = {
     Obstacle.GROUPS: r"' waits for an earlier item of its group, which is leased or delayed$",
     Obstacle.STALLED: r"'ftq queue skip-lost' deletes them$",
 }
+_MOVED_HINT = r"item \S+ was moved to another queue; ask for its status there"
 _FULL_HINT = r"queue '(.*)' holds (\d+) (item|byte)s? of at most (\d+); (\d+) more do not fit$"
 _GROUP_FULL_HINT = (
     r"(?:the unnamed group|group '(.*)') of queue '(.*)' has (\d+) items?, and (\d+) more would exceed its limit of (\d+); "
@@ -32,6 +33,8 @@ def decode(data: bytes) -> Detail:
         return QueueFull(reader.text(2), bool(reader.number(1)), reader.number(8), reader.number(8), reader.number(8))
     if kind == _GROUP_FULL:
         return GroupFull(reader.text(2), reader.text(2), reader.number(8), reader.number(8), reader.number(8))
+    if kind == _MOVED:
+        return Moved()
     return next((each for each in Obstacle if each.value == kind), None)
 
 
@@ -42,4 +45,6 @@ def of_hint(reason: Reason, hint: str) -> Detail:
         return QueueFull(full[1], full[3] == "byte", int(full[2]), int(full[4]), int(full[5]))
     if reason is Reason.LIMIT_EXCEEDED and (full := re.search(_GROUP_FULL_HINT, hint)):
         return GroupFull(full[2], full[1] or "", int(full[3]), int(full[5]), int(full[4]))
+    if reason in (Reason.ITEM_GONE, Reason.NO_SUCH_QUEUE) and re.fullmatch(_MOVED_HINT, hint):
+        return Moved()
     return None

@@ -81,7 +81,12 @@ class GroupFull:
     added: int
 
 
-Detail = Obstacle | QueueFull | GroupFull | None
+@dataclass(frozen=True)
+class Moved:
+    """The detail of an ITEM_GONE or NO_SUCH_QUEUE for the status of an item that another queue has."""
+
+
+Detail = Obstacle | QueueFull | GroupFull | Moved | None
 
 
 class FtqError(Exception):

@@ -136,6 +136,12 @@ class Cases:
     def step_delete(self, job):
         self.client.delete(self.queue, self.jobs[job])
 
+    def step_move(self, words):
+        job, direction = words.split()
+        queues = [self.queue, self.client.create("parked")]
+        self.client.retry(self.queue, self.jobs[job])
+        self.assertEqual(self.client.move(*queues if direction == "away" else reversed(queues)), 1)
+
     def step_age(self, days):
         self.sql(f"UPDATE ftq_once SET check_at_ms = check_at_ms - {int(days) * 86_400_000}")
         self.clean()

@@ -14,7 +14,7 @@ from urllib.parse import unquote_plus
 from .. import commands
 from .._failures import describe
 from .._run import Cluster
-from ..errors import Reason, RejectedError
+from ..errors import Moved, Reason, RejectedError
 from ..records import QueuedItem
 from .database import Database
 from .dialects import MYSQL
@@ -107,7 +107,7 @@ class Cleanup:
                 self._warn(f"the cleanup needs a cluster at level 4 and the right 'read' on the jobs' queues: {error}")
             elif error.reason not in _GONE:
                 raise
-            return error.reason in _GONE
+            return error.reason in _GONE and not isinstance(error.detail, Moved)
         # A new cluster gives the same ids to other jobs.
         return item.state == "done" or item.idempotency_key != job.partition(" ")[0]
 

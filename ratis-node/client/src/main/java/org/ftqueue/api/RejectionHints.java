@@ -25,6 +25,7 @@ public final class RejectionHints {
     private static final String GROUPS = "' waits for an earlier item of its group, which is leased or delayed";
     private static final String STALLED =
             ", which holds its next items; if no copy is left anywhere, 'ftq queue skip-lost' deletes them";
+    private static final String MOVED = " was moved to another queue; ask for its status there";
     private static final String LOCKED_OUT = "' would be locked out; make it admin first: ftq access grant ";
 
     private static final Pattern FULL = Pattern.compile(
@@ -35,6 +36,7 @@ public final class RejectionHints {
     private static final Pattern COPIED =
             Pattern.compile("^the new node has (\\d{1,18}) of (\\d{1,18}) bytes of the backlog; ask again$");
     private static final Pattern GRANT = Pattern.compile("(?s)^'(.+)" + LOCKED_OUT + "'\\1' admin$");
+    private static final Pattern MOVED_ITEM = Pattern.compile("^item \\S+" + MOVED + "$");
     private static final Pattern OPCODE = Pattern.compile("^opcode (\\d{1,3}) is no ");
 
     private RejectionHints() {}
@@ -78,6 +80,11 @@ public final class RejectionHints {
         return "'" + caller.name() + LOCKED_OUT + operands;
     }
 
+    /** Returns the hint of {@link RejectionDetail.Moved}. */
+    public static String moved(ItemId id) {
+        return "item " + id + MOVED;
+    }
+
     /** Returns the detail of a rejection; empty if it has none. */
     static Optional<RejectionDetail> read(Reason reason, String hint) {
         return switch (reason) {
@@ -102,6 +109,7 @@ public final class RejectionHints {
                                         number(full, 5),
                                         number(full, 4))));
             case BUSY -> find(COPIED, hint, copy -> new CopyProgress(number(copy, 1), number(copy, 2)));
+            case ITEM_GONE, NO_SUCH_QUEUE -> find(MOVED_ITEM, hint, moved -> new RejectionDetail.Moved());
             case NO_ADMIN -> find(GRANT, hint, grant -> new LockedOut(grant.group(1)));
             case MALFORMED -> find(OPCODE, hint, unknown -> new UnknownOperation((int) number(unknown, 1)));
             default -> Optional.empty();

@@ -10,6 +10,7 @@ final class DetailCodec {
     private static final int LOCKED_OUT = 18;
     private static final int UNKNOWN_OPERATION = 19;
     private static final int GROUP_FULL = 20;
+    private static final int MOVED = 32;
 
     private DetailCodec() {}
 
@@ -29,6 +30,8 @@ final class DetailCodec {
             out.u8(LOCKED_OUT).text16(caller.name());
         } else if (detail instanceof RejectionDetail.UnknownOperation unknown) {
             out.u8(UNKNOWN_OPERATION).u8(unknown.opcode());
+        } else if (detail instanceof RejectionDetail.Moved) {
+            out.u8(MOVED);
         } else {
             throw new IllegalArgumentException("no kind is assigned to " + detail);
         }

@@ -13,6 +13,7 @@ import javax.sql.DataSource;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.client.JobStates;
 import org.ftqueue.wire.queue.JobOps;
 
@@ -107,7 +108,8 @@ record OnceCleanup(DataSource database, JobStates states, Consumer<String> probl
                     : State.ENDED;
         } else if (outcome instanceof Outcome.Rejected refusal) {
             return switch (refusal.reason()) {
-                case ITEM_GONE, NO_SUCH_ITEM, NO_SUCH_QUEUE -> State.ENDED;
+                case ITEM_GONE, NO_SUCH_ITEM, NO_SUCH_QUEUE ->
+                    refusal.detail().orElse(null) instanceof RejectionDetail.Moved ? State.MAY_RUN : State.ENDED;
                 case ACCESS_DENIED, NOT_YET, MALFORMED -> {
                     problems.accept("the status of jobs in queue '" + job.queue() + "' is refused: " + refusal.hint());
                     yield State.MAY_RUN;

@@ -93,7 +93,7 @@ public final class OnceScenario {
         prepare(database);
         try (InMemoryFtq kit = new InMemoryFtq()) {
             ftq = kit;
-            ftq.create("next", "follow-ups");
+            ftq.create("next", "follow-ups", "parked");
             ftq.keepDone(QUEUE, Duration.ofDays(1));
             ftq.client().work(WorkOptions.of(QUEUE), this::handle, new WorkListener() {
                 @Override
@@ -123,6 +123,15 @@ public final class OnceScenario {
             case "delete" ->
                 assertThat(ftq.client().delete(JOBS, List.of(ids.get(rest))).join())
                         .containsExactly(Optional.of(ItemState.DEAD));
+            case "move" -> {
+                QueueRef parked = QueueRef.of(Label.of("parked"));
+                boolean away = words[1].equals("away");
+                ftq.client().retry(JOBS, List.of(ids.get(words[0]))).join();
+                assertThat(ftq.client()
+                                .move(away ? JOBS : parked, away ? parked : JOBS, 1)
+                                .join())
+                        .isOne();
+            }
             case "age" -> {
                 Sql.run(
                         database,

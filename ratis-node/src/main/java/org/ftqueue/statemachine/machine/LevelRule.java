@@ -101,7 +101,12 @@ public enum LevelRule {
     /** The limit on the items of a group does not refuse a transaction that acknowledges an item of that group and queue. */
     RUNNING_JOB_PASSES_GROUP_LIMIT(Level.SIXTH, "the pushes of a job to its own full group"),
     /** Schedules, batches and move tasks from before access control keep all rights. Before, they had none. */
-    EARLIER_WORK_KEEPS_RIGHTS(Level.SIXTH, "a schedule, batch or SQS move task from before `access enable`");
+    EARLIER_WORK_KEEPS_RIGHTS(Level.SIXTH, "a schedule, batch or SQS move task from before `access enable`"),
+
+    /** An item from before a restore absorbs no push. It may have run since the backup, so its worker may skip it. */
+    RESTORE_FREES_UNIQUE_KEYS(Level.SIXTH, "a unique job that a restore has brought back"),
+    /** The rejection of a status says if the item is in another queue. */
+    STATUS_REPORTS_MOVE(Level.SIXTH, "the status of an item that was moved");
 
     private final int firstLevel;
     private final @Nullable String upgradeNote;

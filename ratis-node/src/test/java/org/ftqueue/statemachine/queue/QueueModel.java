@@ -278,6 +278,7 @@ public final class QueueModel {
         Optional<ModelItem> waiting = options.unique()
                 .flatMap(key -> queue.items.stream()
                         .filter(item -> item.unique.equals(options.unique()))
+                        .filter(item -> item.id.era() == era || !state.level.isAtLeast(Level.SIXTH))
                         .findFirst());
         long dueDay = options.dueAt().map(Instant::toEpochMilli).orElse(0L);
         List<ModelItem> added = new ArrayList<>();

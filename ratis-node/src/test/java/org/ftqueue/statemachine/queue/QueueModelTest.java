@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -20,6 +21,7 @@ import org.ftqueue.api.GroupCommand.PurgeGroup;
 import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueOptions;
@@ -45,6 +47,7 @@ class QueueModelTest {
         }
         leaseAllThatAGroupMay(seen);
         purgeOneMemberOfABatch(seen);
+        pushOneKeyToTwoBatches(seen);
         assertThat(seen)
                 .as("the random commands meet every answer there is")
                 .contains(
@@ -127,10 +130,7 @@ class QueueModelTest {
 
     /** Random commands seldom have all groups of a queue at their limit on leased items, and nothing else in the way. */
     private static void leaseAllThatAGroupMay(TreeSet<String> seen) throws IOException {
-        Random random = new Random(1);
-        ModelRun run = new ModelRun(1, random, new RandomCommands(random), seen);
-        run.setLevel(Level.NEWEST);
-        run.nextEntry(true, false);
+        ModelRun run = scripted(seen);
         run.apply(new QueueCommand.Create(Label.of("jobs")));
         run.apply(FairScenario.configuring(FairScenario.FAIR.withGroupMaxLeased(1)));
         run.apply(FairScenario.pushing("a", 2, 8));
@@ -140,10 +140,7 @@ class QueueModelTest {
 
     /** Random batches seldom end in time with both done and failed members. */
     private static void purgeOneMemberOfABatch(TreeSet<String> seen) throws IOException {
-        Random random = new Random(1);
-        ModelRun run = new ModelRun(1, random, new RandomCommands(random), seen);
-        run.setLevel(Level.NEWEST);
-        run.nextEntry(true, false);
+        ModelRun run = scripted(seen);
         run.apply(new QueueCommand.Create(JobScenario.THEN));
         run.apply(FairScenario.configuring(FairScenario.FAIR));
         run.apply(new QueueCommand.OpenBatch(JobScenario.batch("b")));
@@ -152,6 +149,26 @@ class QueueModelTest {
         run.apply(new PurgeGroup(PagedQueue.JOBS, Label.of("a"), GroupStep.FIRST));
         run.apply(new QueueCommand.Pop(PagedQueue.JOBS, 1, false));
         run.apply(new QueueCommand.CloseBatch(JobScenario.BATCH));
+    }
+
+    /** Random pushes seldom find their unique key in another batch. After a restore, the key is free. */
+    private static void pushOneKeyToTwoBatches(TreeSet<String> seen) throws IOException {
+        ModelRun run = scripted(seen);
+        run.apply(new QueueCommand.Create(JobScenario.THEN));
+        for (String batch : List.of("first", "conflicting", "after a restore")) {
+            run.nextEntry(true, batch.endsWith("restore"));
+            run.apply(new QueueCommand.OpenBatch(JobScenario.batch(batch)));
+            run.apply(JobScenario.pushing(
+                    "a", PushOptions.NONE.inBatch(Label.of(batch)).uniqueBy(Label.of("k"))));
+        }
+    }
+
+    private static ModelRun scripted(TreeSet<String> seen) throws IOException {
+        Random random = new Random(1);
+        ModelRun run = new ModelRun(1, random, new RandomCommands(random), seen);
+        run.setLevel(Level.NEWEST);
+        run.nextEntry(true, false);
+        return run;
     }
 
     /** These queues have many chunks, tombstones and runs, and are compacted. */

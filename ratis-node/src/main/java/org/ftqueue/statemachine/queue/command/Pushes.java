@@ -121,7 +121,7 @@ public final class Pushes {
             return refusal;
         }
         long batchId = batch == null ? 0 : batches.idOf(batch);
-        StoredItem waiting = UniquePushes.waiting(queue, options, stampNanos);
+        StoredItem waiting = UniquePushes.waiting(queues, queue, options, stampNanos);
         if (waiting == null) {
             return store(queue, call, push, large, answersIds, batchId);
         }

@@ -202,7 +202,7 @@ public final class ScheduledPushes {
     private void reclaimKey(StoredSchedule schedule, long stampNanos) {
         PushOptions options = schedule.definition().options();
         QueueView queue = queues.read(QueueRef.of(schedule.definition().queue()));
-        StoredItem waiting = queue == null ? null : UniquePushes.waiting(queue, options, stampNanos);
+        StoredItem waiting = queue == null ? null : UniquePushes.waiting(queues, queue, options, stampNanos);
         if (queue != null
                 && waiting != null
                 && schedule.equals(ownerOfKey(options))

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Merges a push into the item that waits with its unique key. */
 record UniquePushes(QueueTable queues, ItemStore store) {
     /** Returns the item that waits with the key of these options, or null. One whose time to live is over will never be delivered. */
-    static @Nullable StoredItem waiting(QueueView queue, PushOptions options, long stampNanos) {
+    static @Nullable StoredItem waiting(QueueTable queues, QueueView queue, PushOptions options, long stampNanos) {
         Long number = options.unique().isEmpty()
                 ? null
                 : queue.ledger().uniqueKeys().numbers().get(options.unique().get());
@@ -24,7 +24,9 @@ record UniquePushes(QueueTable queues, ItemStore store) {
             return null;
         }
         StoredItem item = queue.tracked().existing(number);
-        return item.extras().failure() != null || item.expiresAtNanos() <= stampNanos ? null : item;
+        boolean restored = queues.follows(LevelRule.RESTORE_FREES_UNIQUE_KEYS)
+                && queue.idOf(item).era() != queues.idEra().tag();
+        return restored || item.extras().failure() != null || item.expiresAtNanos() <= stampNanos ? null : item;
     }
 
     /** Returns null if the queue may have one more key. */

@@ -12,6 +12,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.access.Permissions;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.command.DeadLetters;
 import org.ftqueue.statemachine.queue.command.Handler;
 import org.ftqueue.statemachine.queue.command.ItemReply;
@@ -51,7 +52,7 @@ final class ItemStatus {
         queues.freezeWithDone();
         QueueView queue = queues.read(query.queue());
         if (queue == null) {
-            return Result.noSuchQueue(query.queue());
+            return withoutQueue(queues, query, reader);
         } else if (!queues.mayHaveGiven(query.id())) {
             return new Result.Rejected(
                     Reason.NO_SUCH_ITEM,
@@ -60,7 +61,23 @@ final class ItemStatus {
         ItemStatus status = new ItemStatus(queues, queue, query.id(), call, store, reader);
         Optional<QueueView> known =
                 status.places().filter(place -> place.find(query.id()) != null).findFirst();
-        return new Result.Later(() -> status.search(known.isPresent() ? known.stream() : status.places()));
+        MovedItems moved = known.filter(place -> place.holdsDone() || place.id() == queue.id())
+                        .isPresent()
+                ? MovedItems.NONE
+                : MovedItems.of(queues);
+        return new Result.Later(() -> status.search(known.isPresent() ? known.stream() : status.places(), moved));
+    }
+
+    /** A queue can be destroyed after its items were moved. */
+    private static Result withoutQueue(QueueTable queues, Query.Status query, ColdReader reader) {
+        Result.Rejected missing = Result.noSuchQueue(query.queue());
+        if (!queues.follows(LevelRule.STATUS_REPORTS_MOVE)) {
+            return missing;
+        }
+        MovedItems moved = MovedItems.of(queues);
+        return new Result.Later(() -> {
+            throw moved.explain(missing, query.id(), reader);
+        });
     }
 
     /** The queue itself is last: only there a chunk may be read in vain. */
@@ -69,18 +86,19 @@ final class ItemStatus {
     }
 
     /** Returns the reply, or throws {@link RejectedException}. Any thread; it may wait for the disk. */
-    private byte[] search(Stream<QueueView> places) {
+    private byte[] search(Stream<QueueView> places, MovedItems moved) {
         for (QueueView place : places.toList()) {
             StoredItem item = reader.find(place, id);
             if (item != null && add(place, item)) {
                 return reply.result(new byte[0]).encode(store);
             }
         }
-        throw new RejectedException(
+        Result.Rejected gone = new Result.Rejected(
                 Reason.ITEM_GONE,
                 "item " + id + " is no longer kept in queue '" + queue.label()
                         + "': it is done, deleted or in another queue"
                         + (done == null ? "; with 'ftq queue set --keep-done', a queue keeps done items" : ""));
+        throw moved.explain(gone, id, reader);
     }
 
     private boolean add(QueueView place, StoredItem item) {
