@@ -1,12 +1,9 @@
 package org.ftqueue.it.process;
 
-import static org.awaitility.Awaitility.await;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
@@ -46,21 +43,18 @@ public final class MySql implements DatabaseServer {
     }
 
     private Process start() throws IOException {
-        Path log = directory.resolve("log");
         List<String> command = new ArrayList<>(List.of(
-                SCRIPT.toString(), directory.toString(), String.valueOf(port), System.getProperty("ftq.mysqld", "")));
+                SCRIPT.toAbsolutePath().toString(),
+                directory.toString(),
+                String.valueOf(port),
+                System.getProperty("ftq.mysqld", "")));
         command.addAll(options);
-        Process started = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                .start();
-        await().atMost(Duration.ofMinutes(2))
-                .failFast("the server has exited; see " + log, () -> !started.isAlive())
-                .ignoreExceptions()
-                .untilAsserted(() -> source(url() + "&createDatabaseIfNotExist=true")
+        return DatabaseProcess.start(
+                command,
+                directory,
+                () -> source(url() + "&createDatabaseIfNotExist=true")
                         .getConnection()
                         .close());
-        return started;
     }
 
     @Override

@@ -1,21 +1,16 @@
 package org.ftqueue.it.process;
 
-import static org.awaitility.Awaitility.await;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
-import javax.sql.DataSource;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * Debian's PgBouncer on loopback, in transaction mode. It resets the server's session after each transaction, so a client that relies on
  * its session fails every time, and not only under load. For one thread.
  */
-public final class PgBouncer implements DatabaseServer {
+public final class PgBouncer implements PostgresEndpoint {
     private static final Path PROGRAM = Path.of("/usr/sbin/pgbouncer");
 
     private final Path directory;
@@ -44,31 +39,14 @@ public final class PgBouncer implements DatabaseServer {
     }
 
     private Process start() throws IOException {
-        Path log = directory.resolve("log");
         List<String> command = Postgres.launcher();
         command.addAll(List.of(PROGRAM.toString(), "pgbouncer.ini"));
-        Process started = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                .start();
-        await().atMost(Duration.ofMinutes(2))
-                .failFast("PgBouncer has exited; see " + log, () -> !started.isAlive())
-                .ignoreExceptions()
-                .until(() -> number("SELECT 1") == 1);
-        return started;
+        return DatabaseProcess.start(command, directory, () -> number("SELECT 1"));
     }
 
     @Override
-    public String url() {
-        return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres";
-    }
-
-    @Override
-    public DataSource dataSource() {
-        PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setUrl(url());
-        return source;
+    public int port() {
+        return port;
     }
 
     @Override

@@ -12,11 +12,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /** A new server of Debian's PostgreSQL on loopback, with default settings. For one thread. */
-public final class Postgres implements DatabaseServer {
+public final class Postgres implements PostgresEndpoint {
     private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
     private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
 
@@ -91,6 +89,7 @@ public final class Postgres implements DatabaseServer {
         server = start();
     }
 
+    @Override
     public int port() {
         return port;
     }
@@ -135,30 +134,9 @@ public final class Postgres implements DatabaseServer {
     }
 
     private Process start() throws IOException {
-        Path log = directory.resolve("log");
-        Process started = new ProcessBuilder(
-                        command("postgres", "-h", "127.0.0.1", "-p", String.valueOf(port), "-k", directory.toString()))
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                .start();
-        await().atMost(Duration.ofMinutes(2))
-                .failFast("PostgreSQL has exited; see " + log, () -> !started.isAlive())
-                .ignoreExceptions()
-                .untilAsserted(() -> dataSource().getConnection().close());
-        return started;
-    }
-
-    @Override
-    public String url() {
-        return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres";
-    }
-
-    @Override
-    public DataSource dataSource() {
-        PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setUrl(url());
-        return source;
+        String[] command =
+                command("postgres", "-h", "127.0.0.1", "-p", String.valueOf(port), "-k", directory.toString());
+        return DatabaseProcess.start(List.of(command), directory, () -> number("SELECT 1"));
     }
 
     /** Makes the server ask this user for its password. It trusts all others. */
