@@ -87,7 +87,12 @@ final class DatabaseOptions {
     }
 
     private static DatabaseUrl parse(String text, String source, Map<String, String> variables) {
-        return DatabaseUrl.parse(text.replace("\uFEFF", "").strip(), variables)
+        String stripped = text.replace("\uFEFF", "").strip();
+        if (stripped.matches("(?is)(?:(?:jdbc:)?sqlite3?(?:\\+\\w+)?|file):.*")) {
+            throw Failure.usage(source + " names SQLite, which has no outbox; for the table of once, run"
+                    + " 'ftq outbox schema sqlite | sqlite3 FILE'");
+        }
+        return DatabaseUrl.parse(stripped, variables)
                 .orElseThrow(
                         () -> Failure.usage(
                                 source + " has no valid database URL; write USER:PASSWORD@HOST:PORT/NAME after"

@@ -61,6 +61,14 @@ class DatabaseUrlTest {
 
     @ParameterizedTest
     @ValueSource(
+            strings = {"sqlite:///a.db", "sqlite+aiosqlite:///a.db", "sqlite3:a.db", "jdbc:sqlite:a.db", "file:./a.db"})
+    void aUrlOfSqliteLeadsToItsSchema(String url) {
+        assertThatThrownBy(() -> settings(Map.of("FTQ_DATABASE_URL", url)))
+                .hasMessageContaining("ftq outbox schema sqlite");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
             strings = {
                 "postgresql://u:12/secret@db/shop",
                 "postgresql://u:12/secret?x=y@db/shop",
