@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,8 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.ftqueue.api.Item;
@@ -35,29 +35,27 @@ final class OnceSpeed {
     private static final int PAIRS = 5;
     private static final int WORKERS = 16;
     private static final int STEADY_RATE = 200;
-    private static final int STEADY_SECONDS = 30;
-    private static final Duration STEADY_KEEP = Duration.ofSeconds(5);
+    private static final int STEADY_SECONDS = 16;
+    private static final Duration STEADY_KEEP = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final String QUEUE = "bookings";
-    private static final String ROWS = "SELECT count(*) FROM ftq_once";
 
-    private final DatabaseServer server;
     private final DataSource pool;
     private final FtqClient client;
 
-    private record Pair(Run plain, Run once) {}
+    private record Pair(Run plain, Run once, double cleanupMicros) {}
 
     /** {@code cpuMicros} is for one job, in the worker, the nodes and the database together. */
     private record Run(double rate, double cpuMicros) {}
 
-    private OnceSpeed(DatabaseServer server, DataSource pool, FtqClient client) {
-        this.server = server;
+    private OnceSpeed(DataSource pool, FtqClient client) {
         this.pool = pool;
         this.client = client;
     }
 
     static void compare(int count) throws Exception {
         System.out.println(
-                "| database | rows kept for | jobs a second without | with once | ratio | CPU microseconds without | with once |\n|---|---|---:|---:|---:|---:|---:|");
+                "| database | jobs a second without | with once | ratio | CPU microseconds without | with once | for the cleanup |\n|---|---:|---:|---:|---:|---:|---:|");
         List<String> sizes = new ArrayList<>();
         try (FtqSystem nodes = new FtqSystem(Distribution.ofSystemProperty())) {
             for (String name : List.of("PostgreSQL", "MariaDB")) {
@@ -67,10 +65,9 @@ final class OnceSpeed {
                     pool.setMaximumPoolSize(WORKERS + 1);
                     Once.createTable(pool);
                     client.create(Label.of(QUEUE)).join();
-                    OnceSpeed speed = new OnceSpeed(server, pool, client);
+                    OnceSpeed speed = new OnceSpeed(pool, client);
                     sizes.add(name + ", rows every " + STEADY_KEEP.toSeconds() + " s: " + speed.rowsUnderSteadyLoad());
-                    speed.pairs(name, true, count);
-                    speed.pairs(name, false, count);
+                    speed.pairs(name, count);
                 }
             }
         }
@@ -87,7 +84,7 @@ final class OnceSpeed {
                 push(STEADY_RATE);
                 TimeUnit.NANOSECONDS.sleep(startNanos + TimeUnit.SECONDS.toNanos(second) - System.nanoTime());
                 if (second % STEADY_KEEP.toSeconds() == 0) {
-                    rows.add(server.number(ROWS));
+                    rows.add(rowsOf("ftq_once"));
                 }
             }
             awaitNoRows();
@@ -95,66 +92,76 @@ final class OnceSpeed {
         return rows;
     }
 
-    /**
-     * Leaves out a first pair, which warms up. With {@code cleaning}, the timed jobs follow as many others, so that the cleanup is at its
-     * steady rate; it ends before the next run.
-     */
-    private void pairs(String name, boolean cleaning, int count) throws Exception {
-        Once settings = cleaning ? Once.in(pool).withKeep(Duration.ofSeconds(1)) : Once.in(pool);
+    /** Leaves out a first pair, which warms up. */
+    private void pairs(String name, int count) throws Exception {
         List<Pair> all = new ArrayList<>();
         for (int i = 0; i <= PAIRS; i++) {
-            Optional<Run> plain = i % 2 == 0 ? Optional.of(rate(item -> plain(), 0, count)) : Optional.empty();
-            Run once = rate(once(settings), cleaning ? count : 0, count);
-            if (cleaning) {
-                awaitNoRows();
-            }
-            all.add(new Pair(plain.isPresent() ? plain.get() : rate(item -> plain(), 0, count), once));
+            Optional<Run> before = i % 2 == 0 ? Optional.of(rate(item -> plain(), count)) : Optional.empty();
+            Run once = rate(once(Once.in(pool)), count);
+            Run plain = before.isPresent() ? before.get() : rate(item -> plain(), count);
+            all.add(new Pair(plain, once, cleanupMicros()));
         }
         List<Pair> pairs = all.subList(1, all.size());
         Spread ratio =
                 Spread.of(pairs, pair -> pair.once().rate() / pair.plain().rate());
         System.out.printf(
                 Locale.ROOT,
-                "| %s | %s | %s | %s | %.2f (%.2f to %.2f) | %.0f | %.0f |%n",
+                "| %s | %s | %s | %.2f (%.2f to %.2f) | %.0f | %.0f | %.0f |%n",
                 name,
-                cleaning ? "1 s" : "7 days",
                 Spread.of(pairs, pair -> pair.plain().rate()),
                 Spread.of(pairs, pair -> pair.once().rate()),
                 ratio.median(),
                 ratio.min(),
                 ratio.max(),
                 Spread.of(pairs, pair -> pair.plain().cpuMicros()).median(),
-                Spread.of(pairs, pair -> pair.once().cpuMicros()).median());
+                Spread.of(pairs, pair -> pair.once().cpuMicros()).median(),
+                Spread.of(pairs, Pair::cleanupMicros).median());
     }
 
     private void awaitNoRows() {
         await("the cleanup")
-                .atMost(Duration.ofMinutes(5))
-                .pollInterval(Duration.ofMillis(500))
-                .until(() -> server.number(ROWS) == 0);
+                .atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(200))
+                .until(() -> rowsOf("ftq_once") == 0);
     }
 
     /** Works off a backlog, and checks that each job has written one row. */
-    private Run rate(WorkHandler handler, int untimed, int count) throws Exception {
-        long before = server.number("SELECT count(*) FROM orders");
-        push(untimed + count);
+    private Run rate(WorkHandler handler, int count) throws Exception {
+        long before = rowsOf("orders");
+        push(count);
         long cpuNanos = cpuNanos();
-        AtomicInteger begun = new AtomicInteger();
-        AtomicLong startNanos = new AtomicLong();
-        client.work(WorkOptions.of(QUEUE).withParallel(WORKERS).withUntilEmpty(), item -> {
-                    if (begun.getAndIncrement() == untimed) {
-                        startNanos.set(System.nanoTime());
-                    }
-                    handler.handle(item);
-                })
+        long startNanos = System.nanoTime();
+        client.work(WorkOptions.of(QUEUE).withParallel(WORKERS).withUntilEmpty(), handler)
                 .ended()
-                .get();
-        double rate = count * 1e9 / (System.nanoTime() - startNanos.get());
-        long written = server.number("SELECT count(*) FROM orders") - before;
-        if (written != untimed + count) {
-            throw new IllegalStateException((untimed + count) + " jobs have written " + written + " rows");
+                .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        Run run = new Run(count * 1e9 / (System.nanoTime() - startNanos), (cpuNanos() - cpuNanos) / 1e3 / count);
+        long written = rowsOf("orders") - before;
+        if (written != count) {
+            throw new IllegalStateException(count + " jobs have written " + written + " rows");
         }
-        return new Run(rate, (cpuNanos() - cpuNanos) / 1e3 / written);
+        return run;
+    }
+
+    /** Makes all rows due, and returns the CPU time for each until they are gone. Since the steady load, the cleanup runs each second. */
+    private double cleanupMicros() throws SQLException {
+        int rows;
+        try (Connection connection = pool.getConnection();
+                Statement statement = connection.createStatement()) {
+            rows = statement.executeUpdate("UPDATE ftq_once SET check_at_ms = 0, keep_ms = 0");
+        }
+        long cpuNanos = cpuNanos();
+        awaitNoRows();
+        return (cpuNanos() - cpuNanos) / 1e3 / rows;
+    }
+
+    /** Uses the pool, since a new connection would add to the CPU time. */
+    private long rowsOf(String table) throws SQLException {
+        try (Connection connection = pool.getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet count = statement.executeQuery("SELECT count(*) FROM " + table)) {
+            count.next();
+            return count.getLong(1);
+        }
     }
 
     private static long cpuNanos() {

@@ -97,7 +97,7 @@ public final class OutboxSpeed {
             return;
         }
         if (List.of(arguments).contains("--once")) {
-            OnceSpeed.compare(given.orElse(10_000));
+            OnceSpeed.compare(given.orElse(3_000));
             return;
         }
         int count = given.orElse(30_000);
