@@ -9,13 +9,13 @@ from typing import Any
 
 from django.conf import settings
 from django.db import DEFAULT_DB_ALIAS, connections, transaction
-from django.tasks import Task
 
 from .._once import call, dialects
 from .._once.database import Answer, Database, with_marks
 from .._work_item import WorkItem, handled
 from ..client import Client
 from ..commands import Duration
+from ._commit_hooks import only_enqueues
 from ._options import Options
 
 log = logging.getLogger("ftqueue")
@@ -79,18 +79,6 @@ class _Hook:
         return not self._committed and not any(entry[1] is self for entry in self._connection.run_on_commit)
 
 
-def _only_enqueues(hook: object) -> bool:
-    """Recognises `partial(task.enqueue, ...)` for a task of ours, as Django's manual writes it."""
-    method = hook.func if isinstance(hook, partial) else hook
-    task = getattr(method, "__self__", None)
-    return (
-        task is not None
-        and isinstance(task, Task)
-        and method == task.enqueue
-        and isinstance(getattr(task.get_backend(), "settings", None), Options)
-    )
-
-
 class _Django(Database):
     def __init__(self, connection: Any, item: WorkItem | None) -> None:
         super().__init__(connection, dialects.named(connection.vendor))
@@ -118,7 +106,7 @@ class _Django(Database):
     async def flush(self) -> None:
         self.connection.validate_no_broken_transaction()
         for entry in self.connection.run_on_commit[self._earlier_hooks :]:
-            if self.item and _only_enqueues(entry[1]):
+            if self.item and only_enqueues(entry[1]):
                 self.connection.run_on_commit.remove(entry)
                 entry[1]()
         self.has_run = True
