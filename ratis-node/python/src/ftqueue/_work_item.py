@@ -73,7 +73,7 @@ class WorkItem(Item):
 
         A later run does not call it, but gets the stored value, pushes and result. `connection` is of DB-API or SQLAlchemy, and
         has no transaction open; if it is async, await the call. The function takes that connection or no argument, and must not
-        commit. Jobs with the same `key` share one effect. The row in `ftq_once` stays for `keep` after the job has ended.
+        commit or roll back. Jobs with the same `key` share one effect. The row stays for `keep` after the job has ended.
         """
         return once(self, connection, name, function, key, keep)
 

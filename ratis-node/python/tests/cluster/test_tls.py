@@ -1,12 +1,14 @@
 """Certificates and access keys, on the current cluster of ftq, which has TLS and its directory in $HOME."""
 
 import shutil
+import sqlite3
 import threading
 import time
 from pathlib import Path
 from unittest import mock
 
-from ftqueue import RejectedError, worker
+from ftqueue import RejectedError, create_once_table, worker
+from ftqueue._once import call, cleanup
 from ftqueue._settings import resolve
 from ftqueue._tls import _certificates
 from tests import LIMIT, eventually
@@ -39,6 +41,25 @@ class TlsTest(WithNodes):
         ann = self.connect(self.address, certificate=self.certs / "ann.pem")
         self.assertTrue(ann.push(self.jobs, bytes(1 << 20)).stored)
         self.assertRaisesRegex(RejectedError, "ACCESS_DENIED: .*ann", ann.work, self.jobs, print)
+
+    def test_the_rows_of_once_stay_with_a_warning_until_a_worker_may_read(self):
+        database = sqlite3.connect(":memory:", isolation_level=None, check_same_thread=False)
+        self.addCleanup(database.close)
+        create_once_table(database)
+
+        def names_after_three_jobs(client, name):
+            for _ in range(3):
+                database.execute("UPDATE ftq_once SET check_at_ms = 0")
+                client.push(self.jobs, "a")
+                with mock.patch.object(call, "cleanup", cleanup.Cleanup()):
+                    client.work(self.jobs, lambda item: item.once(database, name, lambda: None), count=1)
+            return [row[0] for row in database.execute("SELECT name FROM ftq_once")]
+
+        with self.assertLogs("ftqueue", "WARNING") as logged:
+            bob = self.connect(self.address, access_key=self.key, authority=self.authority)
+            self.assertEqual(names_after_three_jobs(bob, "bob"), ["bob"] * 3)
+        self.assertIn("the right 'read'", logged.output[0])
+        self.assertEqual(names_after_three_jobs(self.client, "admin"), ["admin"] * 2)
 
     def test_the_parts_may_be_text_a_directory_or_files_in_any_encoding(self):
         pem, directory = (self.certs / "ann.pem").read_text(), Path.home() / "cert-manager"

@@ -33,11 +33,14 @@ def blocking(work):
 class Cases:
     """A subclass gives `vendor`, `sql` for statements beside the jobs, `create_table`, and `link` for a job's connection.
 
-    A link has `finish(coroutine)`, `source()`, and the coroutines `once(item, name, function, key)` and `execute(sql)`.
+    A link has `finish(coroutine)`, `source()`, and the coroutines `once(item, name, function, key)`, `execute(sql)` and
+    `call(method)`.
     """
 
     #: Whether the small tier runs all scenarios, or only the first three.
     thorough = False
+    #: Whether `once` can make the connection refuse `commit` and `rollback`.
+    guarded = True
 
     @classmethod
     def setUpClass(cls):
@@ -90,7 +93,7 @@ class Cases:
             try:
                 self.value = await self.own.once(item, name, lambda actions=actions: self.act(item, actions), key)
             except Exception as error:
-                self.error = str(error)
+                self.error, self.raised = str(error), error
                 if not caught:
                     raise ftqueue.PermanentFailureError from error
 
@@ -114,8 +117,11 @@ class Cases:
                     item.push("next", bytes(600_000))
                 case ["nest"]:
                     await self.own.once(item, "inner", lambda: self.act(item, ""), None)
-                case ["commit" | "rollback" as sql]:
+                case ["begin" | "commit" | "rollback" as sql]:
                     await self.own.execute(sql)
+                case ["call", method]:
+                    with suppress(RuntimeError):
+                        await self.own.call(method)
                 case ["swallow"]:
                     with suppress(Exception):
                         await self.own.execute("SELECT * FROM missing")
@@ -153,6 +159,12 @@ class Cases:
 
         self.own.finish(one_round())
 
+    def step_load(self, release):
+        self.sql("DROP TABLE ftq_once")
+        for statement in SCENARIOS.with_name(f"released-once-{release}-{self.vendor}.sql").read_text().split(";")[:-1]:
+            self.sql(statement)
+        self.create_table()
+
     def step_sql(self, statement):
         self.sql(statement)
 
@@ -166,6 +178,7 @@ class Cases:
         found = {
             "balance": self.balance,
             "calls": lambda: self.calls,
+            "retried": lambda: "no" if isinstance(self.raised, ftqueue.PermanentFailureError) else "yes",
             "rows": lambda: self.sql("SELECT count(*) FROM ftq_once")[0][0],
             "next": lambda: ",".join(item.text for item in self.client.items("next")),
             "outcome": lambda: self.sql("SELECT outcome FROM ftq_once")[0][0].hex(),
@@ -179,6 +192,12 @@ class Cases:
                 self.assertIn(expected, self.error)
             else:
                 self.assertEqual(str(found[name]()), expected, f"{name}; {self.error}")
+
+    def test_a_function_that_calls_rollback_and_commit_books_once(self):
+        self.step_run("a job(call=rollback book=5 call=commit)")
+        self.step_expect("error=rollback retried=yes balance=0" if self.guarded else "error=undo retried=no")
+        self.step_run("a job(book=5)")
+        self.step_expect("done balance=5" if self.guarded else "error=incomplete balance=5")
 
     def test_an_exit_rolls_back_and_makes_a_dead_letter(self):
         self.step_run("a job(book=5 exit)")

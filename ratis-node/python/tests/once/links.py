@@ -39,6 +39,9 @@ class Link:
         executor = self.connection if hasattr(self.connection, "execute") else self.connection.cursor()
         await resolved(executor.execute(self.statement(sql)))
 
+    async def call(self, method):
+        await resolved(getattr(self.connection, method)() if hasattr(self.connection, method) else self.execute(method))
+
 
 class OwnConnection(Cases):
     """A subclass gives `connect`, and sets `beside` to a connection with autocommit."""
@@ -69,6 +72,7 @@ class OwnConnection(Cases):
         self.own.finish(self.own.execute(BOOK.format(1)))
         self.step_run("a job(book=5)")
         self.step_expect("dead error=open calls=0 balance=0")
+        self.assertIsInstance(self.raised, ftqueue.WorkerFaultError)
 
 
 class OnPostgres(OwnConnection, PostgresCases):

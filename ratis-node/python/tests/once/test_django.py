@@ -7,6 +7,7 @@ import subprocess
 import tempfile
 from contextlib import suppress
 from functools import partial
+from types import SimpleNamespace
 from unittest import TestCase, addModuleCleanup, mock
 
 import django
@@ -42,6 +43,10 @@ def sql(statement, alias="default"):
 @task(queue_name="urgent")
 def receipt(text):
     pass
+
+
+def notify(text):
+    receipt.enqueue(text)
 
 
 @task
@@ -84,6 +89,9 @@ class Link:
     async def execute(self, statement):
         sql(statement, self.alias)
 
+    async def call(self, method):
+        getattr(transaction, method)(self.alias)
+
 
 class InDjango(Cases):
     def link(self):
@@ -121,13 +129,41 @@ class PostgresTest(InDjango, PostgresCases, TestCase):
         self.work(credit, "postgresql")
         self.assertEqual([json.loads(row[0])["args"] for row in sql("DELETE FROM ftq_outbox RETURNING body")], [["kept"]])
 
+    def run_twice_with(self, hook):
+        """Returns the pushes of the second run, which calls no hook."""
+        return testing.call(lambda _: once("a", lambda: (sql(BOOK.format(5)), transaction.on_commit(hook))), "", twice=True)
+
+    def test_the_task_of_a_hook_is_stored_with_the_row(self):
+        module = SimpleNamespace(receipt=receipt)
+        for hook in (
+            lambda: receipt.enqueue("7"),
+            lambda: module.receipt.using(queue_name="urgent").enqueue(str(7)),
+            lambda job=receipt: job.enqueue(*["7"]),
+            partial(notify, "7"),
+        ):
+            self.assertEqual([json.loads(push.body)["args"] for push in self.run_twice_with(hook)], [["7"]])
+
+    def test_a_hook_that_enqueues_beside_other_work_is_refused(self):
+        def both():
+            receipt.enqueue("x")
+            self.fail()
+
+        for hook in (both, lambda: (receipt.enqueue("x"), self.fail()), lambda: self.fail(receipt.enqueue("x"))):
+            self.assertRaisesRegex(RuntimeError, "without on_commit", self.run_twice_with, hook)
+        self.step_expect("balance=0 rows=0")
+
+    def test_a_hook_for_another_queue_system_waits_for_the_commit(self):
+        other = mock.Mock()
+        self.run_twice_with(lambda: other.enqueue(connections["default"].in_atomic_block))
+        other.enqueue.assert_called_once_with(False)
+
     def test_an_enqueue_that_a_crash_could_lose_is_logged(self):
         with self.assertLogs("ftqueue") as logged:
-            testing.call(lambda _: once("a", lambda: transaction.on_commit(lambda: receipt.enqueue("late"))), "")
+            testing.call(lambda _: once("a", lambda: transaction.on_commit(lambda: notify("late"))), "")
         self.assertIn("without on_commit", logged.output[0])
 
     def test_an_atomic_block_around_it_is_refused(self):
-        with self.assertRaisesRegex(RuntimeError, "transaction of its own"):
+        with self.assertRaisesRegex(ftqueue.WorkerFaultError, "transaction of its own"):
             testing.call(transaction.atomic(lambda _: once("a", self.fail)), "")
 
     def test_outside_a_worker_it_is_only_a_transaction(self):

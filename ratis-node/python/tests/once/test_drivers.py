@@ -85,12 +85,14 @@ class AsyncPsycopgTest(OnPostgres, TestCase):
 
 
 class Psycopg2Test(OnPostgres, TestCase):
+    guarded = False
+
     def connect(self):
         return psycopg2.connect(POSTGRES, cursor_factory=psycopg2.extras.RealDictCursor)
 
 
 class AsyncpgTest(OnPostgres, TestCase):
-    begin = "BEGIN"
+    begin, guarded = "BEGIN", False
 
     def connect(self):
         return asyncpg.connect(POSTGRES)
@@ -112,7 +114,7 @@ class PyMySqlTest(OnMySql, TestCase):
 
 
 class SqliteTest(OnSqlite, TestCase):
-    thorough = True
+    thorough, guarded = True, False
 
     def connect(self):
         return sqlite3.connect(self.file, timeout=0, check_same_thread=False)
@@ -160,6 +162,15 @@ class Alchemy:
 
     def engine(self, **options):
         return create_engine(self.url, poolclass=NullPool, **options)
+
+    def test_a_failure_in_a_session_on_that_connection_can_be_retried(self):
+        def fail(connection):
+            with orm.Session(connection) as session, session.begin():
+                book(session)
+                raise OSError
+
+        self.assertRaises(OSError, testing.call, lambda item: item.once(self.engine(), "a", fail), "")
+        self.step_expect("balance=0 rows=0")
 
     def test_an_engine_gives_the_function_a_connection(self):
         testing.call(lambda item: item.once(self.engine(), "a", book), "", twice=True)

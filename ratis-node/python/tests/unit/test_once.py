@@ -48,10 +48,6 @@ class OnceTest(unittest.TestCase):
             testing.call(lambda item: item.once(self.db, "a", lambda: self.book() or item.interrupted), "", interrupted=True)
         self.assertEqual(self.balance(), 0)
 
-    def test_a_function_that_rolls_back_and_then_commits_is_not_retried(self):
-        with self.assertRaisesRegex(ftqueue.PermanentFailureError, "undo any writes"):
-            testing.call(lambda item: item.once(self.db, "a", lambda: (self.db.rollback(), self.book(), self.db.commit())), "")
-
     def test_only_a_single_run_needs_no_table(self):
         self.db.execute("DROP TABLE ftq_once")
         testing.call(self.credit, "")

@@ -20,6 +20,7 @@ from ..items import Lease
 from . import dialects, drivers, outcome
 from .cleanup import Cleanup
 from .database import Database, resolved
+from .guard import guarded
 from .outcome import Outcome
 from .row import MissingTableError, Row, RowGoneError
 
@@ -71,6 +72,8 @@ class _Call:
             raise TypeError(f"once needs a function, not {type(function).__name__}; write 'lambda:' before the call")
         self.takes_connection = _needs_argument(function)
         self._called = False
+        #: The function has returned outside the transaction in which it began.
+        self._row_lost = False
 
     async def run(self, item: Job, source: Any) -> Any:
         results, identity = item._results, (self._key or item.idempotency_key, self._name)
@@ -102,7 +105,7 @@ class _Call:
     async def _commit(self, item: Job, database: Database, key: str) -> Outcome:
         cluster = item._run.cluster
         if await database.is_in_transaction() or (cluster and database.commits_later()):
-            raise RuntimeError(
+            raise WorkerFaultError(
                 f"once {self._name!r} needs a transaction of its own, but the connection has one open, perhaps from a read;"
                 " end that first, or move its statements into the function"
             )
@@ -125,6 +128,8 @@ class _Call:
                 async with database.transaction():
                     return await (self._first_run(item, database, row) if await row.insert() else self._later_run(item, row))
             except Exception as error:
+                if self._row_lost:
+                    await row.mark_incomplete()
                 if self._called or item._interrupted or not (isinstance(error, RowGoneError) or dialects.is_contention(error)):
                     raise
             if not waits:
@@ -133,21 +138,31 @@ class _Call:
             await resolved((asyncio.sleep if database.is_async else time.sleep)(_RETRY_SECONDS))
 
     async def _first_run(self, item: Job, database: Database, row: Row) -> Outcome:
-        made = await self._record(item, database)
+        try:
+            made = await self._record(item, database)
+        except Exception as error:
+            # At a deadlock, it is the database that has rolled back.
+            if not dialects.is_contention(error) and not database.has_rolled_back() and await row.is_lost():
+                raise self._rolled_back() from error
+            raise
         if not await row.store(made.encode(item.batch)):
-            # If the function has then committed without the row, each retry would repeat that.
-            raise PermanentFailureError(
-                f"the transaction of once {self._name!r} was rolled back inside the function; use a savepoint there, and before"
-                " you retry the job, undo any writes that the function has committed by itself"
-            )
+            self._row_lost = True
+            raise self._rolled_back()
         return made
+
+    def _rolled_back(self) -> PermanentFailureError:
+        """The function may have committed further writes, which each automatic retry would repeat."""
+        return PermanentFailureError(
+            f"the transaction of once {self._name!r} was rolled back inside the function; use a savepoint there, and before"
+            " you retry the job, undo any writes that the function has committed by itself"
+        )
 
     async def _later_run(self, item: Job, row: Row) -> Outcome:
         stored = await row.reuse()
         if stored is None:
             raise RuntimeError(
-                f"once {self._name!r} is incomplete: its function has committed by itself, and did not finish;"
-                " remove that commit, undo the effect, and delete the job's row of ftq_once"
+                f"once {self._name!r} is incomplete: an earlier run has ended its transaction in the middle; undo any writes"
+                f" that it has committed, then delete the row of ftq_once with the job_key {self._key or item.idempotency_key!r}"
             )
         if not (found := outcome.decode(stored, item.batch)):
             raise RuntimeError(f"the outcome of once {self._name!r} is damaged or of a later version; upgrade this worker")
@@ -167,9 +182,10 @@ class _Call:
     async def _call(self, database: Database) -> bytes:
         self._called = True
         try:
-            value = self._function(database.connection) if self.takes_connection else self._function()
-            if database.is_async:
-                value = await resolved(value)
+            with guarded(database.connection):
+                value = self._function(database.connection) if self.takes_connection else self._function()
+                if database.is_async:
+                    value = await resolved(value)
         except SystemExit as raised:
             note_rollback(raised)
             raise

@@ -52,6 +52,10 @@ class Database(ABC):
         """Tells whether its commits are part of an outer transaction, as in a test that rolls everything back."""
         return False
 
+    def has_rolled_back(self) -> bool:
+        """Tells whether the library has ended the transaction, as an ORM does at an exception."""
+        return False
+
     async def flush(self) -> None:  # noqa: B027
         """Writes what the library has held back while the function ran."""
 

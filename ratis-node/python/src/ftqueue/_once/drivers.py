@@ -205,6 +205,9 @@ class _SqlAlchemy(Database):
     async def is_in_transaction(self) -> bool:
         return bool(self.connection.in_transaction())
 
+    def has_rolled_back(self) -> bool:
+        return not self.connection.in_transaction()
+
     async def execute(self, sql: str, *parameters: object) -> Answer:
         core = await self._core()
         with unprepared(_pooled(core).driver_connection):

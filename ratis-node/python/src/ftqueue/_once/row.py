@@ -1,5 +1,8 @@
-"""The statements of one call on its row of `ftq_once`. All run in the transaction of the effect."""
+"""The statements of one call on its row of `ftq_once`."""
 
+import logging
+
+from .._failures import describe
 from ..errors import WorkerFaultError
 from . import dialects
 from .database import Database
@@ -16,6 +19,8 @@ _STORE_BY_UPSERT = (
     "INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) SELECT ?, ?, '', 0, 0"
     " WHERE current_setting('ftq.once', true) = 'on' ON CONFLICT (job_key, name) DO UPDATE SET outcome = ?"
 )
+
+log = logging.getLogger("ftqueue")
 
 
 class MissingTableError(WorkerFaultError):
@@ -65,6 +70,21 @@ class Row:
                     "the transaction of once has failed inside the function; let errors of the database pass, or use a savepoint"
                 ) from None
             raise
+
+    async def is_lost(self) -> bool:
+        """Tells whether the inserted row was rolled back. Returns False if the transaction or the connection has failed."""
+        try:
+            return not (await self._database.execute(f"SELECT 1 FROM ftq_once {_BY_KEY} AND outcome IS NULL", *self._key)).rows
+        except Exception:
+            return False
+
+    async def mark_incomplete(self) -> None:
+        """Commits the row without an outcome, so that each later run stops at it. Logs a failure."""
+        try:
+            async with self._database.transaction():
+                await self.insert()
+        except Exception as error:
+            log.warning("once could not mark its row as incomplete: %s", describe(error))
 
     async def reuse(self) -> bytes | None:
         """Returns the stored outcome. Its write makes our commit wait until the first run's is on disk and on the standby."""

@@ -43,6 +43,12 @@ class SpringBookingIT {
         BookingRun.assertExact(build(ONCE), false, directory);
     }
 
+    @Test
+    @Tag("full")
+    void noJobFailsBehindPgBouncer() throws Exception {
+        BookingRun.assertExactBehindPgBouncer(build(ONCE), directory);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     @Tag("full")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -22,6 +23,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.it.process.DatabaseServer;
 import org.ftqueue.it.process.MySql;
+import org.ftqueue.it.process.PgBouncer;
 import org.ftqueue.it.process.Postgres;
 import org.ftqueue.outbox.Sql;
 
@@ -71,6 +73,21 @@ public final class BookingRun implements AutoCloseable {
     public static void assertExact(BookingShop shop, boolean postgres, Path directory) throws Exception {
         assertThat(errorsOf(shop, postgres, directory))
                 .allSatisfy((fault, cents) -> assertThat(cents).as(fault.name()).isZero());
+    }
+
+    /** Requires the exact balance without faults, and that no statement fails for its name. */
+    public static void assertExactBehindPgBouncer(BookingShop shop, Path directory) throws Exception {
+        try (BookingRun run = new BookingRun(shop, true, directory);
+                PgBouncer pooler = new PgBouncer((Postgres) run.database)) {
+            run.proxy.leadTo(pooler);
+            shop.prepare(run.address);
+            run.startCluster("first", "--nodes", "1");
+            run.startWorker();
+            run.push(200);
+            run.awaitAllDone();
+            assertThat(run.balance()).isEqualTo(run.expectedCents);
+            assertThat(Files.readString(directory.resolve("workers.log"))).doesNotContain("prepared statement");
+        }
     }
 
     /** Requires that a shop without once books too much after a repeated job, and too little after a failover. */

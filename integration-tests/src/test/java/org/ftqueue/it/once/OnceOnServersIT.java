@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -128,12 +129,52 @@ class OnceOnServersIT {
         BehindPgBouncer() {
             super(pooler.url());
         }
+
+        /** Spring commits in this way. */
+        @Test
+        void theDriversCommitAndTheApplicationsStatementsWorkToo() throws SQLException {
+            pool.setMaximumPoolSize(1);
+            OnceScenario.prepare(pool);
+            try (Connection connection = pool.getConnection()) {
+                connection.setAutoCommit(false);
+                for (int i = 0; i < 12; i++) {
+                    Sql.run(connection, "UPDATE account SET balance = balance + ?", 1);
+                    connection.commit();
+                }
+            }
+            assertThat(balance(pool)).isEqualTo(12);
+        }
     }
 
     @Nested
     class OnMariaDb extends Pooled {
         OnMariaDb() {
             super(mariaDb.url());
+        }
+
+        /** InnoDB rolls back the whole transaction, with the row. */
+        @Test
+        void theVictimOfADeadlockIsRetried() throws Exception {
+            OnceScenario.prepare(pool);
+            ftq.push("jobs", "a", "b");
+            CountDownLatch locked = new CountDownLatch(2);
+            Once.Effect effect = connection -> {
+                Sql.run(connection, "SELECT balance FROM account LOCK IN SHARE MODE");
+                locked.countDown();
+                locked.await();
+                return book(connection, 5);
+            };
+            ftq.client()
+                    .work(
+                            WorkOptions.of("jobs").withParallel(2).withUntilEmpty(),
+                            item -> Once.run(pool, item, "book", effect))
+                    .ended()
+                    .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            assertThat(balance(pool)).isEqualTo(5);
+            ftq.advance(Duration.ofMinutes(1));
+            work(effect);
+            ftq.runDueJobs();
+            assertThat(balance(pool)).isEqualTo(10);
         }
     }
 

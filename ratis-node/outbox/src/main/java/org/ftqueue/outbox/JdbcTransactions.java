@@ -5,6 +5,7 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 
 /** Runs each transaction on a connection of its own. Thread-safe. */
@@ -16,7 +17,12 @@ record JdbcTransactions(DataSource database) implements OnceTransactions {
             boolean autoCommit = connection.getAutoCommit();
             connection.setAutoCommit(false);
             try {
-                steps.work(guarded(connection));
+                AtomicReference<SQLException> refusal = new AtomicReference<>();
+                steps.work(guarded(connection, refusal));
+                SQLException swallowed = refusal.get();
+                if (swallowed != null) {
+                    throw swallowed;
+                }
                 steps.beforeCommit(connection);
                 if (postgres) {
                     endOnPostgres(connection, "COMMIT");
@@ -56,7 +62,7 @@ record JdbcTransactions(DataSource database) implements OnceTransactions {
     }
 
     /** Returns a connection with which an effect cannot end its transaction. */
-    private static Connection guarded(Connection connection) {
+    private static Connection guarded(Connection connection, AtomicReference<SQLException> lastRefusal) {
         return (Connection) Proxy.newProxyInstance(
                 JdbcTransactions.class.getClassLoader(),
                 new Class<?>[] {Connection.class},
@@ -67,8 +73,10 @@ record JdbcTransactions(DataSource database) implements OnceTransactions {
                         default -> false;
                     };
                     if (ends) {
-                        throw new SQLException("an effect must not call " + method.getName()
+                        SQLException refusal = new SQLException("an effect must not call " + method.getName()
                                 + "; once commits its transaction when it returns, and rolls back when it throws");
+                        lastRefusal.set(refusal);
+                        throw refusal;
                     }
                     try {
                         return switch (method.getName()) {

@@ -3,11 +3,14 @@ package org.ftqueue.outbox;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.ftqueue.client.JobRun;
+import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.wire.WireException;
@@ -16,6 +19,7 @@ import org.ftqueue.wire.WireException;
 final class OnceCall implements OnceTransactions.Steps {
     private static final System.Logger LOG = System.getLogger(Once.class.getName());
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final int MAX_CAUSES = 20;
 
     private final WorkItem item;
     private final JobRun.Part part;
@@ -23,6 +27,10 @@ final class OnceCall implements OnceTransactions.Steps {
     private final Duration keep;
     private final Once.Effect effect;
     private boolean first;
+
+    /** The effect has returned outside the transaction in which it began. */
+    private boolean rowLost;
+
     private String value = "null";
 
     /** Another transaction has the row. The effect was not called, so the call can begin again. */
@@ -59,8 +67,29 @@ final class OnceCall implements OnceTransactions.Steps {
                 if (Thread.interrupted() || item.wasInterrupted()) {
                     throw new InterruptedException(this + " was interrupted while it waited for another transaction");
                 }
+            } catch (SQLException | RuntimeException e) {
+                if (rowLost) {
+                    throw markIncomplete(transactions);
+                }
+                throw e;
             }
         }
+    }
+
+    /** Commits a row without an outcome, at which each later run stops. Returns the failure of this run. */
+    private PermanentFailureException markIncomplete(OnceTransactions transactions) {
+        PermanentFailureException failure = new PermanentFailureException(rolledBack());
+        try {
+            transactions.commit(connection -> new OnceTable(connection).insert(row, RowJobs.of(item), keep));
+        } catch (Exception e) {
+            failure.addSuppressed(e);
+        }
+        return failure;
+    }
+
+    private String rolledBack() {
+        return "the transaction of " + this + " was rolled back inside the effect; use a savepoint there, and before"
+                + " you retry the job, undo any writes that the effect has committed by itself";
     }
 
     @Override
@@ -72,12 +101,38 @@ final class OnceCall implements OnceTransactions.Steps {
         Optional<OnceOutcome> stored = claim(new OnceTable(connection));
         first = stored.isEmpty();
         if (stored.isEmpty()) {
-            value = OnceOutcome.json(effect.apply(connection));
+            value = callEffect(connection);
             return;
         }
         value = stored.get().value();
         if (!part.isRepeated()) {
             part.replay(stored.get().outputFor(item.batch()));
+        }
+    }
+
+    /** An effect that has rolled back may have committed further writes, which each automatic retry would repeat. */
+    private String callEffect(Connection connection) throws Exception {
+        try {
+            return OnceOutcome.json(effect.apply(connection));
+        } catch (Exception failure) {
+            if (hasRolledBack(connection, failure)) {
+                throw new PermanentFailureException(rolledBack(), failure);
+            }
+            throw failure;
+        }
+    }
+
+    /** At a deadlock, it is the database that has rolled back. */
+    private boolean hasRolledBack(Connection connection, Throwable failure) {
+        try {
+            OnceTable table = new OnceTable(connection);
+            return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                            .limit(MAX_CAUSES)
+                            .noneMatch(cause -> cause instanceof SQLException e
+                                    && table.dialect().isContention(e))
+                    && !table.isIncomplete(row);
+        } catch (SQLException abortedOrClosed) {
+            return false;
         }
     }
 
@@ -104,9 +159,9 @@ final class OnceCall implements OnceTransactions.Steps {
 
     private OnceOutcome decode(byte[] stored) {
         if (stored.length == 0) {
-            throw new IllegalStateException(
-                    this + " is incomplete: an earlier run has committed in the middle of it; undo its writes, then"
-                            + " delete the row of ftq_once with the job_key '" + row.key() + "'");
+            throw new IllegalStateException(this
+                    + " is incomplete: an earlier run has ended its transaction in the middle; undo any writes that it has committed, then"
+                    + " delete the row of ftq_once with the job_key '" + row.key() + "'");
         }
         try {
             return OnceOutcome.decode(stored);
@@ -124,8 +179,8 @@ final class OnceCall implements OnceTransactions.Steps {
         if (first
                 && !new OnceTable(connection)
                         .complete(row, new OnceOutcome(value, item.batch(), part.output()).encode())) {
-            throw new SQLException("the transaction of " + this
-                    + " was rolled back before its end; an effect must not hide an error of the database");
+            rowLost = true;
+            throw new SQLException(rolledBack());
         }
         connection.clearWarnings();
     }

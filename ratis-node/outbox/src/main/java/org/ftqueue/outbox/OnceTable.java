@@ -152,10 +152,19 @@ final class OnceTable {
                     == 1;
         } catch (SQLException e) {
             if (ABORTED.equals(e.getSQLState())) {
-                return false;
+                throw new SQLException(
+                        "the transaction of once has failed inside the effect; let errors of the database pass, or use a savepoint",
+                        ABORTED,
+                        e);
             }
             throw e;
         }
+    }
+
+    /** Returns whether the row exists without an outcome. */
+    boolean isIncomplete(Id id) throws SQLException {
+        return !query("SELECT 1 FROM ftq_once" + ONE_ROW + " AND outcome IS NULL", row -> true, id.key(), id.name())
+                .isEmpty();
     }
 
     // ---- the cleanup
@@ -216,7 +225,7 @@ final class OnceTable {
 
     private void execute(PreparedStatement statement, int timeoutSeconds, Object... parameters) throws SQLException {
         // The cleanup, which has no transaction, needs a plan for the table's present size.
-        if (dialect == OnceDialect.POSTGRESQL && (connection.getAutoCommit() || !PgJdbc.hasOwnSession(connection))) {
+        if (dialect == OnceDialect.POSTGRESQL && (PgJdbc.adaptToPooler(connection) || connection.getAutoCommit())) {
             PgJdbc.withoutServerName(statement);
         }
         if (dialect.waitsLong()) {

@@ -33,34 +33,40 @@ final class PgJdbc {
         }
     };
 
-    /** The answers of {@link #hasOwnSession}, by the driver's connection. */
-    private static final Map<Connection, Boolean> OWN_SESSION = Collections.synchronizedMap(new WeakHashMap<>());
+    /** The answers of {@link #adaptToPooler}, by the driver's connection. */
+    private static final Map<Connection, Boolean> BEHIND_POOLER = Collections.synchronizedMap(new WeakHashMap<>());
 
     private PgJdbc() {}
 
     /**
-     * Returns whether a connection leads straight to the server, so that it can keep prepared statements. A pooler greets its clients with
-     * a process id of its own. The first call for a connection runs a query.
+     * Sets {@code prepareThreshold=0} on a connection to a pooler, where the driver's own commit would fail as a named statement. Returns
+     * false if the connection is known to lead straight to the server. The first call for a connection runs a query.
      */
-    static boolean hasOwnSession(Connection pooled) throws SQLException {
-        Connection connection = pooled.unwrap(Connection.class);
-        Boolean own = OWN_SESSION.get(connection);
-        if (own == null) {
-            own = isGreetedByServer(connection);
-            OWN_SESSION.put(connection, own);
+    static boolean adaptToPooler(Connection pooled) throws SQLException {
+        // A proxy of Spring unwraps to itself, but its metadata is that of the pool's connection.
+        Connection connection = pooled.getMetaData().getConnection().unwrap(Connection.class);
+        Boolean behind = BEHIND_POOLER.get(connection);
+        if (behind == null) {
+            behind = adapt(connection);
+            BEHIND_POOLER.put(connection, behind);
         }
-        return own;
+        return behind;
     }
 
-    private static boolean isGreetedByServer(Connection connection) throws SQLException {
+    /** A pooler greets its clients with a process id of its own. */
+    private static boolean adapt(Connection connection) throws SQLException {
         try {
             Object greeting = connection.getClass().getMethod("getBackendPID").invoke(connection);
             try (Statement statement = connection.createStatement();
                     ResultSet row = statement.executeQuery("SELECT pg_backend_pid()")) {
-                return row.next() && greeting.equals(row.getInt(1));
+                if (row.next() && greeting.equals(row.getInt(1))) {
+                    return false;
+                }
             }
+            connection.getClass().getMethod("setPrepareThreshold", int.class).invoke(connection, 0);
+            return true;
         } catch (ReflectiveOperationException anotherDriver) {
-            return false;
+            return true;
         }
     }
 

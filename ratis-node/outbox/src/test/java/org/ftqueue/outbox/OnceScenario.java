@@ -9,9 +9,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -87,6 +89,14 @@ public final class OnceScenario {
         return Long.parseLong(Sql.run(database, "SELECT balance FROM account").get(0));
     }
 
+    /** Makes all rows older, runs one round of the cleanup, and returns its warnings. */
+    public static List<String> age(DataSource database, JobStates states, long days) throws SQLException {
+        Sql.run(database, "UPDATE ftq_once SET check_at_ms = check_at_ms - " + TimeUnit.DAYS.toMillis(days));
+        List<String> problems = new ArrayList<>();
+        new OnceCleanup(database, states, problems::add).round();
+        return problems;
+    }
+
     public void run(DataSource source, Implementation implementation) throws SQLException {
         database = source;
         once = implementation;
@@ -132,13 +142,9 @@ public final class OnceScenario {
                                 .join())
                         .isOne();
             }
-            case "age" -> {
-                Sql.run(
-                        database,
-                        "UPDATE ftq_once SET check_at_ms = check_at_ms - "
-                                + TimeUnit.DAYS.toMillis(Long.parseLong(rest)));
-                new OnceCleanup(database, states, problem -> assertThat(problem).isNull()).round();
-            }
+            case "age" ->
+                assertThat(age(database, states, Long.parseLong(rest))).isEmpty();
+            case "load" -> load(rest);
             case "sql" -> Sql.run(database, rest);
             case "store" ->
                 Sql.run(
@@ -154,6 +160,22 @@ public final class OnceScenario {
             }
             default -> throw new AssertionError("unknown step " + verb);
         }
+    }
+
+    private void load(String release) throws SQLException {
+        OnceDialect dialect = OnceTable.autoCommitted(database, OnceTable::dialect);
+        boolean h2 = dialect == OnceDialect.H2;
+        String vendor = h2 ? "postgresql" : dialect.name().toLowerCase(Locale.ROOT);
+        String fixture = Schema.resource("released-once-" + release + "-" + vendor + ".sql")
+                .strip();
+        if (h2) {
+            fixture = fixture.replace(" COLLATE \"C\"", "").replaceAll("decode\\(('\\w+'), 'hex'\\)", "X$1");
+        }
+        Sql.run(database, "DROP TABLE ftq_once");
+        for (String statement : fixture.split(";")) {
+            Sql.run(database, statement);
+        }
+        Once.createTable(database);
     }
 
     private ItemId push(PushOptions options) {
@@ -188,6 +210,7 @@ public final class OnceScenario {
                         once.run(item, call.group(2), call.group(3), connection -> act(item, connection, actions)));
             } catch (Exception e) {
                 lastRun.put("error", e.getMessage());
+                lastRun.put("retried", e instanceof PermanentFailureException ? "no" : "yes");
                 if (call.group(1) == null) {
                     throw new PermanentFailureException("failed", e);
                 }
@@ -210,7 +233,7 @@ public final class OnceScenario {
                 case "raise" -> throw new IOException("raised");
                 case "huge" -> Stream.of("a", "b").forEach(letter -> item.push("next", letter.repeat(600_000)));
                 case "nest" -> once.run(item, "inner", null, inner -> null);
-                case "commit", "rollback" -> Sql.run(connection, action);
+                case "begin", "commit", "rollback" -> Sql.run(connection, action);
                 default -> throw new AssertionError("unknown action " + action);
             }
         }

@@ -121,7 +121,7 @@ class OnceTest extends OnceCases {
                 .isEqualTo("5");
         assertThatThrownBy(() -> Once.run(database(), null, "book", connection -> {
                     book(connection, 7);
-                    connection.commit();
+                    assertThatThrownBy(connection::commit).isInstanceOf(SQLException.class);
                     return null;
                 }))
                 .hasMessageContaining("must not call commit");

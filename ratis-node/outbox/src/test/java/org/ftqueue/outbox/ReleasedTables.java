@@ -87,7 +87,7 @@ final class ReleasedTables {
             try (InMemoryFtq ftq = new InMemoryFtq();
                     Connection connection = database.getConnection();
                     Statement statement = connection.createStatement()) {
-                statement.execute("DROP TABLE IF EXISTS ftq_outbox, ftq_outbox_identity");
+                statement.execute("DROP TABLE IF EXISTS ftq_outbox, ftq_outbox_identity, ftq_once");
                 String script = resource("released-" + release + ".sql");
                 statement.execute(Dialect.of(connection) == Dialect.H2 ? script : forPostgres(script));
                 ftq.create("jobs", "later", "members", "missing", "then", "readable");
@@ -120,8 +120,15 @@ final class ReleasedTables {
                 assertThat(ftq.batch("import").pending()).isOne();
                 assertThat(ftq.batch("late").pending()).isOne();
                 assertThat(inserts(connection, "ftq_outbox", "token")).isEmpty();
+                assertOnceWorks(database, ftq);
             }
         }
+    }
+
+    private static void assertOnceWorks(DataSource database, InMemoryFtq ftq) throws SQLException {
+        ftq.client().work("missing", item -> Once.run(database, item, "job", connection -> null));
+        ftq.runDueJobsTwice();
+        assertThat(Sql.run(database, "SELECT runs FROM ftq_once")).containsExactly("2");
     }
 
     private static void assertReadableRowsRelayed(InMemoryFtq ftq) {

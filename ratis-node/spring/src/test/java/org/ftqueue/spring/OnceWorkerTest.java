@@ -54,7 +54,7 @@ class OnceWorkerTest {
             effect.call();
         }
 
-        @FtqWorker(value = "keyed", once = true, onceKey = "T(org.ftqueue.spring.OnceWorkerTest$Scripted).key")
+        @FtqWorker(value = "job", once = true, onceKey = "T(org.ftqueue.spring.OnceWorkerTest$Scripted).key")
         void keyed() throws Exception {
             effect.call();
         }
@@ -77,7 +77,7 @@ class OnceWorkerTest {
             scenario.run(database, (item, name, key, effect) -> {
                 Scripted.key = key;
                 context.getBean(Scripted.class).effect = () -> effect.apply(DataSourceUtils.getConnection(database));
-                handlers.get(key == null ? "plain" : "keyed").handle(item);
+                handlers.get(key == null ? "plain" : "job").handle(item);
                 return null;
             });
         });
