@@ -21,6 +21,7 @@ import org.ftqueue.statemachine.queue.state.FairSteps;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A group that is full, expiring or in a lost chunk holds up no other, from level 6 on. */
@@ -78,6 +79,24 @@ class TenantIsolationTest extends FairScenario {
         served.addAll(work(9));
         assertThat(served).containsExactlyInAnyOrder("quiet", "quiet", "quiet", "g0");
         assertThat(details(JOBS).dead()).isEqualTo(2_000);
+    }
+
+    private void pushExpiring(String group, int count, long millis) {
+        queue.apply(new QueueCommand.Push(
+                JOBS, Collections.nCopies(count, Item.of("old")), in(group).expiringAfter(millis)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FIFTH", "SIXTH"})
+    void aGroupThatBeginsInAPartIsServedWhileMoreItemsExpireThanAnEntryRemoves(Level level) {
+        queue.setLevel(level);
+        push("packed", 100);
+        queue.spill(Long.MAX_VALUE, 0);
+        pushExpiring("old", 6_000, 1);
+        pushExpiring("old", 6_000, 1);
+        queue.nowNanos += 1_000_000;
+
+        assertThat(work(1)).containsExactly("packed");
     }
 
     private void pushAndLose(String group, int count) {

@@ -100,9 +100,12 @@ public final class ReadyItems {
     }
 
     private static boolean firstHasExpired(QueueView queue, long stampNanos) {
-        return queue.tracked().nextNanos(Due.EXPIRY) <= stampNanos
-                && !firstIsFresh(queue)
-                && firstTracked(queue).expiresAtNanos() <= stampNanos;
+        if (queue.tracked().nextNanos(Due.EXPIRY) > stampNanos || firstIsFresh(queue)) {
+            return false;
+        }
+        // The next item of a fair queue can be in a part on disk, where none expires.
+        StoredItem first = queue.tracked().firstReady();
+        return first != null && first.expiresAtNanos() <= stampNanos;
     }
 
     /** Returns whether a ready item has a lower number, also one that its group holds back. */
