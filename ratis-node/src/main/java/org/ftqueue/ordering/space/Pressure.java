@@ -97,6 +97,13 @@ public record Pressure(
         return usage.heldBytes() - movableBytes() > Threshold.LONG_SEARCHES.of(heap().firstLimitBytes());
     }
 
+    /** As {@link #stopsLongSearches}, also for a cluster whose items never go to disk. */
+    public boolean stopsConversions() {
+        return items.isUsed(usage.backlog())
+                ? stopsLongSearches()
+                : usage.heldBytes() > Threshold.LONG_SEARCHES.of(heap().firstLimitBytes());
+    }
+
     /** Returns whether that state has also taken a part of the reserve. */
     public boolean stopsShortSearches() {
         return usage.heldBytes() - movableBytes()

@@ -11,10 +11,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.ftqueue.api.GroupCommand;
 import org.ftqueue.api.GroupInfo;
 import org.ftqueue.api.GroupOverrides;
+import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
@@ -22,11 +25,14 @@ import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.Reason;
 import org.ftqueue.statemachine.queue.items.Unconverted;
-import org.ftqueue.statemachine.queue.paging.ConversionProgress;
+import org.ftqueue.statemachine.queue.paging.MachineProgress;
 import org.ftqueue.statemachine.queue.state.FairSteps;
+import org.ftqueue.wire.queue.GroupCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,7 +43,7 @@ class BecomingFairTest extends FairScenario {
     private static final Path FIXTURE = Path.of("src/test/resources/converting-snapshot-level-6.bin");
 
     private Unconverted unconverted() {
-        return ConversionProgress.of(queue.machine.backlog(), 1);
+        return new MachineProgress(queue.machine::backlog, new TreeSet<>()).unconverted(1);
     }
 
     private void spillAll() {
@@ -158,6 +164,48 @@ class BecomingFairTest extends FairScenario {
 
         assertThat(unconverted().first()).isEqualTo(FairSteps.MOST_STEPS);
         assertThat(drain().size()).isEqualTo(4_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPausedFloodThatHoldsItUpIsReportedAndCanBePurged(boolean onDisk) {
+        Label flood = Label.of("flood");
+        push("flood", 6_000);
+        push("quiet", 3);
+        if (onDisk) {
+            spillAll();
+        }
+        configure(FAIR);
+        queue.order(queue.machine.backlog().view().searchLimits(100, Long.MAX_VALUE));
+        queue.apply(new GroupCommand.PauseGroup(JOBS, flood));
+        assertThat(queue.machine.backlog().view().figures().stoppedSearches()).isOne();
+        assertRejected(
+                queue.ask(new GroupCommand.PurgeGroup(JOBS, Label.of("quiet"), GroupStep.FIRST)),
+                Reason.LIMIT_EXCEEDED,
+                "waits for space");
+
+        GroupStep step = new GroupStep(0, GroupStep.FIRST, true);
+        for (int steps = 0; step.more(); steps++) {
+            assertThat(steps).isLessThan(100);
+            step = GroupCodec.decodeStep(queue.apply(new GroupCommand.PurgeGroup(JOBS, flood, step.end())));
+        }
+
+        assertThat(work(9)).containsExactly("quiet", "quiet", "quiet");
+        assertThat(queue.machine.itemCount()).isZero();
+    }
+
+    @Test
+    void aShortQueueDoesNotWaitForALongOne() {
+        QueueRef other = QueueRef.of(THEN);
+        push("a", 9_000);
+        queue.apply(new QueueCommand.Push(other, Collections.nCopies(700, new byte[1])));
+
+        configure(FAIR);
+        queue.apply(QueueCommand.Configure.fairness(other, FAIR));
+
+        assertThat(QueueReplies.decodeItems(queue.apply(new QueueCommand.Pop(other, 999, false)))
+                        .size())
+                .isEqualTo(700);
     }
 
     @ParameterizedTest

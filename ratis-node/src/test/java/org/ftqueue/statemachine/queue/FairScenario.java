@@ -52,6 +52,11 @@ abstract class FairScenario extends JobScenario {
         return new QueueCommand.Push(JOBS, Collections.nCopies(count, Arrays.copyOf(Item.of(group), bytes)), in(group));
     }
 
+    static QueueCommand.Push expiring(String group, int count, long millis) {
+        return new QueueCommand.Push(
+                JOBS, Collections.nCopies(count, Item.of("old")), in(group).expiringAfter(millis));
+    }
+
     void push(String group, int count) {
         queue.apply(pushing(group, count, 8));
     }

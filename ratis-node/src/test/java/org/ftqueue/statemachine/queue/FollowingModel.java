@@ -39,8 +39,7 @@ import org.ftqueue.api.SqsCommands;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.schedule.Step;
 import org.ftqueue.statemachine.queue.QueueModel.Expected;
-import org.ftqueue.statemachine.queue.items.Unconverted;
-import org.ftqueue.statemachine.queue.paging.ConversionProgress;
+import org.ftqueue.statemachine.queue.paging.MachineProgress;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.wire.ItemReplies;
@@ -85,13 +84,9 @@ public final class FollowingModel {
         this.seen = seen;
     }
 
-    /** Sets the state of the replica whose answers follow. The model asks it only how far a queue has become fair. */
+    /** Sets the state of the replica whose answers follow. The model asks it only how far work in steps has come. */
     public void follow(Backlog backlog) {
-        state.conversions = id -> {
-            Unconverted rest = ConversionProgress.of(backlog, id);
-            seen.add(rest.isEmpty() ? "conversion ended" : "conversion goes on");
-            return rest;
-        };
+        state.progress = new MachineProgress(() -> backlog, seen);
     }
 
     /** Lets time pass until the next entry. */

@@ -18,11 +18,10 @@ import org.ftqueue.wire.queue.QueueReplies;
 record ModelGroup(QueueModel model, ModelQueue queue) {
 
     Expected apply(GroupCommand command) {
-        if (!queue.isFair()
-                || (queue.turns.isConverting() && (command instanceof PurgeGroup || command instanceof MoveGroup))) {
+        if (!queue.isFair()) {
             return Expected.refusal(Reason.MALFORMED);
         } else if (command instanceof PurgeGroup purge) {
-            List<ModelItem> gone = of(queue.items, purge.group(), purge.end());
+            List<ModelItem> gone = of(queue.turns.members(), purge.group(), purge.end());
             queue.items.removeAll(gone);
             return step(gone.size(), purge.end(), false);
         } else if (command instanceof MoveGroup move) {
@@ -38,7 +37,7 @@ record ModelGroup(QueueModel model, ModelQueue queue) {
         if (to == null) {
             return Expected.refusal(Reason.NO_SUCH_QUEUE);
         }
-        List<ModelItem> ready = of(queue.ready(), move.group(), move.end());
+        List<ModelItem> ready = of(queue.oldest(), move.group(), move.end());
         Expected moved = model.move(queue, ready, to, Math.min(move.count(), GroupStep.MAX_ITEMS));
         if (moved.reason() != null) {
             return moved;
@@ -54,6 +53,9 @@ record ModelGroup(QueueModel model, ModelQueue queue) {
     }
 
     private Expected step(long count, long end, boolean more) {
-        return Expected.reply(GroupCodec.step(new GroupStep(count, end == GroupStep.FIRST ? queue.pushed : end, more)));
+        boolean unsorted =
+                queue.turns.isConverting() && (end == GroupStep.FIRST || queue.turns.unconverted.first() < end);
+        return Expected.reply(
+                GroupCodec.step(new GroupStep(count, end == GroupStep.FIRST ? queue.pushed : end, more || unsorted)));
     }
 }

@@ -35,8 +35,7 @@ import org.ftqueue.api.TakenItem;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.StateMachine.Reading;
 import org.ftqueue.statemachine.queue.QueueModel.Expected;
-import org.ftqueue.statemachine.queue.items.Unconverted;
-import org.ftqueue.statemachine.queue.paging.ConversionProgress;
+import org.ftqueue.statemachine.queue.paging.MachineProgress;
 import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.ItemReplies;
 import org.ftqueue.wire.queue.ItemCodec;
@@ -69,11 +68,7 @@ final class ModelRun {
         this.jobs = new JobAnswers(model, seen);
         this.paging = new RandomPaging(seed, seen);
         this.machine = machine();
-        model.state.conversions = id -> {
-            Unconverted rest = ConversionProgress.of(machine.backlog(), id);
-            seen.add(rest.isEmpty() ? "conversion ended" : "conversion goes on");
-            return rest;
-        };
+        model.state.progress = new MachineProgress(() -> machine.backlog(), seen);
     }
 
     /** From now on items go to chunks and come back between the entries, which the model knows nothing of. */

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.IntFunction;
+import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GivenBack;
@@ -26,6 +26,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem.Failure;
 import org.ftqueue.api.Rate;
 import org.ftqueue.statemachine.queue.items.Unconverted;
+import org.ftqueue.statemachine.queue.paging.MachineProgress;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.state.FairSteps;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +44,9 @@ final class ModelState {
     int created;
     long nowNanos;
 
-    /** By queue id. */
-    IntFunction<Unconverted> conversions = id -> Unconverted.NONE;
+    /** Null if all queues are so short that nothing takes several steps. */
+    @Nullable
+    MachineProgress progress;
 
     /** 0 until an entry has a time of day. */
     long dayMillis;
@@ -113,7 +115,7 @@ final class ModelState {
     void followConversions() {
         for (ModelQueue queue : queues.values()) {
             if (queue.turns.isConverting()) {
-                queue.turns.unconverted = conversions.apply(queue.id);
+                queue.turns.unconverted = progress == null ? Unconverted.NONE : progress.unconverted(queue.id);
                 queue.turns.noteWaits();
             }
         }
@@ -198,6 +200,24 @@ final class ModelState {
                 nowNanos,
                 level.isAtLeast(Level.SIXTH) ? FairSteps.MOST_EXPIRIES : MOST_DUE_IN_AN_ENTRY,
                 this::expire);
+        List.copyOf(queues.values()).forEach(this::expireFurther);
+    }
+
+    /** The machine may remove further items of a fair queue, if they have expired. */
+    private void expireFurther(ModelQueue queue) {
+        List<ModelItem> expired = queue.items.stream()
+                .filter(item -> item.expiresNanos <= nowNanos)
+                .sorted(Comparator.comparingLong(item -> item.expiresNanos))
+                .toList();
+        if (progress != null && queue.isFair() && !expired.isEmpty()) {
+            LongPredicate waits = progress.awaitsRemoval(queue.id);
+            for (ModelItem item : expired) {
+                if (!waits.test(item.number)) {
+                    expire(queue, item);
+                    noteWaits();
+                }
+            }
+        }
     }
 
     private boolean hasAnyDue(ModelQueue queue) {

@@ -56,7 +56,7 @@ final class ModelTurns {
     }
 
     /** Returns the items that take part in the turns. */
-    private List<ModelItem> members() {
+    List<ModelItem> members() {
         return isConverting()
                 ? queue.items.stream()
                         .filter(item -> !unconverted.has(item.number))

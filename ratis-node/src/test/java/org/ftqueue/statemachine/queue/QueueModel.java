@@ -174,7 +174,13 @@ public final class QueueModel {
         } else if (command instanceof Settlement settlement) {
             return settle(settlement);
         } else if (command instanceof Move move) {
-            return on(move.from(), from -> on(move.to(), to -> move(from, from.oldest(), to, move.count())));
+            return on(
+                    move.from(),
+                    from -> on(
+                            move.to(),
+                            to -> (from != to && from.withholdsOldest())
+                                    ? Expected.refusal(Reason.QUEUE_EMPTY)
+                                    : move(from, from.oldest(), to, move.count())));
         } else if (command instanceof Transaction transaction) {
             return transaction(transaction);
         } else if (command instanceof Destroy destroy) {
@@ -372,8 +378,6 @@ public final class QueueModel {
     Expected move(ModelQueue from, List<ModelItem> movable, ModelQueue to, int count) {
         if (from == to) {
             return Expected.refusal(Reason.MALFORMED);
-        } else if (from.withholdsOldest()) {
-            return Expected.refusal(Reason.QUEUE_EMPTY);
         }
         List<ModelItem> taken = batch(movable, count, true);
         if (!taken.isEmpty() && !(state.fits(to, taken) && to.turns.admits(taken))) {

@@ -30,6 +30,7 @@ import org.ftqueue.statemachine.machine.StateMachine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clever code against dumb code. */
 @Slow
@@ -206,6 +207,35 @@ class QueueModelTest {
             }
             run.listEverything();
         }
+    }
+
+    /** One tenant lies in packs, one has a flood that expires at once, and one a few items that expire later. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void itDoesSoWhileAFloodExpires(long seed) throws IOException {
+        Random random = new Random(seed);
+        TreeSet<String> seen = new TreeSet<>();
+        ModelRun run = new ModelRun(seed, random, new RandomCommands(random), seen);
+        run.spillAtRandom();
+        run.setLevel(Level.NEWEST);
+        run.nextEntry(true, false);
+        run.apply(new QueueCommand.Create(Label.of("jobs")));
+        run.apply(FairScenario.configuring(FairScenario.FAIR));
+        run.apply(FairScenario.pushing("packed", 200, 8));
+        IntStream.range(0, 10).forEach(entry -> run.nextEntry(true, false));
+        run.apply(FairScenario.expiring("flood", 1_500, 1));
+        run.apply(FairScenario.expiring("few", 9, 2));
+        run.apply(FairScenario.pushing("few", 9, 8));
+        for (int entry = 0; entry < 40; entry++) {
+            run.nextEntry(true, false);
+            run.apply(PagedQueue.taking(1));
+            run.describeAll();
+            if (entry % 7 == 0) {
+                run.restart();
+            }
+        }
+        run.listEverything();
+        assertThat(seen).contains("expiry goes on");
     }
 
     /** A command without a rule compiles, and stops every replica that applies it. {@link SqsPropertyTest} has those of SQS. */

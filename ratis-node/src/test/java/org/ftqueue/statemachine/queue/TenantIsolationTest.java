@@ -6,11 +6,9 @@ import static org.ftqueue.statemachine.queue.PagedQueue.JOBS;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.ftqueue.api.GroupInfo;
-import org.ftqueue.api.Item;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
@@ -21,7 +19,6 @@ import org.ftqueue.statemachine.queue.state.FairSteps;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A group that is full, expiring or in a lost chunk holds up no other, from level 6 on. */
@@ -59,10 +56,7 @@ class TenantIsolationTest extends FairScenario {
     @ValueSource(ints = {1, 40})
     void expiringGroupsArePassedOverAndEachEntryRemovesFew(int groups) {
         for (int group = 0; group < groups; group++) {
-            queue.apply(new QueueCommand.Push(
-                    JOBS,
-                    Collections.nCopies(2_000 / groups, Item.of("old")),
-                    in("g" + group).expiringAfter(1)));
+            pushExpiring("g" + group, 2_000 / groups, 1);
         }
         push("g0", 1);
         push("quiet", 3);
@@ -82,14 +76,25 @@ class TenantIsolationTest extends FairScenario {
     }
 
     private void pushExpiring(String group, int count, long millis) {
-        queue.apply(new QueueCommand.Push(
-                JOBS, Collections.nCopies(count, Item.of("old")), in(group).expiringAfter(millis)));
+        queue.apply(expiring(group, count, millis));
+    }
+
+    @Test
+    void aTenantWithOneExpiredItemDoesNotWaitForTheEarlierExpiriesOfAnother() {
+        pushExpiring("flood", 2_000, 1);
+        pushExpiring("quiet", 1, 2);
+        push("quiet", 1);
+        queue.nowNanos += 2_000_000;
+
+        queue.machine.timePasses(queue.nowNanos);
+
+        assertThat(work(1)).containsExactly("quiet");
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"FIFTH", "SIXTH"})
-    void aGroupThatBeginsInAPartIsServedWhileMoreItemsExpireThanAnEntryRemoves(Level level) {
-        queue.setLevel(level);
+    @ValueSource(booleans = {false, true})
+    void aGroupThatBeginsInAPartIsServedWhileMoreItemsExpireThanAnEntryRemoves(boolean upgraded) {
+        queue.setLevel(upgraded ? Level.SIXTH : Level.FIFTH);
         push("packed", 100);
         queue.spill(Long.MAX_VALUE, 0);
         pushExpiring("old", 6_000, 1);

@@ -40,7 +40,17 @@ public final class NeededLevel {
 
     /** Runs the request that sends this command. */
     <T> T of(QueueCommand command, Supplier<T> request) {
-        return explaining(() -> QueueOps.encode(command), request);
+        try {
+            return explaining(() -> QueueOps.encode(command), request);
+        } catch (Failure failure) {
+            boolean makesFair = command instanceof QueueCommand.Configure change
+                    && change.fairness().fair().orElse(false);
+            if (makesFair && failure.isRejected(Reason.QUEUE_NOT_EMPTY)) {
+                throw failure.because(
+                        remedy("--fair on for a queue with items", Level.SIXTH) + " (" + Reason.QUEUE_NOT_EMPTY + ")");
+            }
+            throw failure;
+        }
     }
 
     /** Runs the request that sends this query. */

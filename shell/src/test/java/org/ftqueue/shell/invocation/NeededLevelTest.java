@@ -59,6 +59,16 @@ class NeededLevelTest {
     }
 
     @Test
+    void aQueueWithItemsBecomesFairOnlyAtLevel6() {
+        QueueCommand fair = QueueCommand.Configure.fairness(JOBS, Fairness.Change.NONE.withFair(true));
+
+        assertThat(catchThrowable(() -> below.of(fair, () -> {
+                    throw Failures.of(Optional.empty(), Outcome.rejected(Reason.QUEUE_NOT_EMPTY, "holds 1 item"));
+                })))
+                .hasMessageContainingAll("level 6", "ftq cluster upgrade");
+    }
+
+    @Test
     void aFeatureIsCheckedInAdvance() {
         atLevel4.requireResults("--keep-output");
         assertThat(catchThrowable(() -> below.requireResults("--keep-output")))

@@ -118,6 +118,8 @@ final class Spiller {
             mostItems = pressure.stopsLongSearches() ? LONG_SEARCH_ITEMS : mostItems;
             mostItems = pressure.stopsShortSearches() ? SHORT_SEARCH_ITEMS : mostItems;
             mostBytes = pressure.lacksDiskForSpills(2) ? pressure.itemLimitBytes() : mostBytes;
+        } else if (pressure.usage().backlog().anyFair() && pressure.stopsConversions()) {
+            mostItems = LONG_SEARCH_ITEMS;
         }
         thread.order(window.searchLimits(mostItems, mostBytes), applied -> {});
     }

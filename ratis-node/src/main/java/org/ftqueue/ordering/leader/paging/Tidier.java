@@ -49,13 +49,13 @@ final class Tidier {
     }
 
     void look(Pressure pressure, long nowNanos) {
-        if (pressure.stopsLongSearches()
+        if (pressure.stopsConversions()
                 && !heapWasShort
                 && pressure.usage().backlog().anyFair()) {
             // A queue that is becoming fair can fill the rest of the heap with groups within one period.
             spiller.limitSearches(backlog.view().window(nextId).view(), pressure);
         }
-        heapWasShort = pressure.stopsLongSearches();
+        heapWasShort = pressure.stopsConversions();
         if (planned.isEmpty() && inFlight == 0 && nowNanos - planAtNanos >= 0) {
             // A spill will soon make the space that this round lacks, also if requests need the items just now.
             boolean soon = pressure.spilling() && !spiller.isExhausted();

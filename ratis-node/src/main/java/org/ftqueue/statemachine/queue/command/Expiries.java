@@ -3,6 +3,7 @@ package org.ftqueue.statemachine.queue.command;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.statemachine.queue.items.Due;
+import org.ftqueue.statemachine.queue.state.BlockedGroups;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.Queue;
@@ -18,6 +19,10 @@ public record Expiries(Bookkeeping bookkeeping, DeadLetters deadLetters, Failure
     public void timePasses(long stampNanos) {
         bookkeeping.runDue(
                 Timer.EXPIRY, stampNanos, queue -> expire(queue, queue.tracked().next(Due.EXPIRY), stampNanos));
+        // By time alone, a tenant with one expired item would wait for all that expired before it.
+        bookkeeping
+                .putOff(Timer.EXPIRY)
+                .forEach(queue -> BlockedGroups.expiredHeads(queue).forEach(item -> expire(queue, item, stampNanos)));
     }
 
     /** Ends a ready item whose time to live is over. */

@@ -19,6 +19,7 @@ import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.GroupItems;
 import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.Departure;
+import org.ftqueue.statemachine.queue.state.FairSteps;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
@@ -60,9 +61,11 @@ public final class GroupCommands {
 
     /** Returns the items of a group; empty if the queue does not know all its items by group. Any thread, for a frozen queue. */
     public static Optional<GroupItems> itemsOf(QueueView queue, Label group) {
-        return Optional.ofNullable(queue.turns())
-                .filter(turns -> !queue.isConverting())
-                .map(turns -> new GroupItems(queue.tracked(), turns.get(group)));
+        return queue.isConverting() ? Optional.empty() : convertedOf(queue, group);
+    }
+
+    private static Optional<GroupItems> convertedOf(QueueView queue, Label group) {
+        return Optional.ofNullable(queue.turns()).map(turns -> new GroupItems(queue.tracked(), turns.get(group)));
     }
 
     private Result setPaused(GroupCommand command, boolean pause) {
@@ -88,7 +91,7 @@ public final class GroupCommands {
         QueueView queue = queues.read(command.queue());
         return queue == null
                 ? Result.noSuchQueue(command.queue())
-                : itemsOf(queue, command.group())
+                : convertedOf(queue, command.group())
                         .map(items -> step.apply(queue, items))
                         .orElseGet(() -> notFair(queue));
     }
@@ -96,11 +99,8 @@ public final class GroupCommands {
     private static Result notFair(QueueView queue) {
         return new Result.Rejected(
                 Reason.MALFORMED,
-                queue.settings().fairness().fair()
-                        ? "queue '" + queue.label()
-                                + "' is still sorting its backlog by group; try again when that has finished"
-                        : "only a fair queue can pause, purge or move one group; set '--fair on' for queue '"
-                                + queue.label() + "'");
+                "only a fair queue can pause, purge or move one group; set '--fair on' for queue '" + queue.label()
+                        + "'");
     }
 
     /** Reads no chunk, unless a part also has items that arrived after the first step. So it works with a full heap or a lost chunk. */
@@ -122,7 +122,11 @@ public final class GroupCommands {
         parts.forEach(part -> queue.remove(part, Departure.PURGED));
         tracked.forEach(item -> queue.remove(item, Departure.PURGED));
         long count = tracked.size() + parts.stream().mapToLong(ColdPart::size).sum();
-        return step(count, end, itemsOf(queue, purge.group()).orElseThrow().first());
+        return step(
+                queue,
+                count,
+                end,
+                convertedOf(queue, purge.group()).orElseThrow().first());
     }
 
     private Result move(QueueView from, GroupItems items, MoveGroup move, long stampNanos) {
@@ -134,8 +138,11 @@ public final class GroupCommands {
         }
         long end = endOf(from, move.end());
         int count = Math.min(move.count(), GroupStep.MAX_ITEMS);
-        List<StoredItem> moving =
-                firstOf(items.ready(0), Math.min(end, items.group().firstPart()), count, QueueCommand.MAX_BATCH_BYTES);
+        List<StoredItem> moving = firstOf(
+                items.ready(0),
+                Math.min(Math.min(end, firstUnconverted(from)), items.group().firstPart()),
+                count,
+                QueueCommand.MAX_BATCH_BYTES);
         if (moving.isEmpty()) {
             return loadOrFinish(from, items, end, count);
         }
@@ -146,9 +153,13 @@ public final class GroupCommands {
             return refusal != null
                     ? refusal
                     : step(
+                            queue,
                             moving.size(),
                             end,
-                            itemsOf(queue, move.group()).orElseThrow().group().first());
+                            convertedOf(queue, move.group())
+                                    .orElseThrow()
+                                    .group()
+                                    .first());
         });
     }
 
@@ -174,16 +185,40 @@ public final class GroupCommands {
     /** For a step that has found nothing to do: asks the leader for the first items in the group's parts, if they are to go too. */
     private Result loadOrFinish(QueueView queue, GroupItems items, long end, int count) {
         List<ItemId> ids = items.parts()
-                .takeWhile(part -> part.first() < end)
+                .takeWhile(part -> part.first() < Math.min(end, firstUnconverted(queue)))
                 .flatMapToLong(part ->
                         LongStream.iterate(part.first(), number -> number < end, number -> part.ceiling(number + 1)))
                 .limit(count)
                 .mapToObj(number -> queue.ids().of(queue.id(), number))
                 .toList();
-        return queues.wants().needAny(queue, ids) ? Result.NOT_LOADED : step(0, end, StoredItem.NO_NUMBER);
+        if (queues.wants().needAny(queue, ids)) {
+            return Result.NOT_LOADED;
+        }
+        return (firstUnconverted(queue) < end && !FairSteps.canConvert(queue))
+                ? awaitConversion(queue)
+                : step(queue, 0, end, StoredItem.NO_NUMBER);
     }
 
-    private static Result step(long count, long end, long firstLeft) {
-        return new Result.Bytes(GroupCodec.step(new GroupStep(count, end, firstLeft < end)));
+    /** A purge or a move follows a conversion, since it may free the space that the conversion waits for. */
+    private static long firstUnconverted(QueueView queue) {
+        return queue.isConverting() ? queue.tracked().unconverted().first() : StoredItem.NO_NUMBER;
+    }
+
+    private Result awaitConversion(QueueView queue) {
+        if (FairSteps.awaitedPart(queue) != null) {
+            queues.wants().noteFirst(queue, 1);
+            return Result.NOT_LOADED;
+        }
+        return new Result.Rejected(
+                Reason.LIMIT_EXCEEDED,
+                "the group may have more items in the backlog that queue '" + queue.label() + "' has yet to sort; "
+                        + (FairSteps.lacksSpace(queue)
+                                ? "that waits for space, so finish or purge the largest group first"
+                                : "that waits for a lost chunk, which 'ftq cluster health' names"));
+    }
+
+    private static Result step(QueueView queue, long count, long end, long firstLeft) {
+        return new Result.Bytes(
+                GroupCodec.step(new GroupStep(count, end, Math.min(firstLeft, firstUnconverted(queue)) < end)));
     }
 }

@@ -35,13 +35,13 @@ public final class Conversion {
     }
 
     /**
-     * Converts at most so many items or parts, and returns how many steps that took: at least one.
+     * Converts at most so many items or parts.
      *
      * @param mayGrow false if it must stop at the list, whose items take more heap afterwards
      */
-    public int run(int most, boolean mayGrow) {
-        int steps = 1;
-        for (skipGap(); steps <= most && !tracked.unconverted().isEmpty(); skipGap(), steps++) {
+    public void run(int most, boolean mayGrow) {
+        skipGap();
+        for (int steps = 0; steps < most && !tracked.unconverted().isEmpty(); skipGap(), steps++) {
             if (!isAtList(list, tracked.unconverted())) {
                 convertTracked();
             } else if (mayGrow && awaitedPart(list, tracked.unconverted()) == null) {
@@ -50,7 +50,6 @@ public final class Conversion {
                 break;
             }
         }
-        return steps;
     }
 
     /** Moves on to the lowest number that an unconverted item has. Items that are added below it count as converted. */

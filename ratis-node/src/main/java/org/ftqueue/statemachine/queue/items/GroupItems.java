@@ -29,7 +29,9 @@ public record GroupItems(TrackedItemsView tracked, FairGroup group) {
         Groups groups = tracked.groups();
         return group.name() == null
                 ? Stream.empty()
-                : groups.get(group.name()).parts().stream().map(groups::part);
+                : groups.get(group.name()).parts().stream()
+                        .filter(first -> !tracked.unconverted().has(first))
+                        .map(groups::part);
     }
 
     /** Returns the lowest number of an item in any state, or {@link StoredItem#NO_NUMBER}. */

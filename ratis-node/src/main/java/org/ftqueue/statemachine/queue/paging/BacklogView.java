@@ -13,6 +13,7 @@ import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.state.BatchTable;
 import org.ftqueue.statemachine.queue.state.ColdIds;
+import org.ftqueue.statemachine.queue.state.FairSteps;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -157,7 +158,8 @@ record BacklogView(
                 stalled.add(Next.STALLED.hint(queue));
             }
         }
-        return new Backlog.Figures(items, bytes, stalled, stalledQueues, (int)
-                window.queues().stream().filter(ReadyItems::isStopped).count());
+        return new Backlog.Figures(items, bytes, stalled, stalledQueues, (int) window.queues().stream()
+                .filter(queue -> ReadyItems.isStopped(queue) || FairSteps.lacksSpace(queue))
+                .count());
     }
 }

@@ -1,7 +1,9 @@
 package org.ftqueue.statemachine.queue.state;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
 import org.ftqueue.api.Label;
 import org.ftqueue.ordering.ChunkName;
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * other. Any change of that item puts the group back. Does nothing in other queues, or below level 6.
  */
 public final class BlockedGroups {
+
+    private static final int MOST_HEADS = 32;
 
     private BlockedGroups() {}
 
@@ -38,6 +42,17 @@ public final class BlockedGroups {
         }
         queue.setTurns(turns);
         return passed;
+    }
+
+    /** Returns the expired first items of the few blocked groups of a fair queue that have waited longest, in the order of their expiry. */
+    public static List<StoredItem> expiredHeads(QueueView queue) {
+        List<StoredItem> heads = new ArrayList<>();
+        Iterator<FairGroup> groups = Objects.requireNonNull(queue.turns()).in(Turns.Line.EXPIRING);
+        while (heads.size() < MOST_HEADS && groups.hasNext()) {
+            heads.add(queue.tracked().existing(groups.next().first()));
+        }
+        heads.sort(StoredItem.BY_EXPIRY);
+        return heads;
     }
 
     /** Blocks all groups that begin in this chunk. The queue remembers only one missing chunk, and a request may meet several. */

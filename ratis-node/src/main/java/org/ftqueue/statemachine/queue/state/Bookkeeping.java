@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue.state;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.ftqueue.ordering.ReplicatedStateMachine;
@@ -87,6 +88,12 @@ public final class Bookkeeping {
         }
     }
 
+    /** Returns the queues in which the last {@link #runDue} has left something due for their own limit, to change them. */
+    public List<Queue> putOff(Timer timer) {
+        List<Integer> ids = timers.of(timer).putOff();
+        return ids.isEmpty() ? List.of() : ids.stream().map(queues::write).toList();
+    }
+
     /** Ends the passing of time with which an entry begins: old done items go, rates allow deliveries again, and searches go on. */
     public void afterTimePassed(long stampNanos) {
         runDue(Timer.DONE, stampNanos, DoneItems::removeOldest);
@@ -103,7 +110,7 @@ public final class Bookkeeping {
 
     /** Returns the replicated time at which an entry would change an item or carry a search on, or {@link Deadline#NEVER}. */
     public long nextDueNanos(long nowNanos) {
-        if (fairSteps.canGoOn() || timers.of(Timer.EXPIRY).hasPutOffSteps()) {
+        if (fairSteps.canGoOn() || !timers.of(Timer.EXPIRY).putOff().isEmpty()) {
             return ReplicatedStateMachine.AT_ONCE;
         }
         return search.needsEntry() || fairSteps.awaitsLoad() ? nowNanos : timers.nextNanos(nowNanos);

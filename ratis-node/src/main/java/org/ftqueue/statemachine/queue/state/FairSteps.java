@@ -1,9 +1,11 @@
 package org.ftqueue.statemachine.queue.state;
 
-import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.ftqueue.api.Fairness;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.Conversion;
 import org.ftqueue.statemachine.queue.items.Turns;
@@ -21,6 +23,9 @@ public final class FairSteps {
 
     /** Most items that expire in one fair queue in one entry. Each takes several times as long as a step. */
     public static final int MOST_EXPIRIES = 128;
+
+    /** A conversion leaves the other groups that a queue may have to new tenants. */
+    private static final int MOST_GROUPS = Fairness.MAX_GROUPS / 10 * 9;
 
     private final QueueTable queues;
 
@@ -47,7 +52,8 @@ public final class FairSteps {
 
     /** At the limit that a leader has set for lack of space, a conversion goes on only as far as consumers need it. */
     private static boolean mayGrow(QueueView queue) {
-        return queue.mostHeldBack() == 0 || queue.heldBackCount() < queue.mostHeldBack() || isOverdue(queue);
+        boolean hasSpace = queue.mostHeldBack() == 0 || queue.heldBackCount() < queue.mostHeldBack();
+        return (hasSpace && Objects.requireNonNull(queue.turns()).groupsWithItems() < MOST_GROUPS) || isOverdue(queue);
     }
 
     /** Returns whether none of the items that were converted so far is still ready. Any thread, for a frozen queue. */
@@ -56,15 +62,21 @@ public final class FairSteps {
                 >= queue.tracked().unconverted().first();
     }
 
-    private static boolean canConvert(QueueView queue) {
+    /** Returns whether a conversion waits for space. Any thread, for a frozen queue. */
+    public static boolean lacksSpace(QueueView queue) {
+        return Conversion.isAtList(queue.fresh(), queue.tracked().unconverted()) && !mayGrow(queue);
+    }
+
+    /** Returns whether the next entry can carry a conversion on without a load. */
+    public static boolean canConvert(QueueView queue) {
         Unconverted rest = queue.tracked().unconverted();
         return Conversion.isAtList(queue.fresh(), rest)
                 ? mayGrow(queue) && Conversion.awaitedPart(queue.fresh(), rest) == null
                 : !rest.isEmpty();
     }
 
-    private static int convert(Queue queue, int most) {
-        return new Conversion(queue.freshToPage(), queue.trackedToPage()).run(most, mayGrow(queue));
+    private static void convert(Queue queue, int most) {
+        new Conversion(queue.freshToPage(), queue.trackedToPage()).run(most, mayGrow(queue));
     }
 
     private static boolean hasOldRates(QueueView queue) {
@@ -86,24 +98,29 @@ public final class FairSteps {
         }
     }
 
-    /** Does the steps with which an entry begins. */
+    /** Does the steps with which an entry begins. The queues share them. */
     void run(long stampNanos) {
         if (unfinished.isEmpty()) {
             return;
         }
-        int left = MOST_STEPS;
-        for (Iterator<Integer> ids = unfinished.iterator(); ids.hasNext() && left > 0; ) {
-            QueueView queue = queues.read(ids.next());
-            if (queue == null || !(queue.isConverting() || hasOldRates(queue))) {
-                ids.remove();
-            } else if (hasOldRates(queue)) {
-                Turns turns = Objects.requireNonNull(queue.turns());
-                queues.write(queue).setTurns(turns.followingRate(left, stampNanos));
-                left = 0;
-            } else if (canConvert(queue)) {
-                left -= convert(queues.write(queue), left);
+        unfinished.removeIf(id -> {
+            QueueView queue = queues.read(id);
+            return queue == null || !(queue.isConverting() || hasOldRates(queue));
+        });
+        List<QueueView> all =
+                unfinished.stream().map(id -> queues.existing(QueueRef.of(id))).toList();
+        all.forEach(this::askForPart);
+        List<QueueView> going = all.stream()
+                .filter(queue -> hasOldRates(queue) || canConvert(queue))
+                .limit(MOST_STEPS)
+                .toList();
+        for (QueueView view : going) {
+            Queue queue = queues.write(view);
+            int share = MOST_STEPS / going.size();
+            if (hasOldRates(queue)) {
+                queue.setTurns(Objects.requireNonNull(queue.turns()).followingRate(share, stampNanos));
             } else {
-                askForPart(queue);
+                convert(queue, share);
             }
         }
     }

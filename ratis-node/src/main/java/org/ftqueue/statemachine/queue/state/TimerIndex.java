@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue.state;
 
+import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -27,7 +28,7 @@ final class TimerIndex {
     /** The steps of this run, for the queues that have a lower limit of their own. */
     private final TreeMap<Integer, Integer> stepsByQueue = new TreeMap<>();
 
-    private boolean putOff;
+    private final TreeSet<Integer> putOff = new TreeSet<>();
 
     private record Due(long atNanos, int queueId) implements Comparable<Due> {
         @Override
@@ -101,7 +102,7 @@ final class TimerIndex {
      */
     int runUntil(long stampNanos, Consumer<Queue> step) {
         int steps = 0;
-        putOff = false;
+        putOff.clear();
         for (; steps < MAX_STEPS && nextNanos(stampNanos) <= stampNanos; steps++) {
             Queue queue = queues.write(byTime.first().queueId());
             step.accept(queue);
@@ -109,16 +110,18 @@ final class TimerIndex {
             if (most < MAX_STEPS && stepsByQueue.merge(queue.id(), 1, Integer::sum) == most) {
                 // The caller notes all written queues again.
                 remove(queue.id());
-                putOff |= timer.dueNanos(queue) <= stampNanos;
+                if (timer.dueNanos(queue) <= stampNanos) {
+                    putOff.add(queue.id());
+                }
             }
         }
         stepsByQueue.clear();
         return steps;
     }
 
-    /** Returns whether a queue has reached its own limit in the last run, and had more to do. */
-    boolean hasPutOffSteps() {
-        return putOff;
+    /** Returns the ids of the queues that reached their own limit in the last run, and had more to do. */
+    List<Integer> putOff() {
+        return putOff.isEmpty() ? List.of() : List.copyOf(putOff);
     }
 
     long heldBytes() {

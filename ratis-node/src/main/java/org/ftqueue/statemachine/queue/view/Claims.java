@@ -24,6 +24,7 @@ import org.ftqueue.schedule.Step;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.command.DeadLetters;
 import org.ftqueue.statemachine.queue.command.FairQueues;
+import org.ftqueue.statemachine.queue.command.GroupCommands;
 import org.ftqueue.statemachine.queue.command.ScheduledPushes;
 import org.ftqueue.statemachine.queue.delivery.ItemsAhead;
 import org.ftqueue.statemachine.queue.delivery.ReadyItems;
@@ -86,8 +87,10 @@ public final class Claims {
         } else if (step instanceof GroupCommand.PauseGroup pause) {
             // The tenant that has filled the cluster must be stoppable, and a pause is smaller than its group.
             return Optional.ofNullable(queues.read(pause.queue()))
-                    .map(QueueView::turns)
-                    .filter(turns -> turns.get(pause.group()).itemCount() > 0)
+                    .filter(queue -> queue.isConverting()
+                            || GroupCommands.itemsOf(queue, pause.group())
+                                    .filter(items -> items.group().itemCount() > 0)
+                                    .isPresent())
                     .isPresent();
         }
         return step instanceof QueueCommand.OpenBatch open
@@ -307,8 +310,11 @@ public final class Claims {
         if (step instanceof QueueCommand.Configure change
                 && change.fairness().fair().orElse(false)) {
             QueueView queue = queues.read(change.queue());
-            if (queue != null && queue.kind() == QueueKind.ORDERED && queue.follows(LevelRule.FAIR_AT_ANY_TIME)) {
-                claims.add(GroupSpace.conversionOf(queue));
+            if (queue != null
+                    && queue.kind() == QueueKind.ORDERED
+                    && queue.itemCount() > 0
+                    && queue.follows(LevelRule.FAIR_AT_ANY_TIME)) {
+                claims.add(GroupSpace.conversionOf(queue, queues.freeze().values()));
             }
         }
     }

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue.view;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,11 +23,11 @@ final class GroupSpace {
 
     private GroupSpace() {}
 
-    /** Returns what these groups hold of a queue; all of it if it is not fair. An empty name stands for the items without a group. */
+    /** Returns what these groups hold of a queue; nothing if it is not fair. An empty name stands for the items without a group. */
     static SpaceOwner.Part of(@Nullable QueueView queue, Set<Optional<Label>> names) {
         Turns turns = queue == null ? null : queue.turns();
         if (queue == null || turns == null) {
-            return queue == null ? part(0, 0) : part(queue.heldBytes(), queue.diskBytes());
+            return part(0, 0);
         }
         long itemBytes = itemBytes(queue);
         List<FairGroup> groups =
@@ -36,10 +37,10 @@ final class GroupSpace {
                 groups.stream().mapToLong(group -> diskBytes(group, itemBytes)).sum());
     }
 
-    /** Returns the groups with most heap and most disk; none unless the queue is fair. Passes once over its groups. */
+    /** Returns the groups with most heap and most disk; none unless the queue knows all its tenants. Passes once over its groups. */
     static List<SpaceOwner.GroupShare> largest(QueueView queue) {
         Turns turns = queue.turns();
-        if (turns == null || turns.groupsWithItems() == 0) {
+        if (turns == null || turns.groupsWithItems() == 0 || queue.isConverting()) {
             return List.of();
         }
         long itemBytes = itemBytes(queue);
@@ -57,16 +58,22 @@ final class GroupSpace {
                 .toList();
     }
 
-    /** Returns the claim of making an ordered queue fair. The groups in its list are unknown until they are read. Passes over its parts. */
-    static Claim conversionOf(QueueView queue) {
-        List<ColdPart> runs = queue.fresh().cold().values().stream()
-                .filter(part -> part.groups().only() != null)
-                .toList();
-        long items =
-                queue.fresh().size() - runs.stream().mapToLong(ColdPart::size).sum();
-        long groupBytes = ((long) queue.groups().size() + runs.size()) * CONVERTED_GROUP_BYTES;
-        return new Claim(
-                Claim.Purpose.CONVERSION, queue.id(), groupBytes, 0, 0, (int) Math.min(items, Integer.MAX_VALUE));
+    /** Returns the claim of making a queue fair, beside those that are becoming so. The groups in their lists are unknown. Passes over all queues. */
+    static Claim conversionOf(QueueView queue, Collection<QueueView> all) {
+        long items = 0;
+        long groups = 0;
+        for (QueueView each : all) {
+            if (each.id() == queue.id() || each.isConverting()) {
+                List<ColdPart> runs = each.fresh().cold().values().stream()
+                        .filter(part -> part.groups().only() != null)
+                        .toList();
+                items += each.fresh().size()
+                        - runs.stream().mapToLong(ColdPart::size).sum();
+                groups += each.groups().size() + runs.size();
+            }
+        }
+        return new Claim(Claim.Purpose.CONVERSION, queue.id(), groups * CONVERTED_GROUP_BYTES, 0, 0, (int)
+                Math.min(items, Integer.MAX_VALUE));
     }
 
     /** Returns the average heap of a tracked item. Those in parts take next to none. */

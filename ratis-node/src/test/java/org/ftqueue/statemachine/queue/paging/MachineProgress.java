@@ -1,0 +1,34 @@
+package org.ftqueue.statemachine.queue.paging;
+
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+import org.ftqueue.ordering.Backlog;
+import org.ftqueue.statemachine.queue.items.Standing;
+import org.ftqueue.statemachine.queue.items.TrackedItemsView;
+import org.ftqueue.statemachine.queue.items.Unconverted;
+import org.ftqueue.statemachine.queue.state.QueueView;
+
+/** Tells the model how far a machine has come with work in steps, which depends on the leader's loads. */
+public record MachineProgress(Supplier<Backlog> backlog, Set<String> seen) {
+
+    public Unconverted unconverted(int queueId) {
+        Unconverted rest = trackedOf(queueId).map(TrackedItemsView::unconverted).orElse(Unconverted.NONE);
+        seen.add(rest.isEmpty() ? "conversion ended" : "conversion goes on");
+        return rest;
+    }
+
+    /** Returns a test of whether the expired item with a number still waits to be removed. */
+    public LongPredicate awaitsRemoval(int queueId) {
+        TrackedItemsView tracked = trackedOf(queueId).orElseThrow();
+        seen.add("expiry goes on");
+        return number -> Objects.requireNonNullElse(tracked.standingOf(number), Standing.UNREADY) != Standing.UNREADY;
+    }
+
+    private Optional<TrackedItemsView> trackedOf(int queueId) {
+        return Optional.ofNullable(((BacklogView) backlog.get().view()).queues().get(queueId))
+                .map(QueueView::tracked);
+    }
+}
