@@ -55,10 +55,12 @@ public final class LogOutput extends OutputStream {
             DaemonThreads.start("log-output", this::writeAll);
             started = true;
         }
-        // Nothing overtakes the line that reports a gap.
-        if (!waiting.isEmpty() && (dropped > reported || length > MAX_WAITING_BYTES - waitingBytes)) {
+        if (!waiting.isEmpty() && length > MAX_WAITING_BYTES - waitingBytes) {
             dropped++;
             return;
+        }
+        if (behind) {
+            reportGap();
         }
         add(Arrays.copyOfRange(bytes, offset, offset + length));
         if (!behind) {
@@ -74,6 +76,15 @@ public final class LogOutput extends OutputStream {
     /** Returns how many events were lost since the start. */
     public synchronized long dropped() {
         return dropped;
+    }
+
+    private synchronized void reportGap() {
+        if (dropped > reported) {
+            String line = "WARN " + (dropped - reported)
+                    + " log lines were dropped, because standard output did not take them\n";
+            add(line.getBytes(StandardCharsets.UTF_8));
+            reported = dropped;
+        }
     }
 
     private synchronized void add(byte[] event) {
@@ -119,11 +130,8 @@ public final class LogOutput extends OutputStream {
         waitingBytes -= waiting.remove().length + EVENT_OVERHEAD_BYTES;
         if (!written) {
             dropped++;
-        } else if (waiting.isEmpty() && dropped > reported) {
-            add(("WARN " + (dropped - reported)
-                            + " log lines were dropped, because standard output did not take them\n")
-                    .getBytes(StandardCharsets.UTF_8));
-            reported = dropped;
+        } else if (waiting.isEmpty()) {
+            reportGap();
         }
         if (waiting.isEmpty()) {
             behind = false;

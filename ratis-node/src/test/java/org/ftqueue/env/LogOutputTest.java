@@ -38,10 +38,10 @@ class LogOutputTest {
             log(i + " ".repeat(LogOutput.MAX_WAITING_BYTES / 4 - 100));
         }
         log("short");
-        assertThat(output.dropped()).isEqualTo(997);
+        assertThat(output.dropped()).isEqualTo(996);
 
         reads.release(100);
-        Awaitility.await().until(() -> lines.size() == 5);
+        Awaitility.await().until(() -> lines.size() == 6);
         log("again");
 
         Awaitility.await()
@@ -51,7 +51,8 @@ class LogOutputTest {
                                 "1",
                                 "2",
                                 "3",
-                                "WARN 997 log lines were dropped, because standard output did not take them",
+                                "WARN 996 log lines were dropped, because standard output did not take them",
+                                "short",
                                 "again"));
     }
 
