@@ -153,8 +153,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     }
 
     private Permissions rightsOf(Identity creator) {
-        boolean earlier = creator.equals(Identity.UNKNOWN) && LevelRule.EARLIER_WORK_KEEPS_RIGHTS.appliesAt(level);
-        return earlier ? Permissions.ALL : access.permissions(Optional.of(creator));
+        return access.permissionsOfCreator(creator, level);
     }
 
     private Optional<Identity> owner(Envelope request) {

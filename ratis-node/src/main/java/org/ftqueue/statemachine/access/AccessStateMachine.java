@@ -113,6 +113,13 @@ public final class AccessStateMachine {
         };
     }
 
+    /** Returns what a schedule, batch or move task may do. Its creator is unknown if access control was off then. */
+    public Permissions permissionsOfCreator(Identity creator, Level level) {
+        return creator.equals(Identity.UNKNOWN) && LevelRule.EARLIER_WORK_KEEPS_RIGHTS.appliesAt(level)
+                ? Permissions.ALL
+                : permissions(Optional.of(creator));
+    }
+
     /** Null unless the caller has shown an access key that is not good any more. Also while access control is off. */
     public Outcome keyRefusal(Position at, long stampNanos, Optional<Identity> caller) {
         if (caller.isEmpty() || caller.get().key().isEmpty()) {

@@ -120,8 +120,8 @@ final class AccessRun {
             access.entryBegins(stampNanos - nanos, stampNanos, Level.NEWEST);
             open.timePasses(stampNanos, name -> excusedBeforeNanos(name, seen));
             guarded.timePasses(stampNanos, access::excusedBeforeNanos);
-            open.runTasks(creator -> access.permissions(Optional.of(creator)));
-            guarded.runTasks(creator -> access.permissions(Optional.of(creator)));
+            open.runTasks(creator -> access.permissionsOfCreator(creator, Level.NEWEST));
+            guarded.runTasks(creator -> access.permissionsOfCreator(creator, Level.NEWEST));
             batches.checkFollowUps(seed, seen);
             if (random.nextInt(5) == 0) {
                 changeRules(seen);

@@ -127,7 +127,8 @@ final class BatchRights {
             if ((batch.followUp().isPresent() || !batch.failure().isEmpty()) && !batch.equals(before.get(name))) {
                 assertThat(isDenied(batch))
                         .as("seed %s: %s of %s", seed, batch, creators.get(name))
-                        .isEqualTo(!has(creators.get(name), Right.PUSH, name));
+                        .isEqualTo(!Identity.UNKNOWN.equals(creators.get(name))
+                                && !has(creators.get(name), Right.PUSH, name));
                 seen.add(
                         isDenied(batch)
                                 ? "follow-up denied"

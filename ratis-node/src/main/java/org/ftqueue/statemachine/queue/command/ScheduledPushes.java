@@ -139,7 +139,7 @@ public final class ScheduledPushes {
         return Result.number(1);
     }
 
-    /** A schedule from before access control has no rights, so an equal one gives it those of its caller. */
+    /** A schedule from before access control has no creator, so an equal one gives it the rights of its caller. */
     private static boolean adopts(Handler.Call call, StoredSchedule old, ScheduleDefinition definition) {
         return old.creator().equals(Identity.UNKNOWN)
                 && !call.caller().identity().equals(Identity.UNKNOWN)

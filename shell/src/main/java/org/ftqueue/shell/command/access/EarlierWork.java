@@ -6,8 +6,11 @@ import java.util.Optional;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand.Query.ListBatches;
+import org.ftqueue.api.UnavailableException;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.text.ShellWord;
@@ -20,9 +23,11 @@ record EarlierWork(Invocation shell) {
     /** Prints nothing if there are none. Does not fail, since access control is on by now. */
     void report() {
         try {
-            shell.view()
+            report(ClusterView.of(shell.cluster(), shell.deadline().dividedBy(4))
                     .leaderOrFurthest()
-                    .ifPresent(node -> report(node.levels().cluster()));
+                    .orElseThrow(() -> Failures.of(new UnavailableException("no node told its level")))
+                    .levels()
+                    .cluster());
         } catch (Failure failure) {
             shell.output()
                     .remark("cannot list the earlier schedules and batches, which stop below level 6: "
