@@ -24,10 +24,19 @@ tests:
         exp_alerts:
           - exp_labels: {job: 'ftqueue', instance: 'n1:7301', severity: 'warning'}
             exp_annotations:
-              summary: 'The clock of n1:7301 differs from the cluster''s time of day'
+              summary: 'The clock of n1:7301 differs from those of other nodes'
               description: 'Synchronize it; a second wrong clock would make dated jobs early or late, as reference/time.md says.'
       - {eval_time: 2m, alertname: FtqueueClockWrong, exp_alerts: []}
       - {eval_time: 9m, alertname: FtqueueClockWrong, exp_alerts: []}
+  # Two clocks of three disagree, and each node takes its own for right.
+  - interval: 1m
+    input_series:
+      - {series: 'ftqueue_clock_offset_seconds{job="ftqueue", instance="n1:7301"}', values: '0x5'}
+      - {series: 'ftqueue_clock_spread_seconds{job="ftqueue", instance="n1:7301"}', values: '30x5'}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="FtqueueClockWrong", alertstate="firing"})
+        eval_time: 4m
+        exp_samples: [{labels: '{}', value: 1}]
   # One of two clusters vanishes.
   - interval: 1m
     input_series:

@@ -56,11 +56,11 @@ groups:
           description: Requests and elections wait for its fsyncs. Check the disk's load and its limits, such as burst credits.
 
       - alert: FtqueueClockWrong
-        expr: abs(ftqueue_clock_offset_seconds) > 2
+        expr: abs(ftqueue_clock_offset_seconds) > 2 or ftqueue_clock_spread_seconds > 2
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: The clock of {{ $labels.instance }} differs from the cluster's time of day
+          summary: The clock of {{ $labels.instance }} differs from those of other nodes
           description: Synchronize it; a second wrong clock would make dated jobs early or late, as reference/time.md says.
 
       - alert: FtqueueLogNotRead

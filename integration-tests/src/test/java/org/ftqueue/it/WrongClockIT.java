@@ -35,7 +35,7 @@ class WrongClockIT {
             ClusterSpec.ofThree().withElectionTimeout(1_500).with(Own.CLOCK);
 
     @Test
-    void aLeaderThatJumpsReleasesNothingIsNamedAndHandsOver(@TempDir Path home) throws IOException {
+    void aLeaderThatJumpsReleasesNothingAndIsNamed(@TempDir Path home) throws IOException {
         try (TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), SPEC);
                 DatedJobs jobs = new DatedJobs(cluster)) {
             FtqCommand ftq =
@@ -47,9 +47,6 @@ class WrongClockIT {
 
             jobs.requireOnTime("after the jump");
             awaitLine(cluster, wrong, "the clock of node " + wrong + " is 60.0 days ahead");
-            Awaitility.await()
-                    .atMost(TIMEOUT)
-                    .until(() -> !cluster.awaitLeader().equals(wrong));
             assertThat(offsetSeconds(cluster, wrong)).isCloseTo(60 * 86_400.0, within(5.0));
             assertThat(ftq.run("doctor", "--deadline", "60s").out())
                     .contains("time\t" + wrong + "\tfailed\tits clock is 60.0 days ahead");

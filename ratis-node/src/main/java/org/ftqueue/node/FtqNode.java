@@ -271,7 +271,7 @@ public final class FtqNode implements AutoCloseable {
         listeners.add(new LineServer(view, chats, keys), self.linePort(), Stage.WITH_ENGINE);
         metrics.show(view::state, patience);
         metrics.showDroppedLines(LogOutput.standard()::dropped);
-        metrics.showClock(clock::ownOffsetMillis);
+        metrics.showClock(clock::ownOffsetMillis, clock::spreadMillis);
         metrics.showQueues(queues::counted);
         metrics.showHistory(queues::historyBytes);
         sockets.tls()

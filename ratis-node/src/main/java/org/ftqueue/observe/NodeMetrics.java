@@ -52,8 +52,11 @@ public final class NodeMetrics implements AutoCloseable {
         registry.getPrometheusRegistry().register(new QueueMetrics(queues));
     }
 
-    /** Adds the error of this machine's clock; {@code offsetMillis} is called by any thread. */
-    public void showClock(LongSupplier offsetMillis) {
+    /** Adds the error of this machine's clock; the suppliers are called by any thread. */
+    public void showClock(LongSupplier offsetMillis, LongSupplier spreadMillis) {
+        Gauge.builder("ftqueue_clock_spread_seconds", () -> spreadMillis.getAsLong() / 1e3)
+                .description("How far clocks differ between which no majority decides")
+                .register(registry);
         Gauge.builder("ftqueue_clock_offset_seconds", () -> offsetMillis.getAsLong() / 1e3)
                 .description("How far this machine's clock is ahead of the cluster's time of day; negative if behind")
                 .register(registry);

@@ -73,7 +73,7 @@ public final class WrongClock implements SecondCluster.Experiment {
         checkWhileItLeads(cluster, jobs, situation);
     }
 
-    /** The node hands over, but ever less often, so in the end it leads throughout a check. */
+    /** Beside older nodes it hands over, but ever less often, so in the end it leads throughout a check. */
     private static void checkWhileItLeads(TestCluster cluster, DatedJobs jobs, String situation) {
         Awaitility.await("a check " + situation)
                 .atMost(Fault.PATIENCE)

@@ -34,6 +34,7 @@ public final class MajorityClock implements Clock {
 
     private volatile long base;
     private volatile boolean alone;
+    private volatile long spreadMillis;
     private boolean confirmed;
 
     /** Stands in for members that tell no time: the clock of the last leader by its entries, or this machine's at the start. */
@@ -136,6 +137,7 @@ public final class MajorityClock implements Clock {
                 .sorted()
                 .toArray();
         int majority = members.size() / 2 + 1;
+        spreadMillis = bases.length < majority ? 0 : bases[majority - 1] - bases[bases.length - majority];
         if (bases.length >= majority) {
             keepBetween(bases[bases.length - majority], bases[majority - 1], stateMillis - now);
         } else if (!confirmed) {
@@ -168,6 +170,11 @@ public final class MajorityClock implements Clock {
     /** Returns by how much this machine's clock is ahead; negative if it is behind. */
     public long ownOffsetMillis() {
         return machineBase() - base;
+    }
+
+    /** Returns the width of the range that the known clocks leave open, such as the distance between the two clocks of three. */
+    public long spreadMillis() {
+        return spreadMillis;
     }
 
     /** Returns the offsets of all clocks that are known. */

@@ -2,7 +2,6 @@ package org.ftqueue.ordering.raft;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +20,7 @@ import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.leader.MajorityClock;
 import org.ftqueue.ordering.raft.transfer.Peers;
+import org.jspecify.annotations.Nullable;
 
 /** Asks the other members for their time once a second, keeps a {@link MajorityClock} right, and logs a wrong clock. Thread-safe. */
 final class ClockWatch implements AutoCloseable {
@@ -46,6 +46,10 @@ final class ClockWatch implements AutoCloseable {
     /** The members that answered the last question, also if only to say that they do not know it. */
     private final Set<NodeId> answering = ConcurrentHashMap.newKeySet();
 
+    /** The members whose last answer was that they do not know the question. */
+    private final Set<NodeId> older = ConcurrentHashMap.newKeySet();
+
+    private volatile @Nullable NodeId lastLeader;
     private volatile boolean wrong;
 
     /** Own timer only. */
@@ -78,26 +82,42 @@ final class ClockWatch implements AutoCloseable {
             long now = clock.monotonicNanos();
             electedNanos = OptionalLong.of(electedNanos.orElse(now));
             Set<NodeId> members = members();
-            long answers = 1 + members.stream().filter(answering::contains).count();
+            long readings = 1
+                    + members.stream()
+                            .filter(member -> answering.contains(member) && !older.contains(member))
+                            .count();
+            long possible =
+                    members.stream().filter(member -> !older.contains(member)).count();
             clock.adjust(members, state.dayMillis());
             ready = clock.isConfirmed()
-                    || 2 * answers > members.size()
-                    || !state.takesTimeOfDay()
-                    || now - electedNanos.getAsLong() > FIRST_ANSWERS_NANOS;
+                    || 2 * readings > members.size()
+                    || 2 * possible <= members.size()
+                    || !state.takesTimeOfDay();
+            if (!ready && now - electedNanos.getAsLong() > FIRST_ANSWERS_NANOS) {
+                events.warning(
+                        "node " + self + " leads with an unchecked clock, since no majority has told it the time yet");
+                ready = true;
+            }
             askAll();
         }
         return ready;
     }
 
-    /** Returns the members that should lead in place of this node; none unless its clock is wrong. */
+    /**
+     * Returns the members that should lead in place of this node. There are none unless it has to guess the time beside older nodes.
+     * The last leader comes last, since the wrong clock may be its.
+     */
     List<NodeId> betterLeaders() {
-        if (!wrong || !NodeClocks.isWrong(clock.ownOffsetMillis())) {
+        if (!wrong || clock.isConfirmed() || !NodeClocks.isWrong(clock.ownOffsetMillis())) {
             return List.of();
         }
-        Map<NodeId, Long> offsets = clock.offsets().offsetMillis();
-        return members().stream()
-                .filter(member -> answering.contains(member) && !NodeClocks.isWrong(offsets.getOrDefault(member, 0L)))
+        List<NodeId> all = members().stream()
+                .filter(older::contains)
+                .filter(answering::contains)
                 .sorted()
+                .toList();
+        return all.stream()
+                .filter(member -> all.size() == 1 || !member.equals(lastLeader))
                 .toList();
     }
 
@@ -126,8 +146,12 @@ final class ClockWatch implements AutoCloseable {
             long askedNanos = clock.monotonicNanos();
             ByteString answer = peers.call(peer, ClockQuestion.MESSAGE, MajorityClock.ROUND_TRIP_MILLIS);
             answered = clock.hear(member, ClockQuestion.reading(answer), askedNanos);
+            older.remove(member);
         } catch (IOException e) {
             answered = ClockQuestion.isUnknownThere(e);
+            if (answered) {
+                older.add(member);
+            }
         } finally {
             if (answered) {
                 answering.add(member);
@@ -142,6 +166,10 @@ final class ClockWatch implements AutoCloseable {
         long stateMillis = clock.isConfirmed() ? 0 : state.dayMillis();
         if (!peers.isLeader(peers.self())) {
             clock.followLog(stateMillis);
+            peers.others().stream()
+                    .map(RaftPeer::getId)
+                    .filter(peers::isLeader)
+                    .forEach(leader -> lastLeader = RaftPeers.node(leader));
         }
         Set<NodeId> members = members();
         long stepMillis = clock.adjust(members, stateMillis);
@@ -160,7 +188,9 @@ final class ClockWatch implements AutoCloseable {
             wrong = NodeClocks.isWrong(offsetMillis);
             if (wrong) {
                 events.warning("the clock of node " + self + " is " + NodeClocks.describe(offsetMillis)
-                        + ", so the node uses the cluster's time of day instead; synchronize the clock");
+                        + (clock.isConfirmed()
+                                ? ", so the node uses the cluster's time of day instead; synchronize the clock"
+                                : " by a time that no majority has confirmed; check the clocks of all nodes"));
             } else {
                 events.notice("the clock of node " + self + " is right again");
             }

@@ -9,7 +9,7 @@ import org.ftqueue.env.Clock;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.leader.FullLeader;
 
-/** Hands the leadership over while this node has a full disk or a wrong clock. Confined to one thread. */
+/** Hands the leadership over while this node has a full disk or is unsure of the time. Confined to one thread. */
 final class UnfitLeader {
     private final NodeId self;
     private final FullLeader attempts;
@@ -27,7 +27,7 @@ final class UnfitLeader {
     /**
      * Looks once, in any role. Call it about every second.
      *
-     * @param betterClocks the members with a right clock, if that of this node is wrong
+     * @param betterClocks see {@link ClockWatch#betterLeaders}
      */
     void look(boolean leads, Membership membership, boolean diskFull, List<NodeId> betterClocks) {
         List<NodeId> candidates = diskFull
@@ -39,7 +39,7 @@ final class UnfitLeader {
         attempts.successor(!candidates.isEmpty(), leads ? candidates : List.of())
                 .ifPresent(successor -> {
                     events.notice("node " + self + " asks " + successor + " to lead, since its own "
-                            + (diskFull ? "disk is full" : "clock is wrong"));
+                            + (diskFull ? "disk is full" : "clock may be wrong"));
                     handOver.accept(successor);
                 });
     }

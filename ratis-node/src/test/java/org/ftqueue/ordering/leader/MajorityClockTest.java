@@ -94,6 +94,7 @@ class MajorityClockTest {
         }
         assertThat(machines).extracting(Machine::usedError).containsOnly(0L);
         assertThat(drifting.clock.ownOffsetMillis()).isEqualTo(50_000);
+        assertThat(machines.get(1).clock.spreadMillis()).isEqualTo(49_500);
     }
 
     @ParameterizedTest

@@ -147,7 +147,7 @@ public final class Doctor {
 
     /** Members that are learned from others are asked after those, and the leader twice. */
     private Duration patience() {
-        return deadline.dividedBy(5);
+        return deadline.dividedBy(4);
     }
 
     private void pause() {

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeClocks;
@@ -28,9 +29,7 @@ record TimeOfDayCheck(Supplier<Optional<NodeClocks>> measured) implements Check 
                             .filter(status -> status.levels().node().isAbove(Level.FIFTH))
                             .isPresent())
                     .max(Comparator.comparing(member -> member.status().equals(view.leader())))
-                    .flatMap(member -> NodeProbe.clocks(member.address(), timeout)
-                            .handle((clocks, silent) -> Optional.ofNullable(clocks))
-                            .join());
+                    .map(member -> NodeProbe.clocks(member.address(), timeout).join());
         });
     }
 
@@ -46,7 +45,11 @@ record TimeOfDayCheck(Supplier<Optional<NodeClocks>> measured) implements Check 
 
     @Override
     public List<Finding> examine() {
-        return measured.get().map(clocks -> judge(clocks.offsetMillis())).orElse(List.of());
+        try {
+            return measured.get().map(clocks -> judge(clocks.offsetMillis())).orElse(List.of());
+        } catch (CompletionException silent) {
+            return List.of(warning("not known: the node did not answer", "try again with a longer --deadline"));
+        }
     }
 
     private List<Finding> judge(Map<NodeId, Long> offsets) {
