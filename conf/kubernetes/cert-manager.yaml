@@ -1,5 +1,5 @@
 # The secrets of ftqueue.yaml and backup.yaml, made and renewed by cert-manager. Replace "default" in dnsNames with your namespace.
-# The last three resources make a CA. An issuer of your own must write ca.crt, and must issue certificates with these subjects to
+# Name your issuer in issuerRef, or create issuer.yaml. It must write ca.crt, and must issue certificates with these subjects to
 # nobody else: O is the cluster's name, and CN the node's id or the client's name.
 apiVersion: cert-manager.io/v1
 kind: Certificate
@@ -76,30 +76,3 @@ spec:
   subject: {organizations: [demo], organizationalUnits: [clients]}
   usages: [digital signature, client auth]
   privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Always}
----
-apiVersion: cert-manager.io/v1
-kind: Issuer
-metadata:
-  name: ftqueue-self-signed
-spec:
-  selfSigned: {}
----
-apiVersion: cert-manager.io/v1
-kind: Certificate
-metadata:
-  name: ftqueue-ca
-spec:
-  secretName: ftqueue-ca
-  issuerRef: {kind: Issuer, name: ftqueue-self-signed}
-  isCA: true
-  commonName: FTQueue CA
-  duration: 87600h
-  # With a new key, renewed nodes would not trust the others.
-  privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Never}
----
-apiVersion: cert-manager.io/v1
-kind: Issuer
-metadata:
-  name: ftqueue
-spec:
-  ca: {secretName: ftqueue-ca}

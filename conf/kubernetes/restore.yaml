@@ -27,19 +27,10 @@ items:
           containers: &containers
             - name: restore
               image: ftqueue:0.6.0
-              command:
-                - tini
-                - --
-                - bash
-                - -ec
-                - |
-                  cd /backups
-                  ls -l
-                  files=(*Z.ftqb)
-                  exec ftq backup restore "${FILE:-${files[-1]}}" --config /etc/ftqueue/cluster.yaml --id "$NODE" --paused
+              command: [tini, --, bash, -c, 'exec ftq backup restore "/backups/$FILE" --config /etc/ftqueue/cluster.yaml --id "$NODE" --paused']
               env:
-                # The name of a backup in the volume. Empty: the newest of the CronJob.
-                - {name: FILE, value: ''}
+                - name: FILE
+                  valueFrom: {configMapKeyRef: {name: ftqueue-restore, key: file}}
                 - name: NODE
                   valueFrom: {fieldRef: {fieldPath: "metadata.labels['node']"}}
               # As much memory as a node has.

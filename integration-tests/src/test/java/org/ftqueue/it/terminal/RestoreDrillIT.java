@@ -72,7 +72,7 @@ class RestoreDrillIT {
         }
         type("rm -r /var/lib/ftqueue; : > done");
 
-        assertThat(type(page.next()))
+        assertThat(type(page.next() + page.next()))
                 .containsPattern("the backup is from 2[-0-9T:]+Z, .* ago; queues: 3, items: \\d+, schedules: 1")
                 .contains("run again", "are valid again", "ftq queue resume --all --except=held");
         assertThat(ftq("access keys")).contains(keyId);

@@ -35,8 +35,8 @@ systemctl() {
       echo $! >"$ROOT/$node.pid"
       ;;
     'stop ftq@'*) test ! -e "$ROOT/$node.pid" ;; # the test has killed it
+    *.timer) grep -q ^OnCalendar= "$UNITS/$name" && test -e "$UNITS/${name%.timer}.service" ;;
     'start '*) (service) ;;
-    'enable '*.timer) grep -q ^OnCalendar= "$UNITS/$name" && test -e "$UNITS/${name%.timer}.service" ;;
     *) return 1 ;;
   esac
 }

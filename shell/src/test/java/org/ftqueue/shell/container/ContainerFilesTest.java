@@ -104,7 +104,7 @@ class ContainerFilesTest {
                 COMPOSE.resolve("compose.yaml"),
                 KUBERNETES.resolve("ftqueue.yaml"),
                 KUBERNETES.resolve("backup.yaml"),
-                KUBERNETES.resolve("restore.yaml"))) {
+                KUBERNETES.resolve("verify.yaml"), KUBERNETES.resolve("restore.yaml"))) {
             assertThat(values(documents(file), "image")).isNotEmpty().containsOnly("ftqueue:" + FtqNode.version());
         }
     }
@@ -227,11 +227,12 @@ class ContainerFilesTest {
     }
 
     @Test
-    void eachRestoreJobWritesTheNewestBackupOfTheCronJobIntoTheVolumeOfItsNode() throws Exception {
+    void eachRestoreJobWritesTheChosenBackupIntoTheVolumeOfItsNode() throws Exception {
         List<Object> backup = documents(KUBERNETES.resolve("backup.yaml"));
         assertIsCommand(lastLineOf(backup, Map.of()));
         Files.createFile(directory.resolve("demo-20270104T090000Z.ftqb"));
         Files.createFile(directory.resolve("demo-20270104T100000Z.ftqb"));
+        assertThat(lastLineOf(documents(KUBERNETES.resolve("verify.yaml")), Map.of("FILE", ""))).isEqualTo("ftq backup verify demo-20270104T100000Z.ftqb -o table");
         List<?> jobs = (List<?>) value(documents(KUBERNETES.resolve("restore.yaml")), "items");
         assertThat(values(jobs, "node")).containsExactlyElementsOf(NODES);
         // The Services and the disruption budget would take these pods for nodes.
@@ -240,8 +241,8 @@ class ContainerFilesTest {
             String node = value(job, "node").toString();
             assertThat(values(job, "claimName"))
                     .containsExactly("data-ftqueue-" + node + "-0", value(backup, "claimName"));
-            assertThat(lastLineOf(job, Map.of("NODE", node, "FILE", "")))
-                    .contains(" demo-20270104T100000Z.ftqb ", "--id " + node + " --paused")
+            assertThat(lastLineOf(job, Map.of("NODE", node, "FILE", "monday.ftqb")))
+                    .contains("/monday.ftqb ", "--id " + node + " --paused")
                     .satisfies(ContainerFilesTest::assertIsCommand);
         }
     }

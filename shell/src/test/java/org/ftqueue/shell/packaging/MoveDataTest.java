@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,17 @@ class MoveDataTest {
                 COPIED + "; rm $new; mv $new.moving $new"
             })
     void theDataIsMovedAndNoOlderCopyStays(String earlierRun) throws Exception {
+        move(earlierRun, 0);
+        assertThat(root.resolve("ftqueue/n1/node.json")).hasContent("whole");
+        assertThat(root.resolve("private/ftqueue")).isEmptyDirectory();
+    }
+
+    @Test
+    void noNodeStartsEmptyIfANewDiskHidesTheLink() throws Exception {
+        assertThat(move("rm $new", 1)).contains("private/ftqueue/n1 has");
+    }
+
+    private String move(String earlierRun, int exitCode) throws Exception {
         String script = """
                 cd "$1"; old=private/ftqueue/n1 new=ftqueue/n1
                 mkdir -p $old ftqueue; echo whole > $old/node.json; ln -s ../$old $new
@@ -40,8 +52,7 @@ class MoveDataTest {
                 .start();
         String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-        assertThat(shell.waitFor()).as(output).isZero();
-        assertThat(root.resolve("ftqueue/n1/node.json")).hasContent("whole");
-        assertThat(root.resolve("private/ftqueue")).isEmptyDirectory();
+        assertThat(shell.waitFor()).as(output).isEqualTo(exitCode);
+ return output;
     }
 }

@@ -110,8 +110,9 @@ final class BackupCreate extends ShellCommand {
     private Result rotate(StateSource state, Invocation shell) throws IOException, InterruptedException {
         BackupRotation rotation = new BackupRotation(file, keep);
         rotation.deleteAbandoned(Instant.now());
-        Result written = write(state, rotation.file(state.node().cluster(), Instant.now()), shell);
-        rotation.deleteOldest(state.node().clusterId().orElseThrow());
+        Path dated = rotation.file(state.node().cluster(), Instant.now());
+ Result written = write(state, dated, shell);
+        rotation.deleteOldest(dated);
         return written;
     }
 

@@ -48,13 +48,16 @@ record BackupRotation(Path directory, int keep) {
 
     /**
      * Deletes the oldest backups of this cluster, by log index, since a clock can be wrong. Those with another cluster id stay: a cluster
-     * that began empty after a disaster must not displace the backups of the lost one.
+     * that began empty after a disaster must not displace the backups of the lost one. So do those with a higher index than the new one,
+     * which come from an earlier restore of the same file.
      */
-    void deleteOldest(UUID clusterId) throws IOException {
+    void deleteOldest(Path written) throws IOException {
+        BackupHeader newest = BackupFile.header(written);
         List<Stored> oldest = files(NAMES).stream()
-                .flatMap(file -> stored(file, clusterId).stream())
+                .flatMap(file -> stored(file, newest.clusterId()).stream())
+.filter(backup -> backup.index() < newest.index())
                 .sorted(Comparator.comparingLong(Stored::index).reversed())
-                .skip(keep)
+                .skip(keep - 1L)
                 .toList();
         for (Stored backup : oldest) {
             Files.deleteIfExists(backup.file());

@@ -35,11 +35,12 @@ public final class RestoreNotes {
                 "delays, leases and times to live continue where they stood; each schedule pushes once for its missed times");
         lines.add(
                 "access keys, certificates and rights that were revoked since then are valid again; revoke them again");
-        lines.add(
-                paused
-                        ? "all queues are paused; to let workers continue, run: "
-                                + resume(state.restoredQueues().paused())
-                        : "workers get jobs as soon as the nodes run; a restore with --paused would hold them back");
+        lines.add("restart the workers that still run a job of the old cluster: its lease can match another job here");
+        List<Label> pausedBefore = state.restoredQueues().paused();
+        if (!pausedBefore.isEmpty()) {
+            lines.add("queues that were paused before the backup: " + pausedBefore.size() + "; --all without --except resumes them too");
+        }
+        lines.add(paused ? "all queues are paused; to let workers continue, run: " + resume(pausedBefore) : "workers get jobs as soon as the nodes run; a restore with --paused would hold them back");
         return lines;
     }
 
