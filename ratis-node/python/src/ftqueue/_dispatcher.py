@@ -138,7 +138,7 @@ class Dispatcher:
                 unsent += self._unsent_reads.release(session.earliest_deadline())
             for each in unsent:
                 self._send(each)
-            while request := session.next_to_send():
+            while request := session.next_to_send(self.replacements):
                 self._send(request)
         self._route.flush()
         if not self._ticking and self._is_busy():

@@ -92,6 +92,8 @@ class Run:
     deadline: float | None = None
     #: What a task has raised, and its context variables at that moment. An error tracker reads both.
     failure: tuple[BaseException, Context] | None = None
+    #: In the worker: how often its cluster had been replaced at the take.
+    lease_from = 0
     #: The handler has ended with `sys.exit(0)`.
     exited = False
     #: The framework of the task has been told of its failure.

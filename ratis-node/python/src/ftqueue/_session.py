@@ -52,6 +52,9 @@ class Request:
     last_refusal: Refusal | None = None
     #: A read whose caller goes on meanwhile, so that later requests have to wait for its end.
     holds_back = False
+    #: For a worker's command with a lease: the client's `replacements` at the take.
+    #: In a later cluster, another item can have the same lease.
+    lease_from: int | None = None
 
     def __init__(self, kind: int, command: Command[Any], callback: Callback) -> None:
         self.kind, self.command = kind, command
@@ -140,11 +143,14 @@ class Session:
         self.withdrawing = False
         self._expired = False
 
-    def next_to_send(self) -> Request | None:
+    def next_to_send(self, replacements: int = 0) -> Request | None:
         """Numbers and returns the next command; None if there is none or it has to wait."""
         while self.unsent and self.id and not (self.leaving or self.withdrawing) and len(self.outstanding) < self.window.size:
             request = self.unsent.popleft()
             self._behind &= bool(self.unsent)
+            if request.lease_from not in (None, replacements):
+                request.finish(None, Refusal(Reason.LEASE_LOST, "the cluster was restored or replaced since the take").error())
+                continue
             request.session, request.number = self.id, self.acknowledged + len(self.outstanding) + 1
             # Checked after the number is set: `give_up` does both in the other order, so one of the two sees the other.
             if not request.given_up:

@@ -224,7 +224,8 @@ class Worker:
                 self._time_out(held, now - held.deadline)
             if now >= held.extend_at and not held.lost and not (held.running and (hangs or now > held.deadline + GRACE_SECONDS)):
                 held.extend_at = now + self._options.lease / 3
-                extension = self._engine.execute(commands.extend(held.item, self._options.lease))
+                extend = commands.extend(held.item, self._options.lease)
+                extension = self._engine.execute(extend, lease_from=held.item._run.lease_from)
                 extension.add_done_callback(partial(self._extended, held))
         if self._stuck and (self._stopped or not self._left or len(self._stuck) == self._options.parallel):
             self._give_up_stuck_handlers()
@@ -262,13 +263,14 @@ class Worker:
             self._fail(error)
             self.stop_now()
 
-    async def _insist(self, command: Command[T]) -> T:
+    async def _insist(self, command: Command[T], *settled: WorkItem) -> T:
         """Executes a command however long the cluster is away. Raises its final rejection."""
         request_id, dispatcher = None, self._engine.dispatcher
+        lease_from = min((item._run.lease_from for item in settled), default=None)
         while True:
             replacements = dispatcher.replacements
             try:
-                return await self._engine.execute(command, request_id)
+                return await self._engine.execute(command, request_id, lease_from=lease_from)
             except FtqError as error:
                 if dispatcher.closed:
                     raise
@@ -366,6 +368,7 @@ class Worker:
         self._busy += 1
         self._held[held] = None
         held.started_at, held.item._run.cluster = self._now(), self._options.cluster
+        held.item._run.lease_from = self._engine.dispatcher.replacements
         held.item._same_group = self._options.same_group
         if self._stopped:
             self._ended(held, _TakenBackError("the worker stops"))
@@ -403,7 +406,8 @@ class Worker:
             await self._settle(done[0], None)
             return
         try:
-            replies = await self._insist(commands.transaction([held.item._ack() for held in done]))
+            items = [held.item for held in done]
+            replies = await self._insist(commands.transaction([item._ack() for item in items]), *items)
         except (FtqError, ValueError):
             await asyncio.gather(*(self._settle(held, None) for held in done))
         else:
@@ -460,7 +464,7 @@ class Worker:
         try:
             while True:
                 try:
-                    reply = await self._insist(done)
+                    reply = await self._insist(done, item)
                     self._note_result(item, reply[0] if item._results else reply)
                     return
                 except RejectedError as error:
@@ -570,7 +574,7 @@ class Worker:
         while self._suspects:
             complete(self._suspects.popitem()[1], True, None)
 
-    async def _return_uncounted(self, item: Item, cause: BaseException | None, delayed: bool, shortest: float = 0) -> None:
+    async def _return_uncounted(self, item: WorkItem, cause: BaseException | None, delayed: bool, shortest: float = 0) -> None:
         # No limit on deliveries ends these returns, so a delay is at least a second.
         delay = max(self._options.delay_after(item.lease.delivery), shortest, 1) if delayed else 0
         reason = describe(cause) if cause else ""
@@ -579,18 +583,18 @@ class Worker:
         release = partial(commands.release, item, delay=delay, uncounted=self._engine.has_records)
         await self._give_back(item, release, with_frames(reason, cause))
 
-    async def _give_back(self, item: Item, build: Callable[..., Command[None]], reason: str) -> bool:
+    async def _give_back(self, item: WorkItem, build: Callable[..., Command[None]], reason: str) -> bool:
         """Settles the item as asked, or in the nearest way that the cluster accepts. Returns whether it is known to be dead."""
         records = self._engine.has_records
         try:
-            return await self._insist(commands._telling_death(build(reason=reason if records else "")))
+            return await self._insist(commands._telling_death(build(reason=reason if records else "")), item)
         except RejectedError as error:
             if error.reason is Reason.NO_SPACE:
-                return await self._insist(commands._telling_death(build()))
+                return await self._insist(commands._telling_death(build()), item)
             if error.reason is not Reason.ACCESS_DENIED:
                 raise
             log.warning("item %s goes back uncounted: %s", _name(item), error)
-            await self._insist(commands.release(item, uncounted=records))
+            await self._insist(commands.release(item, uncounted=records), item)
             return False
 
 

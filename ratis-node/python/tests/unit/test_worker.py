@@ -5,6 +5,7 @@ import random
 import struct
 import threading
 import time
+import uuid
 from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
@@ -116,10 +117,23 @@ class WorkerTest(WithEndlessQueue):
             ended.result(LIMIT)
         self.assertEqual((self.taken, len(self.executed(ACK))), (4, 4))
 
+    def test_a_lease_of_the_former_cluster_settles_nothing_in_a_restored_one(self):
+        def handler(item):
+            if item.body != b"\x02":
+                self.fake.id = uuid.uuid4()
+                self.fake.nodes[0].disconnect()
+                client.size("q")
+            if item.body == b"\x01":
+                raise ValueError("fails")
+
+        client = self.connect(self.fake.nodes[0])
+        client.work("q", handler, count=3)
+        self.assertEqual([_replies.LEASE.unpack_from(each, 1)[1] for each in self.executed(ACK) + self.executed(GIVE_BACK)], [2])
+
     def test_it_does_not_ask_a_restored_cluster_under_an_id_of_the_former_one(self):
         engine, ids = mock.Mock(**{"dispatcher.closed": False, "dispatcher.replacements": 0}), []
 
-        async def execute(command, request_id):
+        async def execute(command, request_id, lease_from):
             ids.append(request_id)
             engine.dispatcher.replacements += len(ids) == 2
             if len(ids) < 3:

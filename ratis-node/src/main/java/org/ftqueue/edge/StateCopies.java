@@ -9,6 +9,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +47,7 @@ public final class StateCopies implements AutoCloseable {
     private final Room room;
     private final AtomicReference<Copy> held = new AtomicReference<>();
     private final ThreadPoolExecutor thread;
-    private volatile long lastBackupMillis;
+    private volatile OptionalLong lastBackupNanos = OptionalLong.empty();
 
     /** How many bytes a copy may still take. */
     @FunctionalInterface
@@ -100,12 +101,18 @@ public final class StateCopies implements AutoCloseable {
 
     /** Notes that a client has stored a whole copy now. Any thread. */
     public void backedUp() {
-        lastBackupMillis = Clock.system().timeOfDayMillis();
+        lastBackupNanos = OptionalLong.of(Clock.system().monotonicNanos());
     }
 
-    /** Returns the time of the last {@link #backedUp}, in milliseconds since 1970; 0 if there was none. Any thread. */
-    public long lastBackupMillis() {
-        return lastBackupMillis;
+    /**
+     * Returns the time of the last {@link #backedUp}, in milliseconds since 1970; 0 if there was none. It counts back from now, so a clock
+     * that was wrong then does not matter. Any thread.
+     */
+    public long lastBackupMillis(long nowMillis) {
+        OptionalLong then = lastBackupNanos;
+        return then.isEmpty()
+                ? 0
+                : nowMillis - TimeUnit.NANOSECONDS.toMillis(Clock.system().monotonicNanos() - then.getAsLong());
     }
 
     @Override

@@ -277,7 +277,7 @@ public final class FtqNode implements AutoCloseable {
         sockets.tls()
                 .ifPresent(tls ->
                         metrics.showCredentials(new NodeCredentials(tls, replica, self.id(), clock, events::warning)));
-        metrics.showBackup(copies::lastBackupMillis);
+        metrics.showBackup(() -> copies.lastBackupMillis(clock.timeOfDayMillis()));
         engine.onLeadershipChange(this::leadershipChanged);
         new SlowDiskKeepAlive(
                         () -> view.disk().fsyncMillis(), () -> view.status().appliedIndex(), binary::keepAlive)

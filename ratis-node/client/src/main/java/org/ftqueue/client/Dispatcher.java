@@ -163,6 +163,11 @@ final class Dispatcher {
 
     /** Sends an encoded command as the next request of the session. Any thread. */
     CompletableFuture<Answer> submit(Machine machine, byte[] bytes) {
+        return submit(machine, bytes, Session.ANY_CLUSTER);
+    }
+
+    /** The same for a command with a lease of this {@link Session#cluster}; a later cluster does not get it. */
+    CompletableFuture<Answer> submit(Machine machine, byte[] bytes, int cluster) {
         CompletableFuture<Answer> future = WatchedFuture.ofAnswer(unread);
         if (bytes.length > Envelope.MAX_COMMAND_BYTES) {
             future.complete(new Answer(
@@ -172,7 +177,9 @@ final class Dispatcher {
                             "the command has " + bytes.length + " bytes; the limit is " + Envelope.MAX_COMMAND_BYTES)));
             return future;
         }
-        admit(new Incoming(new CommandFrames(machine, bytes, future).operation, true));
+        Operation operation = new CommandFrames(machine, bytes, future).operation;
+        operation.onlyFor(cluster);
+        admit(new Incoming(operation, true));
         return future;
     }
 
@@ -504,7 +511,7 @@ final class Dispatcher {
 
         @Override
         public void replaced() {
-            session.leave();
+            session.clusterReplaced();
         }
 
         @Override

@@ -65,6 +65,9 @@ final class HeldItem {
     /** The number of the take that delivered it. */
     private final long take;
 
+    /** The {@link Session#cluster} that gave the lease. */
+    private final int cluster;
+
     private final HandlerCall call;
     private State state = State.RUNNING;
     private EventThread.Timer extension = () -> {};
@@ -93,6 +96,7 @@ final class HeldItem {
         this.thread = thread;
         this.item = item;
         this.take = take;
+        this.cluster = loop.client().dispatcher().session().cluster();
         this.call = new HandlerCall(loop.handler(), item);
     }
 
@@ -119,7 +123,7 @@ final class HeldItem {
 
     private void extend() {
         long millis = loop.options().lease().toMillis();
-        loop.client().submit(new Extend(lease(), millis)).thenAcceptAsync(this::extended, thread);
+        loop.client().submit(new Extend(lease(), millis), cluster).thenAcceptAsync(this::extended, thread);
         extension.cancel();
         extendLater();
     }
@@ -194,7 +198,7 @@ final class HeldItem {
         if (state == State.RUNNING && thrown == null) {
             runMillis = TimeUnit.NANOSECONDS.toMillis(loop.client().dispatcher().nowNanos() - startedNanos);
             state = State.SETTLING;
-            loop.acknowledge(acknowledgement, outcome -> acknowledged(acknowledgement, outcome));
+            loop.acknowledge(acknowledgement, cluster, outcome -> acknowledged(acknowledgement, outcome));
         } else if (state == State.RUNNING) {
             failed(thrown);
         }
@@ -284,7 +288,7 @@ final class HeldItem {
         extension.cancel();
         timer.cancel();
         loop.requests()
-                .giveBack(back)
+                .giveBack(back, cluster)
                 .thenAccept(returned -> returned.how()
                         .ifPresentOrElse(
                                 how -> tell(listener -> {
@@ -383,7 +387,7 @@ final class HeldItem {
     }
 
     private void acknowledgeAgain(QueueCommand acknowledgement) {
-        loop.requests().send(acknowledgement).thenAccept(outcome -> acknowledged(acknowledgement, outcome));
+        loop.requests().send(acknowledgement, cluster).thenAccept(outcome -> acknowledged(acknowledgement, outcome));
     }
 
     /** The cluster makes the dead letter itself if a handler outlasts its timeout and then its last lease. */

@@ -21,6 +21,7 @@ final class Operation {
     private final long deadlineNanos;
 
     private RequestId request;
+    private int cluster = Session.ANY_CLUSTER;
     private boolean read;
     private boolean mayHaveHappened;
     private boolean settled;
@@ -59,6 +60,15 @@ final class Operation {
         Operation operation = new Operation(frame, deadlineNanos);
         operation.read = true;
         return operation;
+    }
+
+    /** Restricts it to one {@link Session#cluster}. */
+    void onlyFor(int wanted) {
+        cluster = wanted;
+    }
+
+    boolean isFor(int current) {
+        return cluster == Session.ANY_CLUSTER || cluster == current;
     }
 
     boolean isRead() {

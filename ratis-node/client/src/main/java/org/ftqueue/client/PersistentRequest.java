@@ -18,13 +18,15 @@ final class PersistentRequest {
 
     private final Requests client;
     private final QueueCommand command;
+    private final int cluster;
     private final Consumer<Optional<String>> trouble;
     private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
 
     /** @param trouble hears after each attempt why there is no outcome yet; empty if there is one */
-    PersistentRequest(Requests client, QueueCommand command, Consumer<Optional<String>> trouble) {
+    PersistentRequest(Requests client, QueueCommand command, int cluster, Consumer<Optional<String>> trouble) {
         this.client = client;
         this.command = command;
+        this.cluster = cluster;
         this.trouble = trouble;
     }
 
@@ -41,7 +43,7 @@ final class PersistentRequest {
     }
 
     private void submit() {
-        client.submit(command)
+        client.submit(command, cluster)
                 .thenAcceptAsync(this::answered, client.dispatcher().thread());
     }
 

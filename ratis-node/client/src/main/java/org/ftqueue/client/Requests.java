@@ -19,6 +19,11 @@ record Requests(Dispatcher dispatcher) {
         return dispatcher.submit(Machine.QUEUE, QueueOps.encode(command));
     }
 
+    /** Sends a command with a lease of this {@link Session#cluster}. In a later cluster, the lease is lost. */
+    CompletableFuture<Answer> submit(QueueCommand command, int cluster) {
+        return dispatcher.submit(Machine.QUEUE, QueueOps.encode(command), cluster);
+    }
+
     /** Makes a strict read. */
     CompletableFuture<Answer> read(QueueCommand.Query query) {
         return read(Machine.QUEUE, QueueOps.encode(query));

@@ -27,6 +27,13 @@ import org.ftqueue.api.SessionId;
  * is being left.
  */
 final class Session {
+    /** In place of a {@link #cluster}, for a command that has no lease of a worker. */
+    static final int ANY_CLUSTER = -1;
+
+    private static final Optional<Outcome> FORMER_LEASE =
+            Optional.of(Outcome.rejected(Reason.LEASE_LOST, "the cluster was restored or replaced since the take"));
+
+    private int cluster;
     private static final Outcome BEHIND = Outcome.rejected(
             Reason.BUSY, "this client has more commands than the cluster answers in time; this one was not sent");
 
@@ -113,7 +120,8 @@ final class Session {
     Optional<Operation> takeUnsent(IntFunction<Optional<Outcome>> tooLarge) {
         while (id != null && !leaving && !withdrawing && !unsent.isEmpty() && outstanding.size() < window.size()) {
             Operation operation = unsent.poll();
-            Optional<Outcome> refusal = tooLarge.apply(operation.commandBytes());
+            Optional<Outcome> refusal =
+                    operation.isFor(cluster) ? tooLarge.apply(operation.commandBytes()) : FORMER_LEASE;
             if (refusal.isEmpty()) {
                 operation.assignId(new RequestId(id, next++));
                 outstanding.add(operation);
@@ -122,6 +130,16 @@ final class Session {
             operation.answered(refusal.get());
         }
         return Optional.empty();
+    }
+
+    /** Returns how often another cluster has replaced the client's. There, an earlier lease can be that of another item. */
+    int cluster() {
+        return cluster;
+    }
+
+    void clusterReplaced() {
+        cluster++;
+        leave();
     }
 
     Iterable<Operation> outstanding() {

@@ -219,7 +219,8 @@ final class WorkLoop {
                 client, take, options.queues(), ANY_TIME, client.dispatcher().nowNanos());
         wait.whenStalled(this::stalled);
         (last ? wait.startWhileThrottled() : wait.start())
-                .thenCompose(answer -> new PersistentRequest(client, take, this::connection).goOn(answer))
+                .thenCompose(answer ->
+                        new PersistentRequest(client, take, Session.ANY_CLUSTER, this::connection).goOn(answer))
                 .thenAcceptAsync(outcome -> taken(take, outcome, last), thread)
                 .exceptionally(this::broken);
     }
@@ -380,12 +381,12 @@ final class WorkLoop {
      * Says that the work of an item is done, and takes the next one for its handler in the same step, unless others wait for items
      * already. To be called before {@link #handled}.
      */
-    void acknowledge(QueueCommand acknowledgement, Consumer<Outcome> answered) {
+    void acknowledge(QueueCommand acknowledgement, int cluster, Consumer<Outcome> answered) {
         List<QueueCommand> operations = acknowledgement instanceof Transaction transaction
                 ? transaction.operations()
                 : List.of(acknowledgement);
         if (taking || paused || stopping || exchanging == left || operations.size() == Transaction.MAX_OPERATIONS) {
-            requests.send(acknowledgement).thenAccept(answered);
+            requests.send(acknowledgement, cluster).thenAccept(answered);
             return;
         }
         exchanging++;
@@ -397,7 +398,7 @@ final class WorkLoop {
         QueueCommand take = requests.take(1);
         List<QueueCommand> both =
                 Stream.concat(operations.stream(), Stream.of(take)).toList();
-        requests.send(new Transaction(both))
+        requests.send(new Transaction(both), cluster)
                 .thenAccept(outcome -> {
                     if (outcome instanceof Outcome.Applied applied) {
                         List<byte[]> replies = QueueReplies.decodeReplies(applied.reply());
@@ -413,7 +414,7 @@ final class WorkLoop {
                                 .exceptionally(this::broken);
                     } else {
                         // It may be the take that was refused.
-                        requests.send(acknowledgement).thenAccept(exchanged);
+                        requests.send(acknowledgement, cluster).thenAccept(exchanged);
                     }
                 })
                 .exceptionally(this::broken);

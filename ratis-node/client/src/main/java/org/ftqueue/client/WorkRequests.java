@@ -58,9 +58,9 @@ final class WorkRequests {
         this.queues = new ArrayList<>(options.queues());
     }
 
-    /** Sends a command until its outcome is known. */
-    CompletableFuture<Outcome> send(QueueCommand command) {
-        return new PersistentRequest(client, command, trouble).send();
+    /** Sends a command with a lease of this {@link Session#cluster} until its outcome is known. */
+    CompletableFuture<Outcome> send(QueueCommand command, int cluster) {
+        return new PersistentRequest(client, command, cluster, trouble).send();
     }
 
     /** Returns whether an item can go back without using up a delivery. */
@@ -161,8 +161,10 @@ final class WorkRequests {
 
     /** Gives back items that no handler has seen. */
     CompletableFuture<Void> returnUntouched(List<WorkItem> items) {
-        return CompletableFuture.allOf(
-                items.stream().map(item -> giveBack(untouched(item.lease()))).toArray(CompletableFuture<?>[]::new));
+        int cluster = client.dispatcher().session().cluster();
+        return CompletableFuture.allOf(items.stream()
+                .map(item -> giveBack(untouched(item.lease()), cluster))
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     /** Returns the give-back that needs neither a right nor memory. */
@@ -171,19 +173,20 @@ final class WorkRequests {
     }
 
     /** Gives an item back as asked, or in the nearest way that the cluster accepts. */
-    CompletableFuture<Returned> giveBack(GiveBack back) {
-        return askForLevel().thenCompose(asked -> fallback.isBelow() ? withoutRecord(back) : withRecord(back));
+    CompletableFuture<Returned> giveBack(GiveBack back, int cluster) {
+        return askForLevel()
+                .thenCompose(asked -> fallback.isBelow() ? withoutRecord(back, cluster) : withRecord(back, cluster));
     }
 
-    private CompletableFuture<Returned> withoutRecord(GiveBack back) {
+    private CompletableFuture<Returned> withoutRecord(GiveBack back, int cluster) {
         boolean rejects = back.how() == How.REJECT;
-        return send(fallback.formOf(back))
+        return send(fallback.formOf(back), cluster)
                 .thenApply(outcome ->
                         returned(outcome, rejects ? How.REJECT : How.RELEASE, rejects ? 0 : back.delayMillis()));
     }
 
-    private CompletableFuture<Returned> withRecord(GiveBack back) {
-        return send(back).thenCompose(outcome -> {
+    private CompletableFuture<Returned> withRecord(GiveBack back, int cluster) {
+        return send(back, cluster).thenCompose(outcome -> {
             if (outcome instanceof Outcome.Applied applied) {
                 GivenBack given = QueueOps.GIVE_BACK.decodeReply(applied.reply());
                 How how = back.how() == How.UNCOUNTED
@@ -195,7 +198,7 @@ final class WorkRequests {
             GiveBack plainer = plainer(back, outcome);
             return plainer.equals(back)
                     ? CompletableFuture.completedFuture(returned(outcome, How.RELEASE, back.delayMillis()))
-                    : withRecord(plainer);
+                    : withRecord(plainer, cluster);
         });
     }
 

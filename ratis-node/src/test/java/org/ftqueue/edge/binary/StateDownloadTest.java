@@ -129,10 +129,10 @@ class StateDownloadTest {
             read(download, offset);
         }
         download.end();
-        assertThat(copies.lastBackupMillis()).isZero();
+        assertThat(copies.lastBackupMillis(1_000_000)).isZero();
 
         assertThat(read(download, STATE.length)).isInstanceOf(Outcome.Applied.class);
-        assertThat(copies.lastBackupMillis()).isPositive();
+        assertThat(copies.lastBackupMillis(1_000_000)).isBetween(1L, 1_000_000L);
         assertThat(audit).containsExactly("backup at index 7 started", "backup at index 7 completed, 655360 bytes");
     }
 

@@ -104,7 +104,8 @@ class ContainerFilesTest {
                 COMPOSE.resolve("compose.yaml"),
                 KUBERNETES.resolve("ftqueue.yaml"),
                 KUBERNETES.resolve("backup.yaml"),
-                KUBERNETES.resolve("verify.yaml"), KUBERNETES.resolve("restore.yaml"))) {
+                KUBERNETES.resolve("verify.yaml"),
+                KUBERNETES.resolve("restore.yaml"))) {
             assertThat(values(documents(file), "image")).isNotEmpty().containsOnly("ftqueue:" + FtqNode.version());
         }
     }
@@ -232,7 +233,8 @@ class ContainerFilesTest {
         assertIsCommand(lastLineOf(backup, Map.of()));
         Files.createFile(directory.resolve("demo-20270104T090000Z.ftqb"));
         Files.createFile(directory.resolve("demo-20270104T100000Z.ftqb"));
-        assertThat(lastLineOf(documents(KUBERNETES.resolve("verify.yaml")), Map.of("FILE", ""))).isEqualTo("ftq backup verify demo-20270104T100000Z.ftqb -o table");
+        assertThat(lastLineOf(documents(KUBERNETES.resolve("verify.yaml")), Map.of("FILE", "")))
+                .isEqualTo("ftq backup verify demo-20270104T100000Z.ftqb -o table");
         List<?> jobs = (List<?>) value(documents(KUBERNETES.resolve("restore.yaml")), "items");
         assertThat(values(jobs, "node")).containsExactlyElementsOf(NODES);
         // The Services and the disruption budget would take these pods for nodes.

@@ -53,6 +53,6 @@ class MoveDataTest {
         String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(shell.waitFor()).as(output).isEqualTo(exitCode);
- return output;
+        return output;
     }
 }

@@ -111,7 +111,7 @@ final class BackupCreate extends ShellCommand {
         BackupRotation rotation = new BackupRotation(file, keep);
         rotation.deleteAbandoned(Instant.now());
         Path dated = rotation.file(state.node().cluster(), Instant.now());
- Result written = write(state, dated, shell);
+        Result written = write(state, dated, shell);
         rotation.deleteOldest(dated);
         return written;
     }

@@ -92,7 +92,10 @@ final class BackupRestore extends ShellCommand {
         Optional<Instant> date;
         try (OpenBackup backup = OpenBackup.of(file)) {
             if (backup.state().isAccessControlled() && !config.isSecured()) {
-                shell.output().remark("ftq: warning: access control is on in " + file + ", so no client can use these nodes without TLS; before you start them, set tls.certificate in " + configuration + ", with tls.mode required");
+                shell.output()
+                        .remark("ftq: warning: access control is on in " + file
+                                + ", so no client can use these nodes without TLS; before you start them, set tls.certificate in "
+                                + configuration + ", with tls.mode required");
             }
             date = RestoreNotes.date(backup.state());
             List<String> notes = RestoreNotes.of(backup.state(), paused, Instant.now());

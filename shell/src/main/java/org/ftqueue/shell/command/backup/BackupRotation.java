@@ -55,7 +55,7 @@ record BackupRotation(Path directory, int keep) {
         BackupHeader newest = BackupFile.header(written);
         List<Stored> oldest = files(NAMES).stream()
                 .flatMap(file -> stored(file, newest.clusterId()).stream())
-.filter(backup -> backup.index() < newest.index())
+                .filter(backup -> backup.index() < newest.index())
                 .sorted(Comparator.comparingLong(Stored::index).reversed())
                 .skip(keep - 1L)
                 .toList();

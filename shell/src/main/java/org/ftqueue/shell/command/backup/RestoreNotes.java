@@ -25,6 +25,10 @@ public final class RestoreNotes {
     public static List<String> of(Replica state, boolean paused, Instant now) {
         Replica.Figures figures = state.figures();
         List<String> lines = new ArrayList<>();
+        if (figures.queues() == 0) {
+            lines.add(
+                    "ftq: warning: this backup has no queues; if it is from a cluster that began empty, restore an earlier one");
+        }
         lines.add("the backup "
                 + date(state).map(date -> "is from " + date + age(date, now)).orElse("has no date") + "; queues: "
                 + figures.queues() + ", items: " + figures.items() + ", schedules: "
@@ -35,12 +39,17 @@ public final class RestoreNotes {
                 "delays, leases and times to live continue where they stood; each schedule pushes once for its missed times");
         lines.add(
                 "access keys, certificates and rights that were revoked since then are valid again; revoke them again");
-        lines.add("restart the workers that still run a job of the old cluster: its lease can match another job here");
+        lines.add(
+                "restart workers older than 0.6.0, and programs that settle leases themselves: an old lease can match another job");
         List<Label> pausedBefore = state.restoredQueues().paused();
         if (!pausedBefore.isEmpty()) {
-            lines.add("queues that were paused before the backup: " + pausedBefore.size() + "; --all without --except resumes them too");
+            lines.add("queues that were paused before the backup: " + pausedBefore.size()
+                    + "; --all without --except resumes them too");
         }
-        lines.add(paused ? "all queues are paused; to let workers continue, run: " + resume(pausedBefore) : "workers get jobs as soon as the nodes run; a restore with --paused would hold them back");
+        lines.add(
+                paused
+                        ? "all queues are paused; to let workers continue, run: " + resume(pausedBefore)
+                        : "workers get jobs as soon as the nodes run; a restore with --paused would hold them back");
         return lines;
     }
 

@@ -37,8 +37,9 @@ class BackupRotationTest {
         List<Path> kept = List.of(
                 backup(CLUSTER, 20, 0),
                 backup(CLUSTER, 30, 1),
-// Of an earlier restore of the same file.
-backup(CLUSTER, 900, 5), backup(CLUSTER, 901, 6),
+                // Of an earlier restore of the same file.
+                backup(CLUSTER, 900, 5),
+                backup(CLUSTER, 901, 6),
                 backup(new UUID(2, 2), 1, 2),
                 Files.move(backup(CLUSTER, 2, 3), directory.resolve("before-upgrade.ftqb")),
                 Files.writeString(backup(CLUSTER, 3, 4), "no backup"));
