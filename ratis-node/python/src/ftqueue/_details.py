@@ -22,6 +22,11 @@ _GROUP_FULL_HINT = (
 )
 
 
+def blames_a_group(reason: Reason, hint: str) -> bool:
+    """Tells whether space is short because of a large group of a fair queue. Its small groups can still push then."""
+    return reason is Reason.NO_SPACE and "; its largest group is " in hint
+
+
 def read_rejection(data: bytes) -> tuple[Reason, str]:
     return Reason(Reader(data).number(2)), data[2:].decode()
 

@@ -1,5 +1,6 @@
 """Decides how long results that the cluster has refused wait in the worker, and with which delay their item then goes back."""
 
+from ._details import blames_a_group
 from ._excuses import uncounted_deliveries
 from ._work_item import WorkItem
 from .errors import GroupFull, QueueFull, Reason, RejectedError
@@ -24,7 +25,7 @@ def can_wait(item: WorkItem, error: RejectedError) -> bool:
 
 def is_of_one_group(error: RejectedError) -> bool:
     """Tells whether the results of other tenants would be accepted."""
-    return isinstance(error.detail, GroupFull)
+    return isinstance(error.detail, GroupFull) or blames_a_group(error.reason, error.hint)
 
 
 def ends_the_wait(error: RejectedError, waited_seconds: float, run_seconds: float) -> bool:

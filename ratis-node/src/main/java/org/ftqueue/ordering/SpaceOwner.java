@@ -1,5 +1,6 @@
 package org.ftqueue.ordering;
 
+import org.ftqueue.api.RejectionHints;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ public record SpaceOwner(Optional<Label> queue, List<Part> parts, List<GroupShar
     /** What one group holds of the items of a fair queue; the name is empty for the items without a group. */
     public record GroupShare(Optional<Label> name, long items, Part space) {
         private String describe() {
-            return "; its largest group is "
+            return RejectionHints.LARGEST_GROUP
                     + name.map(label -> "'" + label + "'").orElse("the unnamed one") + ", with " + items
                     + (items == 1 ? " item" : " items");
         }

@@ -51,6 +51,9 @@ final class Drain {
                         QueueOptions.DEFAULT.deadLettersOf(jobs.queue()).orElseThrow());
         list(jobs, ItemFilter.ALL, bytes);
         list(jobs, ItemFilter.ALL.retrying(), bytes);
+        if (world.conditions.tenants().fair()) {
+            list(jobs, ItemFilter.ALL.inGroup(Label.of("g1")), bytes);
+        }
     }
 
     /** The same for its done items. */

@@ -5,6 +5,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.GroupCommand.PurgeGroup;
+import org.ftqueue.api.GroupCommand.ResumeGroup;
+import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -73,6 +76,8 @@ final class WaysOut {
         }
         requireSpaceFor(new QueueCommand.RemoveBatch(LABEL));
         requireSpaceFor(new QueueCommand.RemoveSchedule("ways-out"));
+        requireSpaceFor(new PurgeGroup(QueueRef.of(largest), LABEL, GroupStep.FIRST));
+        requireSpaceFor(new ResumeGroup(QueueRef.of(largest), LABEL));
         requireSpaceFor(new QueueCommand.Pop(QUEUE, 1, false));
         requireSpaceFor(new QueueCommand.Purge(QUEUE));
         requireSpaceFor(new QueueCommand.Destroy(QUEUE, false));

@@ -120,7 +120,7 @@ class GroupCommandsIT {
         done("queue push exact t1 t1 --group t12");
         done("queue take exact --count 2")
                 .lines()
-                .forEach(row -> done("queue reject " + row.substring(0, row.indexOf('\t'))));
+                .forEach(row -> done("queue reject exact " + row.substring(0, row.indexOf('\t'))));
 
         assertThat(done("queue items exact --group t1").lines()).hasSize(700);
         assertThat(done("queue export exact --group t12").lines()).hasSize(1);

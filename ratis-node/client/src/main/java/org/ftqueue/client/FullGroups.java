@@ -3,6 +3,7 @@ package org.ftqueue.client;
 import java.time.Duration;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.RejectionDetail;
+import org.ftqueue.api.RejectionHints;
 
 /**
  * Limits how long results wait for space in a group. A full queue may stop a worker, since no job could finish; a full group must not,
@@ -22,7 +23,8 @@ final class FullGroups {
 
     /** Returns whether the item must go back, after its results have waited and its handler has run for so long. */
     static boolean endsTheWait(Outcome.Rejected refusal, long waitedMillis, long runMillis) {
-        return refusal.detail().orElse(null) instanceof RejectionDetail.GroupFull
+        return (refusal.detail().orElse(null) instanceof RejectionDetail.GroupFull
+                        || RejectionHints.blamesAGroup(refusal))
                 && waitedMillis >= Math.max(SHORTEST_WAIT_MILLIS, runMillis / RUN_TIME_DIVISOR);
     }
 

@@ -112,6 +112,8 @@ public final class ScriptedQueue implements AutoCloseable {
                         Reason.LIMIT_EXCEEDED,
                         "operation 2 of 4: group 'ann' of queue 'results' has 9 items, and 1 more would exceed its limit of 9;"
                                 + " push again when workers have finished some, or raise --group-max-items");
+            case "largest" ->
+                Outcome.rejected(Reason.NO_SPACE, "as scripted" + RejectionHints.LARGEST_GROUP + "'ann', with 9 items");
             case "oversized" -> full(2);
             case "PAUSED", "RATE", "MAX_LEASED", "SEARCHING", "GROUPS", "STALLED" ->
                 Outcome.rejected(

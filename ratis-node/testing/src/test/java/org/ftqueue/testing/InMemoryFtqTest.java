@@ -280,4 +280,31 @@ class InMemoryFtqTest {
         assertThat(getClass().getResource("/org/apache/ratis/server/RaftServer.class"))
                 .isNull();
     }
+
+    @Test
+    void oneTenantIsPausedRetriedMovedAndPurgedInManySteps(InMemoryFtq ftq) {
+        Label ann = Label.of("ann");
+        ftq.fair("tenants");
+        ftq.pushInGroup("tenants", "ann", Collections.nCopies(600, "a").toArray(String[]::new));
+        ftq.pushInGroup("tenants", "anna", "b");
+        FtqClient client = ftq.client();
+        QueueRef queue = QueueRef.of(Label.of("tenants"));
+        Groups groups = client.groups(queue);
+        client.takeItems(List.of(queue), 301, Duration.ofHours(1), Duration.ZERO, "w")
+                .join()
+                .forEach(item ->
+                        client.settle(new QueueCommand.Reject(item.lease())).join());
+
+        assertThat(groups.pause(ann).join()).isTrue();
+        assertThat(groups.move(
+                                ann,
+                                QueueRef.of(client.create(Label.of("parked")).join()))
+                        .join())
+                .isEqualTo(300);
+        assertThat(groups.retry(ann).join()).isEqualTo(300);
+        assertThatThrownBy(groups.move(ann, queue)::join).hasCauseInstanceOf(RejectedException.class);
+        assertThat(groups.purge(ann).join()).isEqualTo(300);
+        assertThat(groups.resume(ann).join()).isTrue();
+        assertThat(client.details(queue).join().dead()).isOne();
+    }
 }

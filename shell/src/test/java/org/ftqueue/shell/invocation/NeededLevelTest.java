@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
@@ -15,6 +17,8 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
+import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 
 class NeededLevelTest {
@@ -83,5 +87,21 @@ class NeededLevelTest {
 
     private static Failure malformed(String hint) {
         return Failures.of(Optional.empty(), Outcome.rejected(Reason.MALFORMED, hint));
+    }
+
+    @Test
+    void theGroupOfAListingNamesLevel6AtAClusterOfLevel5() {
+        var listing = new QueueCommand.Query.Items(JOBS, ItemFilter.ALL.inGroup(Label.of("a")), Optional.empty(), 1, 0);
+        NeededLevel atLevel5 = new NeededLevel(probe -> {
+            try {
+                QueueOps.decodeQuery(QueueOps.encode(probe), Level.FIFTH);
+            } catch (WireException later) {
+                throw malformed(later.getMessage());
+            }
+        });
+        assertThat(catchThrowable(() -> atLevel5.of(listing, () -> {
+                    throw malformed("tag 4 is unknown");
+                })))
+                .hasMessageContainingAll("level 6", "FTQueue 0.6.0");
     }
 }
