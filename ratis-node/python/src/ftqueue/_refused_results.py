@@ -10,6 +10,7 @@ OVERSIZED_DELAYS, FULL_GROUP_DELAYS = (60, 86_400), (5, 600)
 _SHORTEST_GROUP_WAIT_SECONDS = 1.5
 #: A long job is expensive to repeat, so its results wait for this share of its run time.
 _SHARE_OF_RUN_TIME = 0.1
+_MOST_REMEMBERED = 1000
 
 
 def can_wait(item: WorkItem, error: RejectedError) -> bool:
@@ -28,9 +29,32 @@ def is_of_one_group(error: RejectedError) -> bool:
     return isinstance(error.detail, GroupFull) or blames_a_group(error.reason, error.hint)
 
 
-def ends_the_wait(error: RejectedError, waited_seconds: float, run_seconds: float) -> bool:
-    """A full queue may stop a worker, since no job could finish. A full group must not."""
-    return is_of_one_group(error) and waited_seconds >= max(_SHORTEST_GROUP_WAIT_SECONDS, run_seconds * _SHARE_OF_RUN_TIME)
+class FullGroups:
+    """A full queue may stop a worker, since no job could finish. A full group must not.
+
+    A tenant that is known to be full does not wait at all while jobs of others succeed. Alone it does, or the worker would run
+    its whole backlog in vain at full speed.
+    """
+
+    def __init__(self) -> None:
+        self._successes = 0
+        #: By the group of a job that went back, the successes at that time.
+        self._known: dict[str | None, int] = {}
+
+    def succeeded(self, group: str | None) -> None:
+        self._successes += 1
+        self._known.pop(group, None)
+
+    def ends_the_wait(self, group: str | None, error: RejectedError, waited_seconds: float, run_seconds: float) -> bool:
+        """Tells whether a job of this group must go back now."""
+        wait = max(_SHORTEST_GROUP_WAIT_SECONDS, run_seconds * _SHARE_OF_RUN_TIME)
+        yields = wait == _SHORTEST_GROUP_WAIT_SECONDS and self._known.get(group, self._successes) < self._successes
+        if not is_of_one_group(error) or (not yields and waited_seconds < wait):
+            return False
+        self._known[group] = self._successes
+        if len(self._known) > _MOST_REMEMBERED:
+            del self._known[next(iter(self._known))]
+        return True
 
 
 def doubled(item: WorkItem, delays: tuple[int, int]) -> int:

@@ -14,7 +14,7 @@ from . import _deaths, _exits, _task_bodies, _tracing, commands
 from ._engine import Engine, ItemWait, complete
 from ._excuses import Excuses, uncounted_deliveries
 from ._failures import DescribedError, describe, retry_delay, stack_of, with_frames
-from ._refused_results import FULL_GROUP_DELAYS, OVERSIZED_DELAYS, can_wait, doubled, ends_the_wait, is_of_one_group
+from ._refused_results import FULL_GROUP_DELAYS, OVERSIZED_DELAYS, FullGroups, can_wait, doubled, is_of_one_group
 from ._task_bodies import NO_VALUE
 from ._work_item import WorkItem as WorkItem
 from ._work_options import WorkOptions as WorkOptions
@@ -117,7 +117,7 @@ class Worker:
         self._stuck: dict[_Held, None] = {}
         self._faults_in_a_row: set[str] = set()
         self._last_fault = WorkerFaultError()
-        self._excuses, self._last_take = Excuses(), 0
+        self._excuses, self._full, self._last_take = Excuses(), FullGroups(), 0
         self._ever_worked = self._told_unkept = self._told_returned = self._told_exit = False
         self._wait = ItemWait(engine, options.queues)
         self._changed = asyncio.Event()
@@ -414,6 +414,7 @@ class Worker:
             self._worked()
             for held, kept in zip(done, replies, strict=True):
                 self._excuses.succeeded(held.item, held.take)
+                self._full.succeeded(held.item.group)
                 self._note_result(held.item, kept)
                 del self._held[held]
             self._note_change()
@@ -456,6 +457,7 @@ class Worker:
                 await self._postpone_or_count(held, error)
         else:
             self._excuses.succeeded(item, held.take)
+            self._full.succeeded(item.group)
             self._worked()
 
     async def _acknowledge(self, item: WorkItem, done: Command[Any], run_seconds: float) -> None:
@@ -469,7 +471,7 @@ class Worker:
                     return
                 except RejectedError as error:
                     leaves = self._now() > min(self._hurried_at, self._stopped_at + GRACE_SECONDS)
-                    if leaves or not can_wait(item, error) or ends_the_wait(error, waited, run_seconds):
+                    if leaves or not can_wait(item, error) or self._full.ends_the_wait(item.group, error, waited, run_seconds):
                         raise
                     self._busy += not pause
                     pause = min(2 * pause or 0.1, 3.2)

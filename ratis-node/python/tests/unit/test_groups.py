@@ -3,7 +3,8 @@
 import unittest
 from datetime import timedelta
 
-from ftqueue import _group_steps, commands
+from ftqueue import Reason, RejectedError, _group_steps, commands
+from ftqueue._refused_results import FullGroups
 from tests.unit.test_bytes import golden
 
 
@@ -48,3 +49,15 @@ class GroupBytesTest(unittest.TestCase):
             ("count must be 1 to 1,000", lambda: commands.groups("q", 1001)),
         ):
             self.assertRaisesRegex((ValueError, TypeError), message, call)
+
+
+class FullGroupsTest(unittest.TestCase):
+    def test_a_tenant_that_is_known_to_be_full_waits_only_while_no_other_succeeds(self):
+        groups, full = FullGroups(), RejectedError(Reason.NO_SPACE, "full; its largest group is 'ann'")
+        self.assertTrue(groups.ends_the_wait("ann", full, 1.5, 0))
+        self.assertFalse(groups.ends_the_wait("ann", full, 0, 0))
+        groups.succeeded(None)
+        self.assertFalse(groups.ends_the_wait("ann", full, 5, 60))
+        self.assertTrue(groups.ends_the_wait("ann", full, 0, 0))
+        groups.succeeded("ann")
+        self.assertFalse(groups.ends_the_wait("ann", full, 0, 0))

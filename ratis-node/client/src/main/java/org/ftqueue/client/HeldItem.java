@@ -314,7 +314,7 @@ final class HeldItem {
             } else if (KeptResults.wasDropped(acknowledgement, applied.reply())) {
                 loop.resultNotKept(item, KeptResults.DROPPED);
             }
-            loop.excuses().succeeded(item, take);
+            loop.excuses().succeeded(item, take); loop.fullGroups().succeeded(item.group());
             loop.worked();
             tell(listener -> listener.done(item));
             return;
@@ -349,7 +349,7 @@ final class HeldItem {
     }
 
     private void blockOrPostpone(QueueCommand acknowledgement, Outcome.Rejected refusal, RuntimeException why) {
-        if (FullGroups.endsTheWait(refusal, pausedMillis, runMillis)) {
+        if (loop.fullGroups().endsTheWait(item.group(), refusal, pausedMillis, runMillis)) {
             postpone(why, FullGroups.delayOf(item));
         } else {
             block(acknowledgement, why);

@@ -46,7 +46,7 @@ final class WorkLoop {
     private final Randomness jitter;
     private final WorkRequests requests;
     private final WorkerFaults faults;
-    private final Excuses excuses = new Excuses();
+    private final Excuses excuses = new Excuses(); private final FullGroups fullGroups = new FullGroups();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
     private final CompletableFuture<Void> over = new CompletableFuture<>();
@@ -324,7 +324,9 @@ final class WorkLoop {
         return excuses;
     }
 
-    long newestTake() {
+    FullGroups fullGroups() { return fullGroups; }
+
+long newestTake() {
         return takes;
     }
 

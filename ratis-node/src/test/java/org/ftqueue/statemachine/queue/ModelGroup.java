@@ -38,7 +38,9 @@ record ModelGroup(QueueModel model, ModelQueue queue) {
             return Expected.refusal(Reason.NO_SUCH_QUEUE);
         }
         List<ModelItem> ready = of(queue.oldest(), move.group(), move.end());
-        Expected moved = model.move(queue, ready, to, Math.min(move.count(), GroupStep.MAX_ITEMS));
+        int most = Math.min(ready.size(), Math.min(move.count(), GroupStep.MAX_ITEMS));
+Expected moved = model.move(queue, ready, to, most);
+for (int half = most / 2; half > 0 && moved.reason() != null; half /= 2) { moved = model.move(queue, ready, to, half); }
         if (moved.reason() != null) {
             return moved;
         }

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue;
 
+import org.ftqueue.api.GroupInfo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.statemachine.queue.PagedQueue.HOUR_MILLIS;
 import static org.ftqueue.statemachine.queue.PagedQueue.JOBS;
@@ -150,7 +151,16 @@ class OneGroupTest extends FairScenario {
                 .isEqualTo(LongStream.range(0, moves ? 2_000 : 0).boxed().toList());
     }
 
-    /** A page ends after 20,000 examined items, so a search could not finish in one. */
+    @Test void aMoveFillsATargetWhoseLimitIsBelowOneStep() throws IOException {
+queue.apply(QueueCommand.Configure.fairness(QueueRef.of(THEN), FAIR.withGroupMaxItems(100)));
+push("acme", 400);
+assertThat(List.of(move(0), move(0), move(0))).extracting(GroupStep::count).containsExactly(62L, 31L, 7L);
+assertRejected(new MoveGroup(JOBS, ACME, QueueRef.of(THEN), 250, 0), Reason.LIMIT_EXCEEDED, "has 100 items");
+queue.restart();
+assertThat(groups()).extracting(GroupInfo::ready).containsExactly(300L);
+}
+
+/** A page ends after 20,000 examined items, so a search could not finish in one. */
     @Test
     void aListingLooksAtNoItemOfAnotherGroup() {
         pushMany(in("flood"), 3);

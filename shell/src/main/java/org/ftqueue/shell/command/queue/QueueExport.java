@@ -108,8 +108,9 @@ final class QueueExport extends ShellCommand implements DashedWords {
             output.remark("ftq: " + PartialWork.counted(leased.get(), "item")
                     + " leased; a job that its worker finishes runs again after an import");
         }
-        if (state == null && dead.get() > 0) {
-            output.remark("ftq: " + PartialWork.counted(dead.get(), "dead letter") + " left out; see --state dead");
+        // A listing hides dead letters from a caller who may not read their queue.
+long deadLetters = group.get().isPresent() ? dead.get() : details.dead(); if (state == null && deadLetters > 0) {
+            output.remark("ftq: " + PartialWork.counted(deadLetters, "dead letter") + " left out; see --state dead");
         }
         return ExitCode.APPLIED;
     }
