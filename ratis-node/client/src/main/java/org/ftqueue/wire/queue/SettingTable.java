@@ -97,7 +97,7 @@ public final class SettingTable {
                     .flag(
                             "--fair",
                             "Let groups ('push --group') take turns, so that a backlog delays only its own group. "
-                                    + "The queue must be empty (default: off)."));
+                                    + "Only off needs an empty queue (default: off)."));
 
     private static final OptionRow GROUP_MAX_LEASED = add(
             settings -> settings.fairness().groupMaxLeased(),
