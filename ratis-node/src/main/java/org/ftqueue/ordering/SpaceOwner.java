@@ -1,11 +1,11 @@
 package org.ftqueue.ordering;
 
-import org.ftqueue.api.RejectionHints;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.LargestQueues;
+import org.ftqueue.api.RejectionHints;
 
 /**
  * A holder of heap and disk. Every byte of the state has exactly one.

@@ -65,7 +65,11 @@ class NodeMetricsTest {
             assertThat(metrics.text()).doesNotContain("ftqueue_queue_", "ftqueue_pushed");
 
             shown.set(Optional.of(new QueueOverview(
-                    List.of(new QueueOverview.Ranked(queue, new RecentOutcomes(0.5, 0, 0), true)),
+                    List.of(new QueueOverview.Ranked(
+                            queue,
+                            new RecentOutcomes(0.5, 0, 0),
+                            true,
+                            Optional.of(new QueueOverview.GroupWaits(500, 1_000)))),
                     others,
                     20,
                     10,
@@ -81,6 +85,8 @@ class NodeMetricsTest {
                             "ftqueue_queue_oldest_ready_seconds{" + name + "} 1.5",
                             "ftqueue_queue_waiting_consumers{" + name + "} 2.0",
                             "ftqueue_queue_groups{" + name + "} 2.0",
+                            "ftqueue_queue_oldest_deliverable_seconds{" + name + "} 0.5",
+                            "ftqueue_queue_oldest_paused_seconds{" + name + "} 1.0",
                             "ftqueue_queue_paused{" + name + "} 1.0",
                             "ftqueue_queue_pushed_items_total{" + name + "} 10.0",
                             "ftqueue_queue_popped_items_total{" + name + "} 5.0",

@@ -90,6 +90,7 @@ class GroupCommandsIT {
 
         assertThat(done("group list fair -o csv")).contains("ann").isEqualTo(before);
         assertThat(done("queue show plain -o json")).contains("\"fair\":false", "\"maxLeased\":0");
+        assertThat(remarks("group list fair -o table")).contains("the first group is full");
         done("queue push fair b --group bob");
     }
 

@@ -18,9 +18,9 @@ import org.ftqueue.api.RejectionDetail.UnknownOperation;
  */
 public final class RejectionHints {
     /** In a hint of {@link Reason#NO_SPACE}, before the name of a group. */
-public static final String LARGEST_GROUP = "; its largest group is ";
+    public static final String LARGEST_GROUP = "; its largest group is ";
 
-private static final String PAUSED = "' is paused; 'ftq queue resume' lets it deliver again";
+    private static final String PAUSED = "' is paused; 'ftq queue resume' lets it deliver again";
     private static final String RATE = "' has reached its rate,";
     private static final String MAX_LEASED = "' has reached its limit on leased items,";
     private static final String SEARCHING =
@@ -89,9 +89,11 @@ private static final String PAUSED = "' is paused; 'ftq queue resume' lets it de
     }
 
     /** Returns whether space is short because of a large group of a fair queue. Its small groups can still push then. */
-public static boolean blamesAGroup(Outcome.Rejected refusal) { return refusal.reason() == Reason.NO_SPACE && refusal.hint().contains(LARGEST_GROUP); }
+    public static boolean blamesAGroup(Outcome.Rejected refusal) {
+        return refusal.reason() == Reason.NO_SPACE && refusal.hint().contains(LARGEST_GROUP);
+    }
 
-/** Returns the detail of a rejection; empty if it has none. */
+    /** Returns the detail of a rejection; empty if it has none. */
     static Optional<RejectionDetail> read(Reason reason, String hint) {
         return switch (reason) {
             case QUEUE_EMPTY -> obstacle(hint);

@@ -314,7 +314,8 @@ final class HeldItem {
             } else if (KeptResults.wasDropped(acknowledgement, applied.reply())) {
                 loop.resultNotKept(item, KeptResults.DROPPED);
             }
-            loop.excuses().succeeded(item, take); loop.fullGroups().succeeded(item.group());
+            loop.excuses().succeeded(item, take);
+            loop.fullGroups().succeeded(item.group());
             loop.worked();
             tell(listener -> listener.done(item));
             return;

@@ -46,7 +46,8 @@ final class WorkLoop {
     private final Randomness jitter;
     private final WorkRequests requests;
     private final WorkerFaults faults;
-    private final Excuses excuses = new Excuses(); private final FullGroups fullGroups = new FullGroups();
+    private final Excuses excuses = new Excuses();
+    private final FullGroups fullGroups = new FullGroups();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
     private final CompletableFuture<Void> over = new CompletableFuture<>();
@@ -324,9 +325,11 @@ final class WorkLoop {
         return excuses;
     }
 
-    FullGroups fullGroups() { return fullGroups; }
+    FullGroups fullGroups() {
+        return fullGroups;
+    }
 
-long newestTake() {
+    long newestTake() {
         return takes;
     }
 

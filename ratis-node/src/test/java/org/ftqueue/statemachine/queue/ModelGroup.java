@@ -39,8 +39,10 @@ record ModelGroup(QueueModel model, ModelQueue queue) {
         }
         List<ModelItem> ready = of(queue.oldest(), move.group(), move.end());
         int most = Math.min(ready.size(), Math.min(move.count(), GroupStep.MAX_ITEMS));
-Expected moved = model.move(queue, ready, to, most);
-for (int half = most / 2; half > 0 && moved.reason() != null; half /= 2) { moved = model.move(queue, ready, to, half); }
+        Expected moved = model.move(queue, ready, to, most);
+        for (int half = most / 2; half > 0 && moved.reason() != null; half /= 2) {
+            moved = model.move(queue, ready, to, half);
+        }
         if (moved.reason() != null) {
             return moved;
         }

@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.api.GroupInfo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.statemachine.queue.PagedQueue.HOUR_MILLIS;
 import static org.ftqueue.statemachine.queue.PagedQueue.JOBS;
@@ -18,6 +17,7 @@ import org.ftqueue.api.GroupCommand.MoveGroup;
 import org.ftqueue.api.GroupCommand.PauseGroup;
 import org.ftqueue.api.GroupCommand.PurgeGroup;
 import org.ftqueue.api.GroupCommand.ResumeGroup;
+import org.ftqueue.api.GroupInfo;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.ItemFilter;
@@ -151,16 +151,19 @@ class OneGroupTest extends FairScenario {
                 .isEqualTo(LongStream.range(0, moves ? 2_000 : 0).boxed().toList());
     }
 
-    @Test void aMoveFillsATargetWhoseLimitIsBelowOneStep() throws IOException {
-queue.apply(QueueCommand.Configure.fairness(QueueRef.of(THEN), FAIR.withGroupMaxItems(100)));
-push("acme", 400);
-assertThat(List.of(move(0), move(0), move(0))).extracting(GroupStep::count).containsExactly(62L, 31L, 7L);
-assertRejected(new MoveGroup(JOBS, ACME, QueueRef.of(THEN), 250, 0), Reason.LIMIT_EXCEEDED, "has 100 items");
-queue.restart();
-assertThat(groups()).extracting(GroupInfo::ready).containsExactly(300L);
-}
+    @Test
+    void aMoveFillsATargetWhoseLimitIsBelowOneStep() throws IOException {
+        queue.apply(QueueCommand.Configure.fairness(QueueRef.of(THEN), FAIR.withGroupMaxItems(100)));
+        push("acme", 400);
+        assertThat(List.of(move(0), move(0), move(0)))
+                .extracting(GroupStep::count)
+                .containsExactly(62L, 31L, 7L);
+        assertRejected(new MoveGroup(JOBS, ACME, QueueRef.of(THEN), 250, 0), Reason.LIMIT_EXCEEDED, "has 100 items");
+        queue.restart();
+        assertThat(groups()).extracting(GroupInfo::ready).containsExactly(300L);
+    }
 
-/** A page ends after 20,000 examined items, so a search could not finish in one. */
+    /** A page ends after 20,000 examined items, so a search could not finish in one. */
     @Test
     void aListingLooksAtNoItemOfAnotherGroup() {
         pushMany(in("flood"), 3);

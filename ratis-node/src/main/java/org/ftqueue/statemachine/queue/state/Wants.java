@@ -49,10 +49,16 @@ public final class Wants {
         if (ColdIds.partsWith(queue, ids).isEmpty()) {
             return false;
         }
-        need(queue, ids); return true; }
+        need(queue, ids);
+        return true;
+    }
 
-/** Asks for items that are known to be in parts on disk. */
-public void need(QueueView queue, List<ItemId> ids) { if (named.size() < MOST_LISTS_OF_IDS) { named.add(new Backlog.Want(queue.id(), 0, ids)); } }
+    /** Asks for items that are known to be in parts on disk. */
+    public void need(QueueView queue, List<ItemId> ids) {
+        if (named.size() < MOST_LISTS_OF_IDS) {
+            named.add(new Backlog.Want(queue.id(), 0, ids));
+        }
+    }
 
     /** Returns whether the body of one of these tracked items is on disk; the operation must wait then. */
     public boolean needBodies(QueueView queue, List<StoredItem> items) {

@@ -3,6 +3,7 @@ package org.ftqueue.shell.command.group;
 import java.util.Optional;
 import org.ftqueue.api.GroupInfo;
 import org.ftqueue.api.GroupOverrides;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.shell.command.queue.RowOptions;
@@ -17,6 +18,7 @@ import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Table;
 import org.ftqueue.wire.queue.GroupOps;
+import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -64,7 +66,28 @@ final class GroupList extends ShellCommand implements DashedWords {
         if (page.more() && shell.output().forPeople()) {
             shell.output().remark("smaller groups are left out; use --count N, or --group KEY for one of them");
         }
+        if (shell.output().forPeople()) {
+            remarkOnFullGroups(page, shell);
+        }
         return code;
+    }
+
+    /** A full group delivers as usual, so no column shows it. */
+    private void remarkOnFullGroups(GroupInfo.Page page, Invocation shell) {
+        Operations.Done done = new Operations(shell).readNow(new Query.Describe(QueueRef.of(Label.of(label))));
+        long most = QueueOps.DESCRIBE
+                .decodeReply(done.applied().reply())
+                .settings()
+                .fairness()
+                .groupMaxItems();
+        long full = page.groups().stream()
+                .filter(group -> most > 0 && group.items() >= most)
+                .count();
+        if (full > 0) {
+            shell.output()
+                    .remark((full == 1 ? "the first group is" : "the first " + full + " groups are")
+                            + " full: --group-max-items is " + most + ", so pushes and results are refused");
+        }
     }
 
     private static Table<GroupInfo> table() {

@@ -109,7 +109,8 @@ final class QueueExport extends ShellCommand implements DashedWords {
                     + " leased; a job that its worker finishes runs again after an import");
         }
         // A listing hides dead letters from a caller who may not read their queue.
-long deadLetters = group.get().isPresent() ? dead.get() : details.dead(); if (state == null && deadLetters > 0) {
+        long deadLetters = group.get().isPresent() ? dead.get() : details.dead();
+        if (state == null && deadLetters > 0) {
             output.remark("ftq: " + PartialWork.counted(deadLetters, "dead letter") + " left out; see --state dead");
         }
         return ExitCode.APPLIED;
