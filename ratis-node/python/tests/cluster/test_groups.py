@@ -60,7 +60,8 @@ class FairQueueTest(WithNodes):
     def test_tasks_that_a_task_enqueues_keep_its_tenant(self):
         jobs, seen = self.queue(), []
         self.client.configure(jobs, fair=True, keep_done=60)
-        tasks = ftqueue.Tasks(self.client)
+        tasks = ftqueue.Tasks(timeout=LIMIT)
+        self.addCleanup(tasks.close)
 
         @tasks.task(queue=jobs, name="step")
         def step(name):

@@ -47,7 +47,7 @@ class EveryDecoderTest {
             "ItemCodec.attributes",
             "ItemCodec.holder",
             "BatchCodec.definition",
-            "GroupCodec.overrides",
+            "GroupCodec.overrides", "GroupCodec.settings",
             "QueueFields.items",
             "QueueFields.label",
             "QueueFields.lease",
