@@ -507,6 +507,11 @@ public final class FtqClient implements AutoCloseable {
         return call(QueueOps.FORGET_KEY, new QueueCommand.ForgetKey(queue, key), changed -> changed > 0);
     }
 
+    /** Begins a change of the settings of one queue, with a method for each. */
+    public SettingsChange settings(QueueRef queue) {
+        return new SettingsChange(this, queue);
+    }
+
     /** Changes the settings of one queue. */
     public CompletableFuture<Void> configure(QueueCommand.Configure changes) {
         return call(QueueOps.CONFIGURE, changes);

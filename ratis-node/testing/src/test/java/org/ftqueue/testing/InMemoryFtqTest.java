@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.BatchInfo;
+import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GroupInfo;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Item;
@@ -24,8 +25,10 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.RejectedException;
@@ -306,5 +309,27 @@ class InMemoryFtqTest {
         assertThat(groups.purge(ann).join()).isEqualTo(300);
         assertThat(groups.resume(ann).join()).isTrue();
         assertThat(client.details(queue).join().dead()).isOne();
+    }
+
+    @Test
+    void aChangeOfNamedSettingsLeavesTheOthers(FtqClient client) {
+        client.settings(JOBS)
+                .maxItems(1)
+                .maxBytes(2)
+                .deadLetterAfter(5, Label.of("results"))
+                .dropExpired(true)
+                .apply()
+                .join();
+        client.settings(JOBS)
+                .rate(Rate.perSecond(3))
+                .maxLeased(4)
+                .keepDone(Duration.ofMinutes(1))
+                .apply()
+                .join();
+
+        QueueDetails queue = client.details(JOBS).join();
+        assertThat(queue.settings())
+                .isEqualTo(new QueueSettings(false, true, 1, 2, Rate.perSecond(3), 4, 60_000, Fairness.NONE));
+        assertThat(queue.options()).isEqualTo(new QueueOptions(5, Optional.of(Label.of("results"))));
     }
 }

@@ -147,11 +147,15 @@ public final class GroupCommands {
             return loadOrFinish(from, items, end, count);
         }
         // Otherwise a target whose limit is below one step would never get an item.
-Result result = moveAll(move, moving, end, stampNanos);
-for (int half = moving.size() / 2; half > 0 && Result.isRejected(result); half /= 2) { result = moveAll(move, moving.subList(0, half), end, stampNanos); }
-return result; }
+        Result result = moveAll(move, moving, end, stampNanos);
+        for (int half = moving.size() / 2; half > 0 && Result.isRejected(result); half /= 2) {
+            result = moveAll(move, moving.subList(0, half), end, stampNanos);
+        }
+        return result;
+    }
 
-private Result moveAll(MoveGroup move, List<StoredItem> moving, long end, long stampNanos) { return queues.allOrNothing(Result::isRejected, () -> {
+    private Result moveAll(MoveGroup move, List<StoredItem> moving, long end, long stampNanos) {
+        return queues.allOrNothing(Result::isRejected, () -> {
             Queue queue = queues.write(queues.existing(move.queue()));
             moving.forEach(item -> queue.remove(item, Departure.MOVED));
             Result refusal = pushes.move(queue, queues.write(queues.existing(move.to())), stampNanos, moving);
@@ -196,7 +200,8 @@ private Result moveAll(MoveGroup move, List<StoredItem> moving, long end, long s
                 .limit(count)
                 .mapToObj(number -> queue.ids().of(queue.id(), number))
                 .toList();
-        if (!ids.isEmpty()) { queues.wants().need(queue, ids);
+        if (!ids.isEmpty()) {
+            queues.wants().need(queue, ids);
             return Result.NOT_LOADED;
         }
         return (firstUnconverted(queue) < end && !FairSteps.canConvert(queue))

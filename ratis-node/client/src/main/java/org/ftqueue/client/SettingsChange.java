@@ -1,0 +1,86 @@
+package org.ftqueue.client;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Rate;
+
+/**
+ * Changes the named settings of one queue in one step, and leaves the others. Made by {@link FtqClient#settings}; nothing is sent before
+ * {@link #apply}. The settings of tenants are in {@link Groups}. For one thread.
+ */
+public final class SettingsChange {
+
+    private final FtqClient client;
+    private final QueueRef queue;
+    private Optional<QueueOptions> options = Optional.empty();
+    private Optional<Boolean> dropExpired = Optional.empty();
+    private OptionalLong maxItems = OptionalLong.empty();
+    private OptionalLong maxBytes = OptionalLong.empty();
+    private Optional<Rate> rate = Optional.empty();
+    private OptionalInt maxLeased = OptionalInt.empty();
+    private OptionalLong keepDoneMillis = OptionalLong.empty();
+
+    SettingsChange(FtqClient client, QueueRef queue) {
+        this.client = client;
+        this.queue = queue;
+    }
+
+    /** Moves an item to this queue after so many deliveries; 0 for never. The protocol changes the two only together. */
+    public SettingsChange deadLetterAfter(int deliveries, Label deadLetters) {
+        options = Optional.of(new QueueOptions(deliveries, Optional.of(deadLetters)));
+        return this;
+    }
+
+    /** Sets whether expired items are deleted, and not dead-lettered. */
+    public SettingsChange dropExpired(boolean drop) {
+        dropExpired = Optional.of(drop);
+        return this;
+    }
+
+    /** Limits the number of items; 0 for the cluster's limit. */
+    public SettingsChange maxItems(long items) {
+        maxItems = OptionalLong.of(items);
+        return this;
+    }
+
+    /** Limits the size of all items; 0 for the cluster's limit. */
+    public SettingsChange maxBytes(long bytes) {
+        maxBytes = OptionalLong.of(bytes);
+        return this;
+    }
+
+    /** Limits the deliveries of all workers together; {@link Rate#NONE} for no limit. */
+    public SettingsChange rate(Rate most) {
+        rate = Optional.of(most);
+        return this;
+    }
+
+    /** Limits the number of leased items; 0 for no limit. */
+    public SettingsChange maxLeased(int items) {
+        maxLeased = OptionalInt.of(items);
+        return this;
+    }
+
+    /** Keeps acknowledged items and their results for so long. Zero deletes those that are kept. */
+    public SettingsChange keepDone(Duration time) {
+        keepDoneMillis = OptionalLong.of(time.toMillis());
+        return this;
+    }
+
+    /**
+     * Sends the change. The future completes as that of {@link FtqClient#configure}.
+     *
+     * @throws IllegalArgumentException if a value is out of range
+     */
+    public CompletableFuture<Void> apply() {
+        return client.configure(new QueueCommand.Configure(
+                queue, options, dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis));
+    }
+}
