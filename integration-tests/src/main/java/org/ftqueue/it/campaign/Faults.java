@@ -375,7 +375,7 @@ public final class Faults {
             System.out.println((held ? "held     " : verdict instanceof Verdict.Violated ? "BROKEN   " : "undecided")
                     + " " + judgement.claim());
             if (!held) {
-                System.out.println("          " + verdict);
+                System.out.print(verdict.toString().indent(10));
                 code = verdict instanceof Verdict.Violated || code == BROKEN ? BROKEN : UNDECIDED;
             }
         }

@@ -29,7 +29,12 @@ public sealed interface Verdict {
     }
 
     /** The history does not say enough, or too many operations have an unknown outcome to try all possibilities. */
-    record Undecided(String why) implements Verdict {}
+    record Undecided(String why) implements Verdict {
+        @Override
+        public String toString() {
+            return why;
+        }
+    }
 
     /** The first that is {@link Violated}; if there is none, the first that is {@link Undecided}. */
     static Verdict worst(List<Verdict> verdicts) {

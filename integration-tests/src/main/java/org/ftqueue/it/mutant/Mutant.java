@@ -285,8 +285,8 @@ public enum Mutant {
             List.of(FaultKind.KILL_FOLLOWER),
             new Patch(
                     "statemachine/queue/command/UniquePushes.java",
-                    "return item.extras().failure() != null",
-                    "return item.isOnDisk() || item.extras().failure() != null")),
+                    "return restored || ",
+                    "return item.isOnDisk() || restored || ")),
     KEEPS_LATE_RESULTS(
             "an acknowledgement with a result counts although another worker has the item",
             List.of(FaultKind.KILL_FOLLOWER),

@@ -96,7 +96,7 @@ final class BatchClaim extends Claim {
         if (batch.state != BatchInfo.State.FINISHED) {
             violated(take, "a follow-up of " + batch);
         } else if (!delivery.fields().equals(expected)) {
-            violated(take, "wrong counts for " + batch);
+            violated(take, "wrong counts; expected those of " + batch);
         } else if (earlier == null) {
             count(FOLLOW_UPS);
             if (counts.done() > 0 && counts.failed() > 0) {
