@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Generic, TypeVar
 
 from .commands import Duration
-from .errors import FtqError, Reason, RejectedError
+from .errors import FtqError, Moved, Reason, RejectedError
 from .items import Failure
 from .records import QueuedItem
 
@@ -51,7 +51,7 @@ class Job(Generic[R]):
         try:
             item = self.status(wait=wait)
         except RejectedError as error:
-            if error.reason is not Reason.ITEM_GONE:
+            if error.reason is not Reason.ITEM_GONE or isinstance(error.detail, Moved):
                 raise
             remedy = "to keep results, give keep_done to Tasks, or a longer one"
             raise ResultNotKeptError(f"job {self.id} is done or deleted, and no longer kept; {remedy}") from None

@@ -139,6 +139,8 @@ class PostgresTest(InDjango, PostgresCases, TestCase):
             lambda: receipt.enqueue("7"),
             lambda: module.receipt.using(queue_name="urgent").enqueue(str(7)),
             lambda job=receipt: job.enqueue(*["7"]),
+            lambda: receipt.enqueue("".join([str(each) for each in (7,)]) or "8"),
+            lambda: receipt.enqueue("7" if module else "8"),
             partial(notify, "7"),
         ):
             self.assertEqual([json.loads(push.body)["args"] for push in self.run_twice_with(hook)], [["7"]])

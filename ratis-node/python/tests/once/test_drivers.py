@@ -187,6 +187,10 @@ class SessionTest(Alchemy, OnPostgres, TestCase):
     def connect(self):
         return orm.Session(self.engine())
 
+    def test_the_function_cannot_close_its_session(self):
+        self.step_run("a job(call=close book=5)")
+        self.step_expect("error=close balance=0 rows=0")
+
     def test_objects_of_a_scoped_session_commit_with_the_row(self):
         class Account(orm.declarative_base()):
             __tablename__ = "account"

@@ -6,6 +6,8 @@ from functools import partial
 from typing import Any, NoReturn
 
 _METHODS = ("commit", "rollback")
+#: A closed session of SQLAlchemy has rolled back, and can begin again.
+_SESSION_METHODS = (*_METHODS, "close", "reset")
 
 
 @contextmanager
@@ -16,7 +18,8 @@ def guarded(connection: Any) -> Iterator[None]:
     """
     blocking = getattr(connection, "sync_session", getattr(connection, "sync_connection", connection))
     attributes: dict[str, object] = getattr(blocking, "__dict__", {})
-    earlier = {name: attributes[name] for name in _METHODS if name in attributes}
+    methods = _SESSION_METHODS if hasattr(blocking, "identity_map") else _METHODS
+    earlier = {name: attributes[name] for name in methods if name in attributes}
     refusals: list[RuntimeError] = []
 
     def refuse(name: str) -> NoReturn:
@@ -24,11 +27,11 @@ def guarded(connection: Any) -> Iterator[None]:
         refusals.append(RuntimeError(f"the function of once must not call {name}: {remedy}"))
         raise refusals[-1]
 
-    attributes.update({name: partial(refuse, name) for name in _METHODS})
+    attributes.update({name: partial(refuse, name) for name in methods})
     try:
         yield
     finally:
-        for name in _METHODS:
+        for name in methods:
             del attributes[name]
         attributes.update(earlier)
     if refusals:

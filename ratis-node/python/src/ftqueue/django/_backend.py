@@ -21,7 +21,7 @@ from .. import commands
 from .._task_bodies import Call
 from .._work_item import with_inherited_group
 from ..client import Client
-from ..errors import PermanentFailureError, Reason, RejectedError
+from ..errors import Moved, PermanentFailureError, Reason, RejectedError
 from ..records import QueuedItem
 from . import _once, _outbox, _registry, _results, _values
 from ._options import Options
@@ -133,6 +133,8 @@ class Backend(BaseTaskBackend):
             # An id begins with that of its queue.
             return self.client.status(int(id.partition("-")[0]), id)
         except RejectedError as error:
+            if isinstance(error.detail, Moved):
+                raise TaskResultDoesNotExist(f"job {id} was moved to another queue, where it can still run") from None
             if error.reason is Reason.ITEM_GONE:
                 raise TaskResultDoesNotExist(f"job {id} is no longer kept; set the option KEEP_DONE, or a longer one") from None
             if error.reason in (Reason.NO_SUCH_ITEM, Reason.NO_SUCH_QUEUE):

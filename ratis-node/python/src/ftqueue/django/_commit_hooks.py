@@ -2,19 +2,18 @@
 
 import dis
 import inspect
-import re
 from contextlib import suppress
 from functools import partial
+from itertools import accumulate, takewhile
 from types import FunctionType
 
 from django.tasks import Task
 
 from ._options import Options
 
-#: Instructions that neither load nor call anything.
-_BOOKKEEPING = ("RESUME", "COPY_FREE_VARS", "MAKE_CELL", "PUSH_NULL", "NOP", "EXTENDED_ARG")
-#: The instructions of one expression that ends with a call. A statement, `and` and `or` would drop or store a value.
-_ONE_CALL = re.compile(r"((?!POP_TOP|STORE_)\w+ )*CALL\w* (POP_TOP )?(LOAD_CONST )?RETURN_\w+")
+#: Instructions that can stand before the first name of a function's body, and after its last call.
+_PROLOGUE = ("RESUME", "COPY_FREE_VARS", "MAKE_CELL", "PUSH_NULL", "NOP", "EXTENDED_ARG")
+_EPILOGUE = ("POP_TOP", "LOAD_CONST")
 
 
 def only_enqueues(hook: object) -> bool:
@@ -28,14 +27,27 @@ def only_enqueues(hook: object) -> bool:
     function = getattr(function, "__func__", function)
     if not isinstance(function, FunctionType) or "enqueue" not in function.__code__.co_names:
         return False
-    instructions = [each for each in dis.get_instructions(function) if each.opname not in _BOOKKEEPING]
+    instructions = list(dis.get_instructions(function))
     places = _places_of_tasks(instructions, _variables(function))
-    if places and not (places[0] == 0 and _ONE_CALL.fullmatch(" ".join(each.opname for each in instructions))):
+    if places and not _is_one_call(instructions, places[0]):
         raise RuntimeError(
             f"once is rolled back, since a crash could lose the task that the on_commit hook {function.__qualname__} enqueues;"
             " call enqueue without on_commit, and it waits for the commit by itself"
         )
     return bool(places)
+
+
+def _is_one_call(instructions: list[dis.Instruction], start: int) -> bool:
+    """Tells whether the body is one call on the value that is loaded at `start`. Between two, the stack is empty."""
+    body = list(takewhile(lambda each: not each.opname.startswith("RETURN_"), instructions))
+    while body and body[-1].opname in _EPILOGUE:
+        body.pop()
+    depths = list(accumulate(dis.stack_effect(each.opcode, each.arg, jump=False) for each in body))
+    return (
+        all(each.opname in _PROLOGUE for each in instructions[:start])
+        and body[-1].opname.startswith("CALL")
+        and all(depth > 0 for depth in depths[start:-1])
+    )
 
 
 def _is_ours(task: object) -> bool:

@@ -21,7 +21,9 @@ record MovedItems(List<QueueView> targets) {
 
     /** Returns the rejection, with the hint of {@link RejectionDetail.Moved} if a queue has the item. Any thread; may wait for the disk. */
     RejectedException explain(Result.Rejected absent, ItemId id, ColdReader reader) {
-        boolean moved = targets.stream().anyMatch(target -> reader.find(target, id) != null);
+        boolean moved = targets.stream()
+                .map(target -> reader.find(target, id))
+                .anyMatch(item -> item != null && item.extras().id() != null);
         return new RejectedException(absent.reason(), moved ? RejectionHints.moved(id) : absent.hint());
     }
 }
