@@ -8,7 +8,6 @@ import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.items.Unconverted;
 import org.ftqueue.statemachine.queue.state.FairSteps;
 import org.ftqueue.statemachine.queue.state.Queue;
-import org.ftqueue.statemachine.queue.state.QueueContext;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.jspecify.annotations.Nullable;
 
@@ -54,12 +53,12 @@ final class FairSettings {
     }
 
     /** Makes the items of a queue follow its settings, which were just changed without a {@link #refusal}. */
-    static void follow(Queue queue, QueueContext context, long stampNanos) {
+    static void follow(Queue queue, long stampNanos) {
         Fairness wanted = queue.settings().fairness();
         Turns turns = queue.turns();
         if (turns == null) {
             if (wanted.fair() && queue.itemCount() > 0) {
-                FairSteps.beginConversion(queue, context);
+                FairSteps.beginConversion(queue);
             } else if (wanted.fair()) {
                 queue.resetTurns(new Turns(wanted), Unconverted.NONE);
             }

@@ -10,6 +10,7 @@ import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.ItemIndex;
+import org.ftqueue.statemachine.queue.state.BlockedGroups;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
@@ -111,7 +112,7 @@ public final class LostChunks {
         ItemIndex index = queue.tracked().onDisk();
         index.in(index.useOf(chunk)).forEachRemaining(item -> queue.remove(item, Departure.LOST));
         if (chunk.equals(queue.missingChunk())) {
-            queue.setMissingChunk(null);
+            BlockedGroups.endStall(queue);
         }
         return before - queue.itemCount();
     }

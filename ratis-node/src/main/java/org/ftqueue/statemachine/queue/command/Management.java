@@ -154,7 +154,7 @@ public final class Management {
         }
         change.options().ifPresent(queue::setOptions);
         queue.setSettings(settings);
-        FairSettings.follow(queue, queues.context(), stampNanos);
+        FairSettings.follow(queue, stampNanos);
         change.rate().ifPresent(rate -> queue.setPace(queue.pace().changedTo(rate, stampNanos)));
         change.keepDoneMillis().ifPresent(millis -> new DoneItems(queues).follow(queue));
         return Result.DONE;

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue.command;
 
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class RunningJobs {
 
     /** Of a request that is no transaction. */
-    static final RunningJobs NONE = new RunningJobs(Set.of());
+    static final RunningJobs NONE = new RunningJobs(Collections.emptySet());
 
     private record Member(int queueId, @Nullable Label group) {}
 

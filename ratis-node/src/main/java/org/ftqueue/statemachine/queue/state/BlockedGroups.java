@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes a group of a fair queue out of the turns while its first ready item has expired or is in a missing chunk, so that it holds up no
- * other. Any change of that item puts the group back. Does nothing in other queues, or below level 6.
+ * other. Any change of that item puts the group back. No group is blocked in other queues, or below level 6.
  */
 public final class BlockedGroups {
 
@@ -75,8 +75,12 @@ public final class BlockedGroups {
         }
     }
 
-    /** Puts all stalled groups back, when the missing chunk was read or given up. Those of another lost chunk will stall again. */
-    static void releaseStalled(Queue queue) {
+    /**
+     * Forgets the missing chunk of any queue, once it was read or given up, and puts all stalled groups back.
+     * Those of another lost chunk will stall again.
+     */
+    public static void endStall(Queue queue) {
+        queue.setMissingChunk(null);
         stalled(queue)
                 .forEachRemaining(group ->
                         queue.setTurns(Objects.requireNonNull(queue.turns()).with(group, FairGroup.Blockage.NONE)));

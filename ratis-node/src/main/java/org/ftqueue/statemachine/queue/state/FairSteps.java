@@ -37,10 +37,9 @@ public final class FairSteps {
     }
 
     /** Makes an ordered queue fair with the limits in its settings, and does the first steps. */
-    public static void beginConversion(Queue queue, QueueContext context) {
-        context.anyFair = true;
+    public static void beginConversion(Queue queue) {
         queue.endSearch();
-        queue.trackedToPage().beginConversion(new Turns(queue.settings().fairness()), queue.pushed());
+        queue.beginConversion();
         convert(queue, MOST_STEPS);
     }
 
@@ -76,7 +75,7 @@ public final class FairSteps {
     }
 
     private static void convert(Queue queue, int most) {
-        new Conversion(queue.freshToPage(), queue.trackedToPage()).run(most, mayGrow(queue));
+        Spills.conversionOf(queue).run(most, mayGrow(queue));
     }
 
     private static boolean hasOldRates(QueueView queue) {

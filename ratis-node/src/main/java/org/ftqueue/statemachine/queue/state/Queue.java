@@ -257,9 +257,6 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     public void setMissingChunk(@Nullable ChunkName chunk) {
         missingChunk = chunk;
-        if (chunk == null) {
-            BlockedGroups.releaseStalled(this);
-        }
     }
 
     /** The items that are here have an age from now on, if they had none. */
@@ -341,6 +338,12 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     public void resetTurns(@Nullable Turns empty, Unconverted unconverted) {
         tracked = tracked.under(empty, unconverted);
         context.anyFair |= empty != null;
+    }
+
+    /** Makes an ordered queue fair, and leaves its items to {@code FairSteps}. */
+    void beginConversion() {
+        context.anyFair = true;
+        tracked.beginConversion(new Turns(settings.fairness()), pushed);
     }
 
     /** Changes the limits, tickets or paces of the groups of a fair queue. */

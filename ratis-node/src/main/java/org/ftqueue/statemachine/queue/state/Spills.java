@@ -230,10 +230,15 @@ public final class Spills {
         load.rest().forEach(list::addCold);
         if (queue.isConverting()) {
             // Items from the head of the list then join their groups in one step.
-            new Conversion(list, queue.trackedToPage()).skipGap();
+            conversionOf(queue).skipGap();
         }
         load.picked().forEach(queue.trackedToPage()::addReady);
         loaded(queue, part.chunk());
+    }
+
+    /** Returns one step of a conversion, which also changes only the form of items. */
+    static Conversion conversionOf(Queue queue) {
+        return new Conversion(queue.freshToPage(), queue.trackedToPage());
     }
 
     /** A fault of the leader must not cost items. */
@@ -275,7 +280,7 @@ public final class Spills {
 
     private static void loaded(Queue queue, ChunkName chunk) {
         if (chunk.equals(queue.missingChunk())) {
-            queue.setMissingChunk(null);
+            BlockedGroups.endStall(queue);
         }
     }
 }
