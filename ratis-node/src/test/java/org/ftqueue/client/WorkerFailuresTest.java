@@ -325,7 +325,7 @@ class WorkerFailuresTest extends WorkerFixture {
     }
 
     @Test
-    void resultsWaitForSpaceInTheirGroupUnlessTheyExceedItsLimit() {
+    void resultsForAFullGroupGoBackSoonerThanThoseThatExceedItsLimit() {
         push("big", "good", "next");
         order(QueueCommand.Configure.fairness(
                 RESULTS, Fairness.Change.NONE.withFair(true).withGroupMaxItems(2)));
@@ -336,7 +336,9 @@ class WorkerFailuresTest extends WorkerFixture {
             }
         });
         cluster.pass(30 * SECOND);
-        assertThat(heard).containsSubsequence("done good", "blocked next").doesNotContain("blocked big");
+        assertThat(heard)
+                .containsSubsequence("returned big 60000", "done good", "returned next 5000", "returned next 10000")
+                .doesNotContain("blocked big", "blocked next");
         assertThat(popAll(RESULTS)).containsExactly("good", "good", "good");
         cluster.pass(20 * SECOND);
         assertThat(heard).contains("done next");
