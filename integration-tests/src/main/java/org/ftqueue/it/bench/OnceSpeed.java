@@ -34,8 +34,9 @@ import org.ftqueue.outbox.Once;
 final class OnceSpeed {
     private static final int PAIRS = 5;
     private static final int WORKERS = 16;
+    private static final int WARM_UP_JOBS = 1_000;
     private static final int STEADY_RATE = 200;
-    private static final int STEADY_SECONDS = 16;
+    private static final int STEADY_SECONDS = 24;
     private static final Duration STEADY_KEEP = Duration.ofSeconds(2);
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final String QUEUE = "bookings";
@@ -76,8 +77,11 @@ final class OnceSpeed {
 
     private List<Long> rowsUnderSteadyLoad() throws Exception {
         List<Long> rows = new ArrayList<>();
-        Worker worker = client.work(
-                WorkOptions.of(QUEUE).withParallel(WORKERS), once(Once.in(pool).withKeep(STEADY_KEEP)));
+        WorkHandler handler = once(Once.in(pool).withKeep(STEADY_KEEP));
+        // Cold JVMs would fall behind the pushes, and then run faster than the steady rate.
+        rate(handler, WARM_UP_JOBS);
+        awaitNoRows();
+        Worker worker = client.work(WorkOptions.of(QUEUE).withParallel(WORKERS), handler);
         try (worker) {
             long startNanos = System.nanoTime();
             for (int second = 1; second <= STEADY_SECONDS; second++) {
