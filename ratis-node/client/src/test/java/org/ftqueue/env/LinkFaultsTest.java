@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.ftqueue.api.HostAndPort;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,12 @@ class LinkFaultsTest {
 
     private LinkFaultsFile file() {
         return new LinkFaultsFile(directory.resolve("links"));
+    }
+
+    /** Until then, its thread would rename files while JUnit deletes the directory. */
+    @AfterEach
+    void awaitTheFollower() {
+        Awaitility.await().until(() -> !faults.isFollowed() || !file().isPending());
     }
 
     @Test
