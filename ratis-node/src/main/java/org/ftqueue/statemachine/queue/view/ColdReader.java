@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,8 @@ public final class ColdReader {
     /** A single body costs a call to the disk, and counts as at least so much. */
     private static final int LEAST_READ_BYTES = 2 << 10;
 
+    private static final int MOST_AHEAD_BYTES = 256 << 10;
+
     /** A chunk was not to be had in time. It may also have been deleted since the queues were frozen. */
     public static final class Unavailable extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -55,6 +58,7 @@ public final class ColdReader {
     private final Chunks chunks;
     private final ItemStore store;
     private final @Nullable PackDirectories directories;
+    private final Map<ColdBody, CompletableFuture<byte[]>> ahead = new HashMap<>();
     private long readBytes;
 
     // Deletes at level 3 cut a chunk into many parts.
@@ -83,8 +87,26 @@ public final class ColdReader {
         if (!(item.body() instanceof ColdBody cold)) {
             return item;
         }
-        byte[] body = await(cold.chunk(), chunks.read(cold.chunk(), cold.offset(), cold.storedBytes(), cold.crc()));
-        return FailureNote.loaded(item, body, store);
+        CompletableFuture<byte[]> begun = ahead.remove(cold);
+        return FailureNote.loaded(item, await(cold.chunk(), begun == null ? bodyOf(cold) : begun), store);
+    }
+
+    /** Begins to read the first bodies for {@link #withBody}. Each read starts the next, which saves two changes of thread. */
+    void readAhead(Iterator<StoredItem> items, int count) {
+        CompletableFuture<?> previous = CompletableFuture.completedFuture(true);
+        long bytes = 0;
+        for (int left = count; left > 0 && bytes < MOST_AHEAD_BYTES && items.hasNext(); left--) {
+            if (items.next().body() instanceof ColdBody cold) {
+                CompletableFuture<byte[]> read = previous.thenCompose(done -> bodyOf(cold));
+                ahead.put(cold, read);
+                previous = read.handle((body, failure) -> true);
+                bytes += cold.storedBytes();
+            }
+        }
+    }
+
+    private CompletableFuture<byte[]> bodyOf(ColdBody cold) {
+        return chunks.read(cold.chunk(), cold.offset(), cold.storedBytes(), cold.crc());
     }
 
     /** Returns the item with this id, wherever it is in the queue, or null. */

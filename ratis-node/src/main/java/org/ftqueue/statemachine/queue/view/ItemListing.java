@@ -124,10 +124,11 @@ final class ItemListing {
         boolean all = source.id() != queue.id();
         boolean ready = all || wants(ItemState.READY);
         boolean unready = all || wants(ItemState.LEASED) || wants(ItemState.DELAYED);
-        return query.filter()
-                .group()
-                .flatMap(group -> GroupCommands.itemsOf(source, group))
-                .map(group -> reader.itemsFrom(group, from, ready, unready))
+        var ofGroup = query.filter().group().flatMap(group -> GroupCommands.itemsOf(source, group));
+        if (ready) {
+            ofGroup.ifPresent(group -> reader.readAhead(group.ready(from), query.count()));
+        }
+        return ofGroup.map(group -> reader.itemsFrom(group, from, ready, unready))
                 .orElseGet(() -> reader.itemsFrom(source, from, ready, unready));
     }
 
