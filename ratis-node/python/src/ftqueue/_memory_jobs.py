@@ -81,7 +81,7 @@ class MemoryJobs:
             self.run()
         return self._items[id]
 
-    def open_batch(self, name: str, queue: str, body: bytes, group: str | None) -> None:
+    def open_batch(self, name: str, queue: str, body: bytes, group: str | None = None) -> None:
         self._follow_ups[name] = queue, body, group
 
     def close_batch(self, name: str) -> None:

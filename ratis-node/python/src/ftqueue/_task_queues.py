@@ -57,7 +57,7 @@ class TaskQueues:
     def status(self, queue: str, id: str, wait: Duration) -> QueuedItem:
         return self.client.status(queue, id, wait=wait)
 
-    def open_batch(self, name: str, queue: str, body: bytes, group: str | None) -> None:
+    def open_batch(self, name: str, queue: str, body: bytes, group: str | None = None) -> None:
         self._create_if_missing(queue)
         self.client.batches.open(name, queue, body, group=group)
 
