@@ -1,6 +1,7 @@
 package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.ftqueue.api.Label;
@@ -80,35 +82,44 @@ class LostChunkRecoveryIT {
                     .contains("'ftq queue skip-lost'");
 
             cluster.restart(survivor);
+            String node = NodeAddress.join(List.of(cluster.address(survivor)));
+            LongSupplier skipLost =
+                    () -> Long.parseLong(ftq.done("queue", "skip-lost", "jobs", "--yes", "--connect", node)
+                            .strip());
+            if (fair) {
+                assertTenantsGoOnInOrder(client, skipLost);
+                return;
+            }
             Optional<Outcome.Rejected> refusal = Optional.empty();
             while (refusal.isEmpty()) {
                 refusal = items.tryPop(ITEMS);
             }
             assertThat(refusal.get().hint()).contains("queue 'jobs' is stalled");
-            String node = NodeAddress.join(List.of(cluster.address(survivor)));
-            long lost = Long.parseLong(ftq.done("queue", "skip-lost", "jobs", "--yes", "--connect", node)
-                    .strip());
             assertThat(items.first()).isBetween(1L, (long) DAMAGED_ITEM);
-            if (fair) {
-                assertTenantsGoOnInOrder(client, items.first(), lost);
-            } else {
-                long next = items.first() + lost;
-                assertThat(next).isBetween(DAMAGED_ITEM + 1L, ITEMS - 1L);
-                new NumberedItems(client, "jobs", ITEM_BYTES, next, ITEMS).drain();
-            }
+            long next = items.first() + skipLost.getAsLong();
+            assertThat(next).isBetween(DAMAGED_ITEM + 1L, ITEMS - 1L);
+            new NumberedItems(client, "jobs", ITEM_BYTES, next, ITEMS).drain();
         }
     }
 
-    private static void assertTenantsGoOnInOrder(FtqClient client, long consumed, long lost) {
+    /** The other tenants pass the stalled one, so there is no order across tenants. */
+    private static void assertTenantsGoOnInOrder(FtqClient client, LongSupplier skipLost) {
         QueueRef queue = QueueRef.of(Label.of("jobs"));
         List<Long> numbers = new ArrayList<>();
-        while (client.size(queue).join() > 0) {
-            client.pop(queue, ITEMS).join().forEach(item -> numbers.add(NumberedItems.numberOf(item)));
-        }
+        Runnable drain = () -> {
+            while (client.size(queue).join() > 0) {
+                client.pop(queue, ITEMS).join().forEach(item -> numbers.add(NumberedItems.numberOf(item)));
+            }
+        };
+        assertThatThrownBy(drain::run).hasMessageContaining("queue 'jobs' is stalled");
+        assertThat(numbers).isNotEmpty();
+        long lost = skipLost.getAsLong();
+        assertThat(client.size(queue).join()).isPositive();
+        drain.run();
         assertThat(numbers)
-                .hasSize((int) (ITEMS - consumed - lost))
+                .hasSize((int) (ITEMS - lost))
                 .doesNotHaveDuplicates()
-                .allMatch(number -> number >= consumed && number != DAMAGED_ITEM);
+                .doesNotContain((long) DAMAGED_ITEM);
         assertThat(numbers.stream()
                         .collect(Collectors.groupingBy(number -> number % TENANTS))
                         .values())
