@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -58,7 +58,7 @@ public final class ColdReader {
     private final Chunks chunks;
     private final ItemStore store;
     private final @Nullable PackDirectories directories;
-    private final Map<ColdBody, CompletableFuture<byte[]>> ahead = new HashMap<>();
+    private final Map<ColdBody, CompletableFuture<byte[]>> ahead = new LinkedHashMap<>();
     private long readBytes;
 
     // Deletes at level 3 cut a chunk into many parts.
