@@ -273,6 +273,7 @@ public final class FtqNode implements AutoCloseable {
         metrics.showDroppedLines(LogOutput.standard()::dropped);
         metrics.showClock(clock::ownOffsetMillis, clock::spreadMillis);
         metrics.showQueues(queues::counted);
+        metrics.showJobTimes(replica.jobMeter()::histograms, replica.jobMeter()::heldBytes);
         metrics.showHistory(queues::historyBytes);
         sockets.tls()
                 .ifPresent(tls ->

@@ -6,9 +6,11 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.ftqueue.api.JobHistograms;
 import org.ftqueue.api.QueueOverview;
 
 /**
@@ -50,6 +52,14 @@ public final class NodeMetrics implements AutoCloseable {
     /** Adds the queues; {@code queues} is called by any thread, and is empty as long as nothing is to be shown. */
     public void showQueues(Supplier<Optional<QueueOverview>> queues) {
         registry.getPrometheusRegistry().register(new QueueMetrics(queues));
+    }
+
+    /** Adds the wait and run times of jobs, and the heap that measuring them takes; the suppliers are called by any thread. */
+    public void showJobTimes(Supplier<List<JobHistograms>> histograms, Supplier<Number> bytes) {
+        registry.getPrometheusRegistry().register(new JobTimeMetrics(histograms));
+        Gauge.builder("ftqueue_job_times_bytes", bytes)
+                .description("Heap used by the wait and run times of queues, tasks and workers")
+                .register(registry);
     }
 
     /** Adds the error of this machine's clock; the suppliers are called by any thread. */

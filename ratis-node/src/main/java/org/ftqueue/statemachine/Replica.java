@@ -42,6 +42,7 @@ import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.statemachine.chat.ChatStateMachine;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.machine.StateMachine;
+import org.ftqueue.statemachine.meter.JobMeter;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
 import org.ftqueue.statemachine.queue.RestoredQueues;
 import org.ftqueue.statemachine.queue.state.QueueChanges;
@@ -145,7 +146,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
 
     @Override
     public synchronized void deliver(OrderedEntry entry, Answers answers) {
+        boolean own = answers != Answers.IGNORED;
+        queues.jobEvents().collect(jobMeter().measures(own));
         host.deliver(entry, answers);
+        JobMeter.Entry applied = new JobMeter.Entry(host.stampNanos(), host.dayMillis(), own);
+        jobMeter().record(applied, queues.jobEvents().finish());
         noteLevel();
         waiters.entryApplied(host.deliveredIndex());
         ends.entryApplied();
@@ -518,6 +523,12 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     /** From now on clients are served, and what comes and goes is counted. */
     public synchronized void countAnew() {
         queues.countAnew();
+        jobMeter().caughtUp();
+    }
+
+    /** Returns the wait and run times of jobs. Any thread may use it, without the lock. */
+    public JobMeter jobMeter() {
+        return traffic.jobMeter();
     }
 
     /** Notes how far each queue is, for its rates until the mark after the next one. Takes a moment for each queue, without the lock. */

@@ -8,6 +8,8 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.ftqueue.api.QueueTraffic;
+import org.ftqueue.api.RecentJobs;
+import org.ftqueue.statemachine.meter.JobMeter;
 import org.ftqueue.statemachine.queue.view.OutcomeCounts;
 import org.ftqueue.statemachine.queue.view.QueueCounts;
 import org.ftqueue.statemachine.queue.view.Traffic;
@@ -27,6 +29,7 @@ final class TrafficMeter implements Traffic {
     private final LongSupplier nanos;
     private final IntUnaryOperator waitingFor;
     private final IntSupplier waiting;
+    private final JobMeter jobs;
 
     private Optional<Mark> last = Optional.empty();
     private Optional<Mark> beforeLast = Optional.empty();
@@ -50,6 +53,7 @@ final class TrafficMeter implements Traffic {
         this.nanos = nanos;
         this.waitingFor = waitingFor;
         this.waiting = waiting;
+        this.jobs = new JobMeter(nanos);
     }
 
     /** To be called again and again, as often as rates are to be renewed. */
@@ -118,5 +122,14 @@ final class TrafficMeter implements Traffic {
             seenNanos = now;
         }
         return stamp == stampNanos ? now - seenNanos : 0;
+    }
+
+    JobMeter jobMeter() {
+        return jobs;
+    }
+
+    @Override
+    public RecentJobs jobs(int queueId, long balance, boolean withNames) {
+        return jobs.recent(queueId, balance, withNames);
     }
 }

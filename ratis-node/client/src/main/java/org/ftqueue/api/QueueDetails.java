@@ -1,8 +1,13 @@
 package org.ftqueue.api;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.ftqueue.api.QueuePage.QueueSummary;
+import org.ftqueue.api.RecentJobs.Percentiles;
 
 /**
  * A queue, with the items that nobody gets now.
@@ -68,6 +73,41 @@ public record QueueDetails(
     /** Whether it was made for items that other queues gave up: they wait for a person, and their age is no fault. */
     public boolean isForDeadLetters() {
         return options.deadLetters().equals(Optional.of(summary.label()));
+    }
+
+    /**
+     * Estimates the time until no item is ready, if items go on coming and leaving as they do now.
+     *
+     * @return 0 if none is ready; empty if the queue is paused or does not shrink, or its rates are not known yet
+     */
+    public OptionalLong drainMillis() {
+        if (summary.size() == 0) {
+            return OptionalLong.of(0);
+        }
+        double pops = traffic.popsPerSecond().orElse(0);
+        RecentJobs jobs = traffic.jobs();
+        // The last seconds say little about jobs that end rarely.
+        boolean slow = leased > 0 && pops < 1 && jobs.attempts().perSecond() < 1;
+        double perSecond =
+                slow ? jobs.drainPerSecond() : pops - traffic.pushesPerSecond().orElse(0);
+        return perSecond <= 0 || settings.paused()
+                ? OptionalLong.empty()
+                : OptionalLong.of((long) Math.ceil(summary.size() * 1000.0 / perSecond));
+    }
+
+    /** Returns the recent percentiles of wait and run time and {@link #drainMillis}, under their names in JSON; empty where unknown. */
+    public Map<String, OptionalLong> times() {
+        Map<String, OptionalLong> times = new LinkedHashMap<>();
+        put(times, "wait", traffic.jobs().waitTime());
+        put(times, "run", traffic.jobs().attempts().runTime());
+        times.put("drainMillis", drainMillis());
+        return Collections.unmodifiableMap(times);
+    }
+
+    private static void put(Map<String, OptionalLong> times, String prefix, Percentiles percentiles) {
+        times.put(prefix + "P50Millis", percentiles.known(Percentiles::p50Millis));
+        times.put(prefix + "P95Millis", percentiles.known(Percentiles::p95Millis));
+        times.put(prefix + "P99Millis", percentiles.known(Percentiles::p99Millis));
     }
 
     /**

@@ -10,8 +10,18 @@ import java.util.OptionalDouble;
  * @param pushesPerSecond items pushed, mean of the last 10 to 20 seconds
  * @param popsPerSecond   items popped, acknowledged or moved away, as well; from level 4 on, without those that were dead-lettered
  */
-public record QueueTraffic(int waiting, OptionalDouble pushesPerSecond, OptionalDouble popsPerSecond) {
+public record QueueTraffic(int waiting, OptionalDouble pushesPerSecond, OptionalDouble popsPerSecond, RecentJobs jobs) {
 
     /** Nobody has looked. */
     public static final QueueTraffic UNKNOWN = new QueueTraffic(0, OptionalDouble.empty(), OptionalDouble.empty());
+
+    /** Traffic without recent jobs. */
+    public QueueTraffic(int waiting, OptionalDouble pushesPerSecond, OptionalDouble popsPerSecond) {
+        this(waiting, pushesPerSecond, popsPerSecond, RecentJobs.NONE);
+    }
+
+    /** Returns it with these recent jobs. */
+    public QueueTraffic with(RecentJobs recent) {
+        return new QueueTraffic(waiting, pushesPerSecond, popsPerSecond, recent);
+    }
 }

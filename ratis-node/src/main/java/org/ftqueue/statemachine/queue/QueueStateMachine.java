@@ -68,6 +68,7 @@ import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.EndWatcher;
 import org.ftqueue.statemachine.queue.state.EndedBatches;
+import org.ftqueue.statemachine.queue.state.JobEvents;
 import org.ftqueue.statemachine.queue.state.QueueChanges;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
@@ -168,6 +169,10 @@ public final class QueueStateMachine implements StateMachine {
     /** See {@link org.ftqueue.statemachine.Replica#limitGroupReferences}. */
     public void limitGroupReferences(long bytes) {
         queues.setMostReferenceBytes(bytes);
+    }
+
+    public JobEvents jobEvents() {
+        return queues.jobEvents();
     }
 
     /** Sets who hears that items leave and batches end. */

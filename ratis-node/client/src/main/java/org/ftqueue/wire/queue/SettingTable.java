@@ -245,13 +245,14 @@ public final class SettingTable {
             Tags.putNonEmpty(out, OUTCOMES, counts.toByteArray());
         }
         Tags.putNonZero(out, GROUPS, queue.groups());
+        RecentJobsCodec.write(out, queue.traffic().jobs());
         return Tags.end(out);
     }
 
     /** Returns the queue with the settings and outcomes that follow it. */
     static QueueDetails readDescribed(WireReader in, QueueDetails queue) {
         QueueSettings flags = new QueueSettings(in.flag("paused"), in.flag("drop expired"), 0, 0, Rate.NONE, 0);
-        Tags tags = Tags.ofReply(in, GROUPS, DROP_EXPIRED.tag());
+        Tags tags = Tags.ofReply(in, RecentJobsCodec.LAST_TAG, DROP_EXPIRED.tag());
         return new QueueDetails(
                 queue.summary(),
                 queue.leased(),
@@ -259,7 +260,7 @@ public final class SettingTable {
                 queue.dead(),
                 queue.oldestReadyMillis(),
                 queue.options(),
-                queue.traffic(),
+                queue.traffic().with(RecentJobsCodec.read(tags)),
                 change(QueueRef.of(queue.summary().label()), Optional.empty(), tags)
                         .appliedTo(flags),
                 tags.get(OUTCOMES, "outcomes", SettingTable::outcomes).orElse(QueueOutcomes.NONE),

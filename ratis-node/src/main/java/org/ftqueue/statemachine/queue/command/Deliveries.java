@@ -180,7 +180,7 @@ public final class Deliveries {
     /** An attempt whose lease has expired was counted then, and is not counted again if its worker gives the item back. */
     private static void countFailure(Queue queue, StoredItem item) {
         if (item.leaseHolds() && queue.tracked().stateOf(item) == ItemState.LEASED) {
-            queue.countFailure();
+            queue.countFailure(item);
         }
     }
 

@@ -129,6 +129,15 @@ public final class Takes {
             if (!answer.add(queue, new Lease(queue.id(), leased.number(), leased.deliveries()), leased)) {
                 break;
             }
+            if (leaseMillis > 0) {
+                queues.jobEvents()
+                        .started(
+                                queue.id(),
+                                queue.label(),
+                                first.number(),
+                                queue.readySinceNanos(first),
+                                queue.balance());
+            }
             queue.lease(first, leased, stampNanos);
             if (leaseMillis == 0) {
                 queue.remove(leased, Departure.POPPED);

@@ -228,6 +228,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     /** Notes when the next fresh items come, to know their age. */
     private void noteArrival(long stampNanos) {
+        context.jobs.arrived(id, pushed);
         if (LevelRule.ITEM_AGES.appliesAt(context.level)) {
             fresh.tail().noteTime(pushed, stampNanos, context.timeOfDay.millis());
         }
@@ -386,7 +387,8 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     }
 
     /** Counts an attempt that has failed. */
-    public void countFailure() {
+    public void countFailure(StoredItem item) {
+        context.jobs.failed(id, label, item);
         ledger.attemptFailed();
     }
 
@@ -444,6 +446,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     private void depart(StoredItem item, Departure cause) {
         ledger.depart(cause, item);
+        context.jobs.departed(id, label, item, cause);
         if (context.watcher.watchesItems() && !holdsDone()) {
             context.watcher.itemLeft(id, idOf(item));
         }

@@ -7,6 +7,7 @@ import org.ftqueue.statemachine.queue.store.ItemStore;
 /** The objects that all queues of one table share. Only the thread that applies entries may use them. */
 public final class QueueContext {
     final ItemStore store;
+    final JobEvents jobs;
     final Totals totals = new Totals();
     final TimeOfDay timeOfDay = new TimeOfDay();
     final IdEra idEra = new IdEra();
@@ -26,5 +27,6 @@ public final class QueueContext {
 
     QueueContext(ItemStore store) {
         this.store = store;
+        this.jobs = new JobEvents(store);
     }
 }

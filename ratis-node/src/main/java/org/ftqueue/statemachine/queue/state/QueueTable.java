@@ -53,7 +53,8 @@ public final class QueueTable {
             int lastId,
             BatchTable batches,
             long heldBytes,
-            long movableBytes) {}
+            long movableBytes,
+            int jobEvents) {}
 
     /** What a snapshot has before the queues; time of day, era and chunks from level 3 on, and batches from level 4 on. */
     public record Header(
@@ -167,6 +168,10 @@ public final class QueueTable {
 
     public void setBatches(BatchTable batches) {
         context.batches = batches;
+    }
+
+    public JobEvents jobEvents() {
+        return context.jobs;
     }
 
     public EndWatcher watcher() {
@@ -313,6 +318,7 @@ public final class QueueTable {
         queues.remove(queue.id());
         destroyDone(queue);
         context.moveTargets.remove(queue.id());
+        context.jobs.destroyed(queue.id());
         ids = ids.minus(queue.label());
     }
 
@@ -343,8 +349,14 @@ public final class QueueTable {
         changed.clear();
         noteChanges = true;
         savedTotals.set(context.totals);
-        Savepoint savepoint =
-                new Savepoint(queues.freeze(), ids, lastId, context.batches, queues.heldBytes(), queues.movableBytes());
+        Savepoint savepoint = new Savepoint(
+                queues.freeze(),
+                ids,
+                lastId,
+                context.batches,
+                queues.heldBytes(),
+                queues.movableBytes(),
+                context.jobs.size());
         R result = change.get();
         noteChanges = false;
         if (rejected.test(result)) {
@@ -359,6 +371,7 @@ public final class QueueTable {
         lastId = savepoint.lastId();
         context.batches = savepoint.batches();
         context.totals.set(savedTotals);
+        context.jobs.truncate(savepoint.jobEvents());
         for (int id : changed) {
             Queue queue = queues.read(id);
             if (queue != null) {

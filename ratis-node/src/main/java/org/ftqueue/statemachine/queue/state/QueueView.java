@@ -214,4 +214,15 @@ public interface QueueView {
     FreshListView fresh();
 
     TrackedItemsView tracked();
+
+    /** Returns the items that came less those that went to a consumer or another queue. Unlike its size, a purge does not lower it. */
+    default long balance() {
+        return pushed() - popped();
+    }
+
+    /** Returns the replicated time since which the item that is delivered next has been ready, or up to a second earlier. */
+    default long readySinceNanos(StoredItem next) {
+        // An item of the list has no time of its own.
+        return next.readyAtNanos() == 0 ? fresh().firstSinceNanos() : next.readyAtNanos();
+    }
 }

@@ -107,7 +107,9 @@ public final class Queries {
     private Result details(Handler.Call call, QueueRef ref, Function<QueueDetails, byte[]> encoding) {
         QueueListing listing = listing(call);
         QueueView queue = queues.read(ref);
-        return queue == null ? Result.noSuchQueue(ref) : new Result.Later(() -> encoding.apply(listing.details(queue)));
+        return queue == null
+                ? Result.noSuchQueue(ref)
+                : new Result.Later(() -> encoding.apply(listing.details(queue, true)));
     }
 
     private @Nullable String lacking(QueueAccess access, Query.Items list) {

@@ -74,6 +74,11 @@ public record QueueListing(
     }
 
     QueueDetails details(QueueView queue) {
+        return details(queue, false);
+    }
+
+    /** The names of tasks and workers are only for a caller who may read the queue's items. */
+    QueueDetails details(QueueView queue, boolean withNames) {
         return new QueueDetails(
                 summary(queue),
                 queue.tracked().leasedCount(),
@@ -81,7 +86,8 @@ public record QueueListing(
                 dead(queue),
                 readyMillis(queue.readySinceNanos()),
                 queue.options(),
-                traffic.of(queue.id(), queue.pushed(), QueueCounts.poppedForRate(queue)),
+                traffic.of(queue.id(), queue.pushed(), QueueCounts.poppedForRate(queue))
+                        .with(traffic.jobs(queue.id(), queue.balance(), withNames)),
                 queue.settings(),
                 queue.ledger().outcomes(DoneItems.countIn(done.get(-queue.id()))),
                 queue.turns() == null ? 0 : queue.turns().groupsWithItems());

@@ -2,6 +2,7 @@ package org.ftqueue.statemachine.queue.view;
 
 import java.util.Optional;
 import org.ftqueue.api.QueueTraffic;
+import org.ftqueue.api.RecentJobs;
 
 /**
  * What a node sees of its queues beside their state. It is asked when queues are shown, never while a command is executed, and
@@ -19,6 +20,11 @@ public interface Traffic {
         @Override
         public QueueTraffic ofAll(long pushed, long popped) {
             return QueueTraffic.UNKNOWN;
+        }
+
+        @Override
+        public RecentJobs jobs(int queueId, long balance, boolean withNames) {
+            return RecentJobs.NONE;
         }
 
         @Override
@@ -53,4 +59,7 @@ public interface Traffic {
 
     /** Returns the outcomes of 5 to 10 minutes ago, or of when the node was first ready; empty before that. */
     Optional<OutcomeCounts> earlierOutcomes();
+
+    /** Returns the recent jobs of a queue with this {@code QueueView.balance}; with its tasks and workers if {@code withNames}. */
+    RecentJobs jobs(int queueId, long balance, boolean withNames);
 }

@@ -1,0 +1,73 @@
+package org.ftqueue.statemachine.meter;
+
+import org.ftqueue.api.RecentJobs.Attempts;
+
+/** The attempts that a queue, a task or a worker has ended in this period and the one before. Times are on the node's monotonic clock. */
+final class Tally {
+    /** Stands for a run time that is not known. */
+    static final long NO_RUN_TIME = -1;
+
+    /** Over a shorter time, the first few jobs would look like a high rate. */
+    private static final double FEWEST_SECONDS = 5;
+
+    private static final double NANOS_PER_SECOND = 1e9;
+    private static final int OBJECT_BYTES = 64;
+
+    private final RecentDurations runTimes = new RecentDurations();
+    private long ended;
+    private long failed;
+    private long endedBefore;
+    private long failedBefore;
+    private long sinceNanos;
+    private long lastNanos;
+
+    /** Creates a tally whose rate is the mean since this time. */
+    Tally(long sinceNanos) {
+        this.sinceNanos = sinceNanos;
+    }
+
+    void add(boolean hasFailed, long runMillis, long nowNanos) {
+        ended++;
+        failed += hasFailed ? 1 : 0;
+        lastNanos = nowNanos;
+        if (runMillis != NO_RUN_TIME) {
+            runTimes.add(runMillis);
+        }
+    }
+
+    /** Begins a period, and keeps only the one that began at this time. */
+    void rotate(long keptFromNanos) {
+        endedBefore = ended;
+        failedBefore = failed;
+        ended = 0;
+        failed = 0;
+        sinceNanos = Math.max(sinceNanos, keptFromNanos);
+        runTimes.rotate();
+    }
+
+    long count() {
+        return ended + endedBefore;
+    }
+
+    long sinceNanos() {
+        return sinceNanos;
+    }
+
+    long lastNanos() {
+        return lastNanos;
+    }
+
+    Attempts attempts(long nowNanos) {
+        long allFailed = failed + failedBefore;
+        return new Attempts(
+                count() - allFailed, allFailed, perSecond(count(), nowNanos - sinceNanos), runTimes.percentiles());
+    }
+
+    static double perSecond(long count, long nanos) {
+        return count / Math.max(FEWEST_SECONDS, nanos / NANOS_PER_SECOND);
+    }
+
+    long heldBytes() {
+        return OBJECT_BYTES + runTimes.heldBytes();
+    }
+}

@@ -1,0 +1,116 @@
+package org.ftqueue.statemachine.queue.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.ftqueue.api.Label;
+import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.TaskName;
+
+/**
+ * Collects what happens to jobs during one entry, for the node to measure afterwards. No part of the state: commands only add to it, and
+ * a transaction that is undone leaves nothing. Confined to the thread that applies entries.
+ */
+public final class JobEvents {
+    private final ItemStore store;
+    private List<Event> events = new ArrayList<>();
+    private boolean collecting;
+
+    /** Something that happened in one queue. */
+    public sealed interface Event {}
+
+    /** The items from this number on came to the queue with this entry or later. */
+    public record Arrived(int queueId, long number) implements Event {}
+
+    /**
+     * An item was delivered under a lease.
+     *
+     * @param readyNanos replicated time at which it became ready, or up to a second earlier
+     * @param balance    see {@link QueueView#balance}
+     */
+    public record Started(int queueId, Label queue, long number, long readyNanos, long balance) implements Event {}
+
+    /**
+     * An attempt was acknowledged or has failed.
+     *
+     * @param task empty if the item is no task, or its body is on disk
+     * @param holder as in {@link StoredItem}
+     * @param leaseEndNanos replicated time at which its lease expires or has expired
+     */
+    @SuppressWarnings("ArrayRecordComponent") // Events are never compared.
+    public record Ended(int queueId, Label queue, boolean failed, String task, byte[] holder, long leaseEndNanos)
+            implements Event {}
+
+    /** The queue was destroyed. */
+    public record Destroyed(int queueId) implements Event {}
+
+    JobEvents(ItemStore store) {
+        this.store = store;
+    }
+
+    /** Collects events until {@link #finish}, if they are wanted. */
+    public void collect(boolean wanted) {
+        collecting = wanted;
+    }
+
+    /** Returns the events since {@link #collect} in their order, and collects no more. */
+    public List<Event> finish() {
+        List<Event> collected = events;
+        events = new ArrayList<>();
+        collecting = false;
+        return collected;
+    }
+
+    void arrived(int queueId, long number) {
+        // A queue with a negative id holds done items.
+        if (collecting && queueId > 0 && !endsWithArrival(queueId)) {
+            events.add(new Arrived(queueId, number));
+        }
+    }
+
+    private boolean endsWithArrival(int queueId) {
+        return !events.isEmpty() && events.get(events.size() - 1) instanceof Arrived last && last.queueId() == queueId;
+    }
+
+    /** Adds a {@link Started}. */
+    public void started(int queueId, Label queue, long number, long readyNanos, long balance) {
+        if (collecting) {
+            events.add(new Started(queueId, queue, number, readyNanos, balance));
+        }
+    }
+
+    void departed(int queueId, Label queue, StoredItem item, Departure cause) {
+        if (collecting && cause == Departure.ACKNOWLEDGED) {
+            events.add(new Ended(queueId, queue, false, taskOf(item), item.holder(), item.readyAtNanos()));
+        }
+    }
+
+    void failed(int queueId, Label queue, StoredItem item) {
+        if (collecting) {
+            events.add(new Ended(queueId, queue, true, taskOf(item), item.holder(), item.readyAtNanos()));
+        }
+    }
+
+    private String taskOf(StoredItem item) {
+        return item.isOnDisk()
+                ? ""
+                : TaskName.of(
+                        store.bytesOf(item.body()),
+                        item.body().length() - item.content().length());
+    }
+
+    void destroyed(int queueId) {
+        if (collecting) {
+            events.add(new Destroyed(queueId));
+        }
+    }
+
+    int size() {
+        return events.size();
+    }
+
+    /** Forgets all events but the first so many. */
+    void truncate(int size) {
+        events.subList(size, events.size()).clear();
+    }
+}
