@@ -18,6 +18,7 @@
       <excludes>
         <exclude>spring/target/**</exclude>
         <exclude>**/__pycache__/**</exclude>
+        <exclude>**/node_modules/**</exclude>
       </excludes>
     </fileSet>
     <fileSet>
