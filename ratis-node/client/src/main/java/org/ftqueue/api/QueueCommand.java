@@ -51,24 +51,7 @@ public sealed interface QueueCommand {
         public Push {
             Objects.requireNonNull(options, "options");
             items = List.copyOf(items);
-            long bytes = 0;
-            for (int i = 0; i < items.size(); i++) {
-                bytes += items.get(i).length;
-            }
-            if (items.isEmpty() || items.size() > MAX_BATCH || bytes > MAX_BATCH_BYTES) {
-                throw new IllegalArgumentException("one push carries 1 to " + MAX_BATCH + " items and at most "
-                        + MAX_BATCH_BYTES + " bytes, not " + items.size() + " items of " + bytes + " bytes");
-            }
-            if (items.size() > 1 && options.unique().isPresent()) {
-                throw new IllegalArgumentException("a push with a unique key carries one item, not " + items.size());
-            }
-            long withAttributes =
-                    bytes + (long) items.size() * options.attributes().storedBytes();
-            if (withAttributes > MAX_BATCH_BYTES + Attributes.MAX_STORED_BYTES) {
-                throw new IllegalArgumentException("each item of a push stores the attributes, so these " + items.size()
-                        + " items take " + withAttributes + " bytes of at most "
-                        + (MAX_BATCH_BYTES + Attributes.MAX_STORED_BYTES) + "; push fewer at once");
-            }
+            CommandBounds.checkPush(items, options);
         }
     }
 
@@ -131,7 +114,15 @@ public sealed interface QueueCommand {
     }
 
     /** What becomes of an item that was taken. Answer: nothing, or {@link Reason#LEASE_LOST}. */
-    sealed interface Settlement extends QueueCommand {
+    sealed interface Settlement extends QueueCommand
+            permits Acknowledge,
+                    Release,
+                    Extend,
+                    Reject,
+                    GiveBack,
+                    AcknowledgeWith,
+                    AcknowledgeUnkept,
+                    JobCommand.Checkpoint {
         Lease lease();
     }
 
@@ -169,24 +160,7 @@ public sealed interface QueueCommand {
 
         public Transaction {
             operations = List.copyOf(operations);
-            if (operations.isEmpty() || operations.size() > MAX_OPERATIONS) {
-                throw new IllegalArgumentException(
-                        "a transaction has 1 to " + MAX_OPERATIONS + " operations, not " + operations.size());
-            }
-            for (QueueCommand operation : operations) {
-                if (!(operation instanceof Push
-                        || operation instanceof PushForIds
-                        || operation instanceof TakeItems
-                        || operation instanceof Pop
-                        || operation instanceof Take
-                        || operation instanceof OpenBatch
-                        || operation instanceof CloseBatch
-                        || operation instanceof Settlement)) {
-                    // Sessions remember this text, so it must equal that of earlier versions.
-                    throw new IllegalArgumentException(
-                            "a transaction is made of pushes, pops, takes, acks, releases, extensions and rejections");
-                }
-            }
+            CommandBounds.checkTransaction(operations);
         }
     }
 
@@ -244,20 +218,13 @@ public sealed interface QueueCommand {
     /** Most ids in one {@link DeleteItems} or {@link RetryItems}. */
     int MAX_IDS = 1_000;
 
-    private static List<ItemId> checked(List<ItemId> ids) {
-        if (ids.isEmpty() || ids.size() > MAX_IDS) {
-            throw new IllegalArgumentException("one command names 1 to " + MAX_IDS + " items, not " + ids.size());
-        }
-        return List.copyOf(ids);
-    }
-
     /**
      * Removes items of a queue, whatever their state, and dead letters of it. A worker that holds one loses its lease. Answer: for each
      * id the {@link ItemState} that the item had, or none if it was not found.
      */
     record DeleteItems(QueueRef queue, List<ItemId> ids) implements QueueCommand {
         public DeleteItems {
-            ids = checked(ids);
+            ids = CommandBounds.checked(ids);
         }
     }
 
@@ -268,7 +235,7 @@ public sealed interface QueueCommand {
      */
     record RetryItems(QueueRef queue, List<ItemId> ids) implements QueueCommand {
         public RetryItems {
-            ids = checked(ids);
+            ids = CommandBounds.checked(ids);
         }
     }
 
@@ -465,6 +432,9 @@ public sealed interface QueueCommand {
 
     /** Admits the records of {@link GroupCommand}, which are in another file. */
     sealed interface OnGroup extends QueueCommand permits GroupCommand {}
+
+    /** Admits the records of {@link JobCommand}, which are in another file. */
+    sealed interface OnJob extends QueueCommand permits JobCommand {}
 
     /** One of {@link SqsCommands}. */
     sealed interface Sqs extends QueueCommand

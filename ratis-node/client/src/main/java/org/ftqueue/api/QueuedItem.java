@@ -1,6 +1,7 @@
 package org.ftqueue.api;
 
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -19,8 +20,10 @@ import java.util.Optional;
  * @param length     of the whole body, in bytes
  * @param body       not copied; in a listing, only as many bytes as were asked for
  * @param batch      of which it is a member, until that batch has ended
- * @param doneAt     when it was acknowledged; only for {@link ItemState#DONE}
+ * @param doneAt     when it was acknowledged or cancelled
  * @param result     of its acknowledgement, if that had one; not copied
+ * @param saved      what its workers have stored with it; none once it is done or cancelled
+ * @param cancelled  whether it was cancelled; its state is {@link ItemState#DEAD} then, but it is listed among the done items
  */
 @SuppressWarnings("ArrayRecordComponent") // A body is large, and is not copied.
 public record QueuedItem(
@@ -39,7 +42,48 @@ public record QueuedItem(
         byte[] body,
         Optional<Label> batch,
         Optional<Instant> doneAt,
-        Optional<byte[]> result) {
+        Optional<byte[]> result,
+        Checkpoints saved,
+        boolean cancelled) {
+
+    /** An item that has no checkpoints, and is not cancelled. */
+    public QueuedItem(
+            ItemId id,
+            Label queue,
+            ItemState state,
+            int deliveries,
+            Optional<Instant> pushedAt,
+            Optional<Instant> dueAt,
+            Optional<Instant> expiresAt,
+            Optional<Holder> holder,
+            Optional<Failure> failure,
+            Optional<Label> group,
+            Attributes attributes,
+            int length,
+            byte[] body,
+            Optional<Label> batch,
+            Optional<Instant> doneAt,
+            Optional<byte[]> result) {
+        this(
+                id,
+                queue,
+                state,
+                deliveries,
+                pushedAt,
+                dueAt,
+                expiresAt,
+                holder,
+                failure,
+                group,
+                attributes,
+                length,
+                body,
+                batch,
+                doneAt,
+                result,
+                Checkpoints.NONE,
+                false);
+    }
     /** An item that is in no batch, and is not done. */
     public QueuedItem(
             ItemId id,
@@ -82,6 +126,21 @@ public record QueuedItem(
         return id.idempotencyKey(pushedAt);
     }
 
+    /** Returns the JSON text of each checkpoint and step by its name, in the order in which they were first stored. */
+    public Map<String, String> checkpoints() {
+        return saved.values();
+    }
+
+    /** Returns the last progress that a worker has reported. */
+    public Optional<Progress> progress() {
+        return saved.progress();
+    }
+
+    /** Returns its state in commands and JSON: {@code cancelled}, or else {@link ItemState#word}. */
+    public String stateWord() {
+        return cancelled ? Failure.CANCELLED : state.word();
+    }
+
     /**
      * The receiver of one delivery.
      *
@@ -114,5 +173,8 @@ public record QueuedItem(
 
         /** Nobody took the item within its time to live. */
         public static final String EXPIRED = "expired";
+
+        /** The item was cancelled. Clients before 0.6.0 see only this reason. */
+        public static final String CANCELLED = "cancelled";
     }
 }

@@ -40,6 +40,9 @@ public interface RejectionDetail {
     /** Of {@link Reason#ITEM_GONE} or {@link Reason#NO_SUCH_QUEUE} for a status: another queue has the item. From level 6 on. */
     record Moved() implements RejectionDetail {}
 
+    /** Of {@link Reason#LEASE_LOST}: the item was cancelled. */
+    record Cancelled() implements RejectionDetail {}
+
     /** Of {@link Reason#NO_ADMIN}: the caller with this name would lose its access. */
     record LockedOut(String name) implements RejectionDetail {}
 

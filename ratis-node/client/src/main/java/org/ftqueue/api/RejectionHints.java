@@ -28,6 +28,7 @@ public final class RejectionHints {
     private static final String GROUPS = "' waits for an earlier item of its group, which is leased or delayed";
     private static final String STALLED =
             ", which holds its next items; if no copy is left anywhere, 'ftq queue skip-lost' deletes them";
+    private static final String CANCELLED = " is over: the item was cancelled";
     private static final String MOVED = " was moved to another queue; ask for its status there";
     private static final String LOCKED_OUT = "' would be locked out; make it admin first: ftq access grant ";
 
@@ -88,6 +89,11 @@ public final class RejectionHints {
         return "item " + id + MOVED;
     }
 
+    /** Returns the hint of {@link RejectionDetail.Cancelled}. */
+    public static String cancelled(Lease lease) {
+        return "lease " + lease + CANCELLED;
+    }
+
     /** Returns whether space is short because of a large group of a fair queue. Its small groups can still push then. */
     public static boolean blamesAGroup(Outcome.Rejected refusal) {
         return refusal.reason() == Reason.NO_SPACE && refusal.hint().contains(LARGEST_GROUP);
@@ -118,6 +124,8 @@ public final class RejectionHints {
                                         number(full, 4))));
             case BUSY -> find(COPIED, hint, copy -> new CopyProgress(number(copy, 1), number(copy, 2)));
             case ITEM_GONE, NO_SUCH_QUEUE -> find(MOVED_ITEM, hint, moved -> new RejectionDetail.Moved());
+            case LEASE_LOST ->
+                hint.endsWith(CANCELLED) ? Optional.of(new RejectionDetail.Cancelled()) : Optional.empty();
             case NO_ADMIN -> find(GRANT, hint, grant -> new LockedOut(grant.group(1)));
             case MALFORMED -> find(OPCODE, hint, unknown -> new UnknownOperation((int) number(unknown, 1)));
             default -> Optional.empty();

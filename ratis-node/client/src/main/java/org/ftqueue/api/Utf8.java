@@ -18,4 +18,18 @@ final class Utf8 {
         }
         return new String(utf8, 0, end, StandardCharsets.UTF_8);
     }
+
+    /** Returns false if the text has half of a surrogate pair, which has no UTF-8. */
+    static boolean canEncode(CharSequence text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i))) {
+                return StandardCharsets.UTF_8.newEncoder().canEncode(text);
+            }
+        }
+        return true;
+    }
+
+    static int length(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
+    }
 }

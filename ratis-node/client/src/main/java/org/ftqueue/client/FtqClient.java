@@ -17,6 +17,7 @@ import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Machine;
@@ -490,6 +491,16 @@ public final class FtqClient implements AutoCloseable {
     /** Returns dead letters to their queue and makes delayed items ready; the result is as that of {@link #delete}. */
     public CompletableFuture<List<Optional<ItemState>>> retry(QueueRef queue, List<ItemId> ids) {
         return call(QueueOps.RETRY, new QueueCommand.RetryItems(queue, ids));
+    }
+
+    /** As {@link #retry}, and drops the checkpoints of the retried items. From level 6 on. */
+    public CompletableFuture<List<Optional<ItemState>>> retryFromStart(QueueRef queue, List<ItemId> ids) {
+        return call(JobOps.RETRY_FROM_START, new JobCommand.RetryFromStart(queue, ids));
+    }
+
+    /** Ends ready, delayed and leased items, but no dead letters; the result is as that of {@link #delete}. From level 6 on. */
+    public CompletableFuture<List<Optional<ItemState>>> cancel(QueueRef queue, List<ItemId> ids) {
+        return call(JobOps.CANCEL, new JobCommand.Cancel(queue, ids));
     }
 
     /** Stops the deliveries of a queue; returns false if it was paused already. */

@@ -11,6 +11,7 @@ final class DetailCodec {
     private static final int UNKNOWN_OPERATION = 19;
     private static final int GROUP_FULL = 20;
     private static final int MOVED = 32;
+    private static final int CANCELLED = 33;
 
     private DetailCodec() {}
 
@@ -32,6 +33,8 @@ final class DetailCodec {
             out.u8(UNKNOWN_OPERATION).u8(unknown.opcode());
         } else if (detail instanceof RejectionDetail.Moved) {
             out.u8(MOVED);
+        } else if (detail instanceof RejectionDetail.Cancelled) {
+            out.u8(CANCELLED);
         } else {
             throw new IllegalArgumentException("no kind is assigned to " + detail);
         }

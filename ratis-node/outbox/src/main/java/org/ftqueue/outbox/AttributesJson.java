@@ -3,6 +3,7 @@ package org.ftqueue.outbox;
 import java.util.HashMap;
 import java.util.Map;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.JsonScanner;
 
 /** Reads the column {@code attributes}: a JSON object whose values are strings. */
 final class AttributesJson {

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.JsonScanner;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param batch of which the job was a member when its effect ran
  */
 record OnceOutcome(String value, Optional<Label> batch, JobRun.Output output) {
+    private static final int MAX_LEVELS = 500;
     private static final int FORMAT = 1;
     private static final int MAX_VALUE_BYTES = 1 << 20;
 
@@ -31,7 +33,7 @@ record OnceOutcome(String value, Optional<Label> batch, JobRun.Output output) {
             throw new IllegalArgumentException("the value of once has at most 1 MiB of JSON; return an id instead");
         }
         new JsonScanner(value, "the value of once must be null or JSON, such as 7 or \"text\" with its quotes")
-                .requireValue();
+                .requireValue(MAX_LEVELS);
         return value;
     }
 

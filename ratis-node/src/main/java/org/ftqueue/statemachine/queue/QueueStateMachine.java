@@ -36,6 +36,7 @@ import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.command.Batches;
+import org.ftqueue.statemachine.queue.command.CheckpointCommands;
 import org.ftqueue.statemachine.queue.command.DeadLetters;
 import org.ftqueue.statemachine.queue.command.Deliveries;
 import org.ftqueue.statemachine.queue.command.Expiries;
@@ -156,6 +157,7 @@ public final class QueueStateMachine implements StateMachine {
                 receives.handlers(),
                 deletes.handlers(),
                 deliveries.handlers(),
+                new CheckpointCommands(queues, deliveries).handlers(),
                 new Pops(queues, pushes, cursor).handlers(),
                 new ItemCommands(queues, pushes).handlers(),
                 new GroupCommands(queues, pushes).handlers(),

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Outcome;
@@ -90,6 +91,7 @@ class DeparturesTest {
                     queue.apply(new QueueCommand.RetryItems(JOBS, IDS));
                 };
             case DELETED -> queue -> queue.apply(new QueueCommand.DeleteItems(JOBS, IDS));
+            case CANCELLED -> queue -> queue.apply(new Cancel(JOBS, IDS));
             case EXPIRED -> DeparturesTest::expire;
             case LOST ->
                 queue -> {

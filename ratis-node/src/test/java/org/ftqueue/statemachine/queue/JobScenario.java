@@ -20,6 +20,7 @@ import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
+import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
@@ -175,6 +176,7 @@ abstract class JobScenario {
         REJECT,
         EXHAUST,
         DELETE,
+        CANCEL,
         PURGE,
         EXPIRE,
         DROP,
@@ -198,6 +200,7 @@ abstract class JobScenario {
                 after(HOUR_MILLIS);
             }
             case DELETE -> queue.apply(new DeleteItems(JOBS, List.of(id)));
+            case CANCEL -> queue.apply(new Cancel(JOBS, List.of(id)));
             case PURGE -> queue.apply(new Purge(JOBS));
             case EXPIRE, DROP -> {
                 queue.apply(new Configure(

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
@@ -22,6 +23,7 @@ import org.ftqueue.wire.QueueFields;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes the records of items, and the replies that carry them. A time of day is milliseconds since 1970, and 0 if it is
@@ -45,6 +47,8 @@ public final class ItemCodec {
 
     /** The result itself is too long for a tag, and precedes the attributes. */
     private static final int RESULT_BYTES = 9;
+
+    private static final int CANCELLED = 10;
 
     private static final int NOT_FOUND = 0;
 
@@ -153,7 +157,23 @@ public final class ItemCodec {
 
         /** As {@link #writeTo}, for a member of a batch. */
         public WireWriter writeAsMember(WireWriter out, int bodyBytes, Label batch) {
-            Tags.putNonEmpty(writeFieldsTo(out), BATCH, batch.utf8());
+            return writeWith(out, bodyBytes, batch, CheckpointField.NONE);
+        }
+
+        /** As {@link #writeTo}, for an item that may have checkpoints; the batch is null unless it is a member of one. */
+        public WireWriter writeWith(WireWriter out, int bodyBytes, @Nullable Label batch, CheckpointField checkpoints) {
+            writeFieldsTo(out);
+            if (batch != null) {
+                Tags.putNonEmpty(out, BATCH, batch.utf8());
+            }
+            checkpoints.writeTo(out);
+            return endHead(out, attributeBytes, bodyBytes);
+        }
+
+        /** As {@link #writeTo}, for an item that is cancelled. */
+        public WireWriter writeAsCancelled(WireWriter out, int bodyBytes, long cancelledAtMillis) {
+            Tags.putNonZero(writeFieldsTo(out), DONE_AT, cancelledAtMillis);
+            Tags.put(out, CANCELLED, OptionRow.Kind.SWITCH, true);
             return endHead(out, attributeBytes, bodyBytes);
         }
 
@@ -187,7 +207,7 @@ public final class ItemCodec {
     }
 
     static QueuedItem item(WireReader in) {
-        return item(in, RESULT_BYTES, (item, tags) -> item);
+        return item(in, CheckpointField.TAG, (item, tags) -> item);
     }
 
     static <T> T item(WireReader in, int lastKnownTag, BiFunction<QueuedItem, Tags, T> result) {
@@ -219,7 +239,11 @@ public final class ItemCodec {
                 in.raw(bodyBytes, "body"),
                 tags.get(BATCH, "batch", name -> Label.ofUtf8(name.rest())),
                 time(tags.nonZero(DONE_AT, "done at")),
-                itsResult);
+                itsResult,
+                tags.get(CheckpointField.TAG, "checkpoints", CheckpointField::read)
+                        .orElse(Checkpoints.NONE),
+                tags.get(CANCELLED, "cancelled", field -> field.flag("cancelled"))
+                        .orElse(false));
         return result.apply(item, tags);
     }
 

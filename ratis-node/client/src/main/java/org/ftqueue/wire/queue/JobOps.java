@@ -1,5 +1,6 @@
 package org.ftqueue.wire.queue;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.ftqueue.api.Level.FOURTH;
 import static org.ftqueue.api.Level.SIXTH;
 import static org.ftqueue.wire.QueueFields.label;
@@ -7,9 +8,14 @@ import static org.ftqueue.wire.QueueFields.lease;
 import static org.ftqueue.wire.QueueFields.ref;
 
 import java.util.List;
+import java.util.Optional;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.Cancel;
+import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.QueueCommand.AcknowledgeUnkept;
 import org.ftqueue.api.QueueCommand.AcknowledgeWith;
 import org.ftqueue.api.QueueCommand.CloseBatch;
@@ -19,7 +25,7 @@ import org.ftqueue.api.QueueCommand.RemoveBatch;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.wire.QueueFields;
 
-/** The rows of {@link QueueOps} for results, the status of an item, and batches. Thread-safe. */
+/** The rows of {@link QueueOps} for results, the status of an item, batches, and long jobs. Thread-safe. */
 public final class JobOps {
     public static final Op<AcknowledgeWith, Long> ACK_WITH = new Op<>(
             new Op.Id(0x1a, "ack", " with a result", FOURTH),
@@ -80,6 +86,34 @@ public final class JobOps {
             Growth.always(Growth.Kind.CLEARS, 0),
             (remove, payload) -> "'" + remove.name() + "'");
 
+    public static final Op<Checkpoint, Long> CHECKPOINT = new Op<>(
+            new Op.Id(0x3b, "checkpoint", SIXTH),
+            Checkpoint.class,
+            (out, save) -> CheckpointField.writeEntry(lease(out, save.lease()), save),
+            in -> new Checkpoint(lease(in), in.text8("name"), in.text16("value")),
+            QueueReplies::decodeNumber,
+            save -> Growth.settles(Growth.Kind.KEEPS, save.lease(), save.storedBytes()),
+            (save, payload) -> save.lease()
+                    + (payload ? ": " + Item.text((save.name() + " = " + save.json()).getBytes(UTF_8)) : ""));
+
+    public static final Op<Cancel, List<Optional<ItemState>>> CANCEL = new Op<>(
+            new Op.Id(0x3c, "cancel", SIXTH),
+            Cancel.class,
+            (out, cancel) -> ItemRows.write(out, cancel.queue(), cancel.ids()),
+            in -> new Cancel(ref(in), ItemRows.readIds(in)),
+            ItemCodec::decodeStates,
+            cancel -> Growth.picks(Growth.Kind.DELETES, cancel.queue(), cancel.ids()),
+            (cancel, payload) -> ItemRows.text(cancel.queue(), cancel.ids()));
+
+    public static final Op<RetryFromStart, List<Optional<ItemState>>> RETRY_FROM_START = new Op<>(
+            new Op.Id(0x3d, "retry", " from the start", SIXTH),
+            RetryFromStart.class,
+            (out, retry) -> ItemRows.write(out, retry.queue(), retry.ids()),
+            in -> new RetryFromStart(ref(in), ItemRows.readIds(in)),
+            ItemCodec::decodeStates,
+            retry -> Growth.picks(Growth.Kind.MOVES, retry.queue(), retry.ids()),
+            (retry, payload) -> ItemRows.text(retry.queue(), retry.ids()) + ", from the start");
+
     public static final Op<Query.Status, QueuedItem> STATUS = new Op<>(
             new Op.Id(0x4b, "item-status", FOURTH),
             Query.Status.class,
@@ -114,6 +148,9 @@ public final class JobOps {
             OPEN_BATCH_IN_GROUP,
             CLOSE_BATCH,
             REMOVE_BATCH,
+            CHECKPOINT,
+            CANCEL,
+            RETRY_FROM_START,
             STATUS,
             SHOW_BATCH,
             LIST_BATCHES);

@@ -131,6 +131,9 @@ public final class SettingTable {
     /** The tag of the number of groups in a description. */
     private static final int GROUPS = 33;
 
+    /** The tag of the number of cancelled items in a description. */
+    private static final int CANCELLED = 40;
+
     private SettingTable() {}
 
     /** Returns the command that changes the given values; throws {@link IllegalArgumentException} if one is out of bounds. */
@@ -245,6 +248,7 @@ public final class SettingTable {
             Tags.putNonEmpty(out, OUTCOMES, counts.toByteArray());
         }
         Tags.putNonZero(out, GROUPS, queue.groups());
+        Tags.putNonZero(out, CANCELLED, outcomes.cancelled());
         RecentJobsCodec.write(out, queue.traffic().jobs());
         return Tags.end(out);
     }
@@ -263,18 +267,20 @@ public final class SettingTable {
                 queue.traffic().with(RecentJobsCodec.read(tags)),
                 change(QueueRef.of(queue.summary().label()), Optional.empty(), tags)
                         .appliedTo(flags),
-                tags.get(OUTCOMES, "outcomes", SettingTable::outcomes).orElse(QueueOutcomes.NONE),
+                tags.get(OUTCOMES, "outcomes", counts -> outcomes(counts, tags.nonZero(CANCELLED, "cancelled")))
+                        .orElse(QueueOutcomes.NONE),
                 tags.nonZero(GROUPS, "groups"));
     }
 
-    private static QueueOutcomes outcomes(WireReader in) {
+    private static QueueOutcomes outcomes(WireReader in, long cancelled) {
         return new QueueOutcomes(
                 in.count64("acknowledged"),
                 in.count64("failed"),
                 in.count64("dead-lettered"),
                 in.count64("dropped"),
                 in.count64("done"),
-                in.count64("evicted"));
+                in.count64("evicted"),
+                cancelled);
     }
 
     static String text(QueueOptions options) {

@@ -1,6 +1,7 @@
 package org.ftqueue.wire.queue;
 
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -18,14 +19,17 @@ import org.ftqueue.wire.WireWriter;
 final class Tags implements OptionRow.Values {
     private static final int END = 0;
 
+    /** Higher tags are rare, so space for them is made only when one is read. */
+    private static final int LAST_COMMON = 11;
+
     /** By tag; null where a field is absent. */
-    private final byte[][] values;
+    private byte[][] values;
 
     /** By how much the tag of an {@link OptionRow} is higher than its tag here. */
     private int rowOffset;
 
     private Tags(int lastKnown) {
-        values = new byte[lastKnown + 1][];
+        values = new byte[Math.min(lastKnown, LAST_COMMON) + 1][];
     }
 
     // ---- writing
@@ -100,6 +104,7 @@ final class Tags implements OptionRow.Values {
                 throw new WireException("the field with tag " + tag + " is empty; leave it out");
             }
             if (tag <= lastKnown) {
+                tags.values = tag < tags.values.length ? tags.values : Arrays.copyOf(tags.values, lastKnown + 1);
                 tags.values[tag] = value;
             }
             previous = tag;

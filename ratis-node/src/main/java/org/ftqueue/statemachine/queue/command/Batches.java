@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Identity;
+import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
@@ -33,7 +34,7 @@ public final class Batches {
     private final QueueTable queues;
     private final Function<Identity, Permissions> rights;
 
-    /** The batches of the members that the running transaction acknowledges; it may add to them. */
+    /** The batches of the members that the running transaction acknowledges or saves; it may add to them. */
     private Set<Long> ofWorker = Collections.emptySet();
 
     /** {@code rights} returns what the creator of a batch may do now. */
@@ -213,7 +214,7 @@ public final class Batches {
         ofWorker = new TreeSet<>();
         for (QueueCommand step : steps) {
             if (step instanceof QueueCommand.Settlement settlement
-                    && QueueOps.growth(step).kind() == Growth.Kind.FREES) {
+                    && (QueueOps.growth(step).kind() == Growth.Kind.FREES || step instanceof Checkpoint)) {
                 // If the lease is lost, the whole transaction is rejected.
                 QueueView queue = queues.read(settlement.lease().queueId());
                 StoredItem item = queue == null

@@ -15,6 +15,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem.Failure;
 import org.ftqueue.api.QueuedItem.Holder;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.delivery.ReadyItems;
@@ -81,7 +82,7 @@ public final class Deliveries {
                         QueueOps.REJECT,
                         (reject, queue, item, stampNanos) -> giveBack(
                                 new GiveBack(reject.lease(), GiveBack.How.REJECT, 0, ""), queue, item, stampNanos)),
-                new Handler<>(QueueOps.GIVE_BACK, this::lacking, (call, back) -> giveBack(call.stampNanos(), back)));
+                new Handler<>(QueueOps.GIVE_BACK, this::lacking, (call, back) -> giveBack(call, back)));
     }
 
     // ---- time
@@ -117,14 +118,14 @@ public final class Deliveries {
 
     /** Returns an item as released. Unlike a release, it leaves the lease valid until the item is delivered again. */
     public Result expireNow(Lease lease, long stampNanos) {
-        StoredItem before = held(lease);
+        StoredItem before = queues.held(lease);
         if (before != null && queues.follows(LevelRule.SQS_RELEASE_AT_ONCE)) {
             countFailure(queues.write(lease.queueId()), before);
         }
         Result result = extend(new Extend(lease, 1), stampNanos - TimeUnit.MILLISECONDS.toNanos(1));
         // Below level 4 the next entry expires it.
         if (!Result.isRejected(result) && queues.follows(LevelRule.SQS_RELEASE_AT_ONCE)) {
-            expire(queues.write(lease.queueId()), stampNanos, held(lease), Failure.RELEASED);
+            expire(queues.write(lease.queueId()), stampNanos, queues.held(lease), Failure.RELEASED);
         }
         return result;
     }
@@ -156,7 +157,7 @@ public final class Deliveries {
     private <S extends Settlement> Handler<S> settlement(Op<S, ?> op, Settling<S> effect) {
         return new Handler<>(op, Deliveries::needsTake, (call, settlement) -> {
             Lease lease = settlement.lease();
-            StoredItem item = held(lease);
+            StoredItem item = queues.held(lease);
             if (item == null) {
                 return lost(lease);
             }
@@ -167,7 +168,7 @@ public final class Deliveries {
 
     /** Answers whether the result is kept; it is empty if the leader had no space for it. */
     private Result acknowledge(Lease lease, Optional<byte[]> result, long stampNanos) {
-        StoredItem item = held(lease);
+        StoredItem item = queues.held(lease);
         if (item == null) {
             return lost(lease);
         } else if (result.isEmpty()) {
@@ -184,13 +185,13 @@ public final class Deliveries {
         }
     }
 
-    private static String needsTake(QueueAccess access, Settlement settlement) {
+    static String needsTake(QueueAccess access, Settlement settlement) {
         return access.needs(Right.TAKE, QueueRef.of(settlement.lease().queueId()));
     }
 
     /** A worker that loses its right while it holds an item must not cost that item a delivery. */
     private String lacking(QueueAccess access, GiveBack back) {
-        StoredItem item = held(back.lease());
+        StoredItem item = queues.held(back.lease());
         boolean onlyUndoes = back.how() == GiveBack.How.UNCOUNTED
                 && back.delayMillis() == 0
                 && back.reason().isEmpty();
@@ -200,14 +201,11 @@ public final class Deliveries {
         return onlyUndoes && holds ? null : needsTake(access, back);
     }
 
-    /** Returns the item of a valid lease, or null. */
-    private StoredItem held(Lease lease) {
+    Result lost(Lease lease) {
         QueueView queue = queues.read(lease.queueId());
-        StoredItem item = queue == null ? null : queue.tracked().get(lease.item());
-        return item == null || !item.leaseHolds() || item.deliveries() != lease.delivery() ? null : item;
-    }
-
-    private Result lost(Lease lease) {
+        if (queue != null && queue.ledger().isCancelled(lease)) {
+            return new Result.Rejected(Reason.LEASE_LOST, RejectionHints.cancelled(lease));
+        }
         return new Result.Rejected(
                 Reason.LEASE_LOST,
                 "lease " + lease + " is over: the item was settled, given to another worker, moved"
@@ -215,7 +213,7 @@ public final class Deliveries {
     }
 
     private Result extend(Extend extend, long stampNanos) {
-        StoredItem item = held(extend.lease());
+        StoredItem item = queues.held(extend.lease());
         if (item == null) {
             return lost(extend.lease());
         }
@@ -253,12 +251,16 @@ public final class Deliveries {
         return most > 0 && item.counted() >= most;
     }
 
-    private Result giveBack(long stampNanos, GiveBack back) {
-        StoredItem item = held(back.lease());
-        return item == null
-                ? lost(back.lease())
-                : new Result.Bytes(ItemCodec.givenBack(
-                        giveBack(back, queues.write(back.lease().queueId()), item, stampNanos)));
+    private Result giveBack(Handler.Call call, GiveBack back) {
+        StoredItem item = queues.held(back.lease());
+        if (item == null) {
+            return lost(back.lease());
+        } else if (back.how() == GiveBack.How.UNCOUNTED && !call.running().save(back.lease())) {
+            // The count warns of jobs that never get further. One that stops at a checkpoint does.
+            queues.totals().returnedUncounted();
+        }
+        return new Result.Bytes(
+                ItemCodec.givenBack(giveBack(back, queues.write(back.lease().queueId()), item, call.stampNanos())));
     }
 
     private GivenBack giveBack(GiveBack back, Queue queue, StoredItem item, long stampNanos) {
@@ -270,9 +272,7 @@ public final class Deliveries {
                         ? item.withoutLastDelivery()
                         : failures.failed(queue, item.withoutLastDelivery(), back.reason(), "");
         };
-        if (back.how() == GiveBack.How.UNCOUNTED) {
-            queues.totals().returnedUncounted();
-        } else {
+        if (back.how() != GiveBack.How.UNCOUNTED) {
             countFailure(queue, item);
         }
         boolean dead =

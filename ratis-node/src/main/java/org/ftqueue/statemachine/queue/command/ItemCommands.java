@@ -3,11 +3,16 @@ package org.ftqueue.statemachine.queue.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.Cancel;
+import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.DeleteItems;
 import org.ftqueue.api.QueueCommand.RetryItems;
@@ -15,18 +20,22 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.machine.LevelRule;
+import org.ftqueue.statemachine.queue.delivery.Next;
 import org.ftqueue.statemachine.queue.state.Departure;
+import org.ftqueue.statemachine.queue.state.DoneItems;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ItemExtras;
+import org.ftqueue.statemachine.queue.store.StoredCheckpoints;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
-/** Handles the commands that name items by their ids: delete and retry. */
+/** Handles the commands that name items by their ids: delete, cancel and retry. */
 public final class ItemCommands {
     private final QueueTable queues;
     private final Pushes pushes;
@@ -39,7 +48,19 @@ public final class ItemCommands {
     public List<Handler<?>> handlers() {
         return List.of(
                 new Handler<>(QueueOps.DELETE, this::lacking, (call, delete) -> delete(delete)),
-                new Handler<>(QueueOps.RETRY, this::lacking, (call, retry) -> retry(call.stampNanos(), retry)));
+                new Handler<>(QueueOps.RETRY, this::lacking, (call, retry) -> retry(call.stampNanos(), retry, false)),
+                new Handler<>(
+                        JobOps.RETRY_FROM_START,
+                        (access, retry) -> lacking(access, plain(retry)),
+                        (call, retry) -> retry(call.stampNanos(), plain(retry), true)),
+                new Handler<>(
+                        JobOps.CANCEL,
+                        (access, cancel) -> access.needs(Right.MANAGE, cancel.queue()),
+                        (call, cancel) -> cancel(call.stampNanos(), cancel)));
+    }
+
+    private static RetryItems plain(RetryFromStart retry) {
+        return new RetryItems(retry.queue(), retry.ids());
     }
 
     /**
@@ -141,30 +162,87 @@ public final class ItemCommands {
     // ---- effects
 
     private Result delete(DeleteItems delete) {
-        if (queues.read(delete.queue()) == null) {
-            return Result.noSuchQueue(delete.queue());
-        } else if (needsLoad(delete.queue(), delete.ids())) {
+        return forEach(
+                delete.queue(),
+                delete.ids(),
+                found -> queues.write(found.queue()).remove(found.item(), Departure.DELETED));
+    }
+
+    private Result cancel(long stampNanos, Cancel cancel) {
+        return forEach(cancel.queue(), cancel.ids(), found -> {
+            if (!found.isDeadLetter()) {
+                new DoneItems(queues).cancel(queues.write(found.queue()), found.item(), stampNanos);
+            }
+        });
+    }
+
+    /** Applies an effect to each item that is found, and answers the states that they had. */
+    private Result forEach(QueueRef ref, List<ItemId> ids, Consumer<Found> effect) {
+        if (queues.read(ref) == null) {
+            return Result.noSuchQueue(ref);
+        } else if (needsLoad(ref, ids)) {
             return Result.NOT_LOADED;
         }
         List<Optional<ItemState>> states = new ArrayList<>();
-        for (ItemId id : delete.ids()) {
-            Found found = find(delete.queue(), id);
+        for (ItemId id : ids) {
+            Found found = find(ref, id);
             if (found == null) {
                 states.add(Optional.empty());
             } else {
                 states.add(Optional.of(found.isDeadLetter() ? ItemState.DEAD : found.stateInItsQueue()));
-                queues.write(found.queue()).remove(found.item(), Departure.DELETED);
+                effect.accept(found);
             }
         }
-        compact(delete.queue());
+        compact(ref);
         return new Result.Bytes(ItemCodec.states(states));
     }
 
-    private Result retry(long stampNanos, RetryItems retry) {
+    /** Returns null if all items whose checkpoints the retry drops are in the heap. */
+    private @Nullable Result obstacleToRestart(RetryItems retry) {
+        List<Found> restarted = retry.ids().stream()
+                .distinct()
+                .map(id -> find(retry.queue(), id))
+                .filter(Objects::nonNull)
+                .filter(found -> StoredCheckpoints.mayExist(found.item())
+                        && (found.retryTarget() != null || found.stateInItsQueue() == ItemState.DELAYED))
+                .toList();
+        long bytes = restarted.stream()
+                .mapToLong(found -> found.item().body().length())
+                .sum();
+        if (bytes > RetryFromStart.MAX_BYTES) {
+            return new Result.Rejected(
+                    Reason.LIMIT_EXCEEDED,
+                    "nothing was retried: the items with checkpoints have " + bytes
+                            + " bytes, and one retry from the start takes " + RetryFromStart.MAX_BYTES
+                            + "; name fewer at once");
+        }
+        boolean waits = false;
+        for (List<Found> ofQueue : restarted.stream()
+                .collect(Collectors.partitioningBy(Found::isDeadLetter))
+                .values()) {
+            waits |= !ofQueue.isEmpty()
+                    && queues.wants()
+                            .needBodies(
+                                    ofQueue.get(0).queue(),
+                                    ofQueue.stream().map(Found::item).toList());
+        }
+        for (Found found : restarted) {
+            if (found.queue().lacksChunkOf(found.item())) {
+                return Result.noItem(Next.STALLED, found.queue());
+            }
+        }
+        return waits ? Result.NOT_LOADED : null;
+    }
+
+    private Result retry(long stampNanos, RetryItems retry, boolean fromStart) {
         if (queues.read(retry.queue()) == null) {
             return Result.noSuchQueue(retry.queue());
         } else if (needsLoad(retry.queue(), retry.ids())) {
             return Result.NOT_LOADED;
+        }
+        Result obstacle = fromStart ? obstacleToRestart(retry) : null;
+        if (obstacle != null) {
+            return obstacle;
         }
         // An id that is named twice is retried once, and gets the same answer twice.
         Result result = queues.allOrNothing(Result::isRejected, () -> {
@@ -180,7 +258,9 @@ public final class ItemCommands {
                 }
                 QueueRef target = found.retryTarget();
                 states.add(Optional.of(target == null ? found.stateInItsQueue() : ItemState.DEAD));
-                Result refusal = target == null ? readyNow(stampNanos, found) : revive(stampNanos, found, target);
+                Result refusal = target == null
+                        ? readyNow(stampNanos, found, fromStart)
+                        : revive(stampNanos, found, target, fromStart);
                 if (refusal != null) {
                     return refusal instanceof Result.Rejected full && full.reason() == Reason.LIMIT_EXCEEDED && i > 0
                             ? new Result.Rejected(
@@ -198,19 +278,20 @@ public final class ItemCommands {
     }
 
     /** Makes the item ready if it is delayed. Never refuses. */
-    private @Nullable Result readyNow(long stampNanos, Found found) {
+    private @Nullable Result readyNow(long stampNanos, Found found, boolean fromStart) {
         StoredItem item = found.item();
         if (found.stateInItsQueue() == ItemState.DELAYED) {
             ItemExtras extras = item.extras();
             StoredItem wanted =
                     extras.ttlNanos() == Expiries.OVER ? item.with(extras.withTtl(ItemExtras.NO_TTL)) : item;
-            queues.write(found.queue()).makeReady(item, wanted.releasedUntil(stampNanos));
+            queues.write(found.queue())
+                    .makeReady(item, retried(wanted, fromStart).releasedUntil(stampNanos));
         }
         return null;
     }
 
     /** Returns a dead letter to the end of a queue; null if it fits. */
-    private @Nullable Result revive(long stampNanos, Found found, QueueRef target) {
+    private @Nullable Result revive(long stampNanos, Found found, QueueRef target, boolean fromStart) {
         Queue to = queues.write(target);
         if (to == null) {
             return Result.noSuchQueue(target);
@@ -219,7 +300,11 @@ public final class ItemCommands {
         StoredItem item = found.item();
         from.remove(item, Departure.RETRIED);
         ItemExtras extras = item.extras().withTtl(ItemExtras.NO_TTL).moved(from.idOf(item), false);
-        return pushes.append(to, stampNanos, List.of(item.with(extras)));
+        return pushes.append(to, stampNanos, List.of(retried(item.with(extras), fromStart)));
+    }
+
+    private StoredItem retried(StoredItem item, boolean fromStart) {
+        return fromStart ? StoredCheckpoints.without(item, queues.store()) : item;
     }
 
     private void compact(QueueRef ref) {

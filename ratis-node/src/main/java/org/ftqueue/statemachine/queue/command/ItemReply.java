@@ -1,5 +1,7 @@
 package org.ftqueue.statemachine.queue.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -7,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueuedItem;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.state.Batch;
 import org.ftqueue.statemachine.queue.state.BatchTable;
@@ -14,18 +17,22 @@ import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.DoneNote;
+import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.StoredCheckpoints;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.CheckpointField;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.SqsItemFields;
 
-/** Collects items with their records for one reply, as many as it carries. Reads no body. */
+/** Collects items with their records for one reply, as many as it carries. Reads only checkpoints. */
 public final class ItemReply {
     private final long stampNanos;
     private final long dayMillis;
     private final int bodyBytes;
     private final BatchTable batches;
+    private final ItemStore store;
     private final List<byte[]> heads = new ArrayList<>();
     private final List<Body> stored = new ArrayList<>();
     private long bytes;
@@ -40,6 +47,7 @@ public final class ItemReply {
         this.stampNanos = stampNanos;
         this.dayMillis = queues.timeOfDay().millis();
         this.batches = queues.batches();
+        this.store = queues.store();
         this.bodyBytes = bodyBytes;
     }
 
@@ -55,21 +63,38 @@ public final class ItemReply {
         ItemCodec.Head fields = headOf(queue, item, state, shown);
         int sent = Math.min(fields.length(), bodyBytes);
         Batch batch = batches.running(item.extras().batchId());
+        CheckpointField checkpoints = StoredCheckpoints.of(item, store);
         return addIfItFits(
-                batch == null ? fields.writeTo(head, sent) : fields.writeAsMember(head, sent, batch.name()),
+                fields.writeWith(head, sent, batch == null ? null : batch.name(), checkpoints),
                 visible.before(fields.attributeBytes() + sent),
-                item.extras().largeBytes());
+                item.extras().largeBytes() - checkpoints.length());
     }
 
-    /** As {@link #add}, for an item that is done. The result is whole, and the body gives way to it. */
+    /** As {@link #add}, for an item that is done or cancelled. The result is whole, and the body gives way to it. */
     public boolean addDone(QueueView queue, StoredItem item, DoneNote note) {
-        ItemCodec.Head fields = headOf(queue, item, ItemState.READY, ItemState.DONE);
+        ItemCodec.Head fields = note.cancelled()
+                ? headOfCancelled(queue, item, note)
+                : headOf(queue, item, ItemState.READY, ItemState.DONE);
         int resultBytes = note.result().map(result -> result.length).orElse(0);
         int sent = Math.min(fields.length(), Math.min(bodyBytes, Item.MAX_BYTES - resultBytes));
         return addIfItFits(
-                fields.writeAsDone(new WireWriter(128), sent, note.dayMillis(), note.result()),
+                note.cancelled()
+                        ? fields.writeAsCancelled(new WireWriter(128), sent, note.dayMillis())
+                        : fields.writeAsDone(new WireWriter(128), sent, note.dayMillis(), note.result()),
                 item.body().after(item.extras().largeBytes()).before(fields.attributeBytes() + sent),
                 0);
+    }
+
+    /** Earlier clients accept no further state, so they see a dead item whose failure names the cause. */
+    private ItemCodec.Head headOfCancelled(QueueView queue, StoredItem item, DoneNote note) {
+        StoredFailure failure = new StoredFailure(
+                QueuedItem.Failure.CANCELLED.getBytes(UTF_8),
+                note.dayMillis(),
+                StoredItem.NOBODY,
+                queue.label(),
+                note.deliveries(),
+                false);
+        return headOf(queue, item.with(item.extras().withFailure(failure)), ItemState.READY, ItemState.DEAD);
     }
 
     /** Returns the replicated time of the request. */

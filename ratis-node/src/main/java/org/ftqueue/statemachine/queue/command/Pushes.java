@@ -98,7 +98,7 @@ public final class Pushes {
             return push(call, push, NO_LARGE_ATTRIBUTES, false);
         }
         Result refusal = Capacity.refusal(queues, queue, push.items().size(), bytes(push.items()));
-        if (refusal != null) {
+        if (refusal != null && !call.running().saveIn(queue)) {
             return refusal;
         }
         queue.push(push.items(), ItemExtras.NONE, call.stampNanos());
@@ -132,7 +132,7 @@ public final class Pushes {
         refusal = refusal != null ? refusal : limitRefusal(queue, push);
         refusal = refusal != null
                 ? refusal
-                : new UniquePushes(queues, store)
+                : new UniquePushes(queues, store, call.running())
                         .merge(
                                 queue,
                                 waiting,
@@ -166,7 +166,7 @@ public final class Pushes {
                 count,
                 bytes(push.items())
                         + (long) count * (large.length + options.attributes().storedBytes()));
-        if (refusal != null) {
+        if (refusal != null && !call.running().saveIn(queue)) {
             return refusal;
         }
         if (options.key().isPresent() && !queues.follows(LevelRule.KEYS_EXPIRE_BY_TIMER)) {

@@ -41,9 +41,16 @@ public final class Transactions {
     }
 
     private Result allOrNothing(Handler.Call call, List<QueueCommand> steps) {
+        RunningJobs running = RunningJobs.of(queues, steps);
+        if (running.savedBytes() > MOST_UNSENT_BYTES) {
+            return new Result.Rejected(
+                    Reason.TOO_LARGE,
+                    "the items that get checkpoints have more than " + MOST_UNSENT_BYTES
+                            + " bytes; save fewer in one transaction");
+        }
         TransactionWants wants = new TransactionWants(queues, cursor, call.stampNanos(), steps);
         batches.beginTransaction(steps);
-        Handler.Call ofSteps = new Handler.Call(call.stampNanos(), call.caller(), RunningJobs.of(queues, steps));
+        Handler.Call ofSteps = new Handler.Call(call.stampNanos(), call.caller(), running);
         Result result = queues.allOrNothing(Result::isRejected, () -> apply(ofSteps, steps, wants));
         batches.endTransaction();
         if (waits(result)) {

@@ -14,7 +14,7 @@ import org.ftqueue.statemachine.queue.store.Ties;
 import org.jspecify.annotations.Nullable;
 
 /** Merges a push into the item that waits with its unique key. */
-record UniquePushes(QueueTable queues, ItemStore store) {
+record UniquePushes(QueueTable queues, ItemStore store, RunningJobs running) {
     /** Returns the item that waits with the key of these options, or null. One whose time to live is over will never be delivered. */
     static @Nullable StoredItem waiting(QueueTable queues, QueueView queue, PushOptions options, long stampNanos) {
         Long number = options.unique().isEmpty()
@@ -58,7 +58,7 @@ record UniquePushes(QueueTable queues, ItemStore store) {
         long ties = batchId == 0 ? extras.ties() : Ties.toBatch(batchId) | Ties.UNIQUE;
         if (options.replace()) {
             int moreBytes = stored.length - item.body().length();
-            Result refusal = moreBytes > 0 ? growthRefusal(queue, moreBytes) : null;
+            Result refusal = moreBytes > 0 && !running.saveIn(queue) ? growthRefusal(queue, moreBytes) : null;
             if (refusal != null) {
                 return refusal;
             }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Settlement;
@@ -83,6 +84,7 @@ public final class TransactionWants {
 
     /** Asks for the items of all steps at once: loaded for one step after the other, they would be taken or spilled meanwhile. */
     public void undone() {
+        wantSaved();
         wantGivenBack();
         TreeMap<Integer, Integer> counts = new TreeMap<>();
         for (QueueCommand step : steps) {
@@ -92,6 +94,21 @@ public final class TransactionWants {
             }
         }
         counts.forEach((queueId, count) -> cursor.mustWait(queues.existing(QueueRef.of(queueId)), count));
+    }
+
+    /** Asks for the bodies of the items that get checkpoints. */
+    private void wantSaved() {
+        Map<Integer, List<StoredItem>> byQueue = new LinkedHashMap<>();
+        for (QueueCommand step : steps) {
+            if (step instanceof Checkpoint checkpoint && !checkpoint.isDropped()) {
+                int queueId = checkpoint.lease().queueId();
+                StoredItem item = queues.held(checkpoint.lease());
+                if (item != null && !queues.existing(QueueRef.of(queueId)).lacksChunkOf(item)) {
+                    byQueue.computeIfAbsent(queueId, id -> new ArrayList<>()).add(item);
+                }
+            }
+        }
+        want(byQueue);
     }
 
     /** Asks for the awaited bodies, and for as many of the others as fill a reply, since later steps may deliver them. */
@@ -118,6 +135,10 @@ public final class TransactionWants {
         Map<Integer, List<StoredItem>> byQueue = new LinkedHashMap<>();
         wanted.forEach(back -> byQueue.computeIfAbsent(back.queue().id(), id -> new ArrayList<>())
                 .add(back.item()));
+        want(byQueue);
+    }
+
+    private void want(Map<Integer, List<StoredItem>> byQueue) {
         byQueue.forEach((queueId, items) -> queues.wants().needBodies(queues.existing(QueueRef.of(queueId)), items));
     }
 
@@ -126,7 +147,9 @@ public final class TransactionWants {
         Map<ColdBody, GivenBack> found = new LinkedHashMap<>();
         for (QueueCommand step : steps) {
             if (step instanceof Settlement settlement
-                    && !(QueueOps.growth(step).kind() == Growth.Kind.FREES || step instanceof QueueCommand.Extend)) {
+                    && !(QueueOps.growth(step).kind() == Growth.Kind.FREES
+                            || step instanceof QueueCommand.Extend
+                            || step instanceof Checkpoint)) {
                 Lease lease = settlement.lease();
                 QueueView queue = queues.read(lease.queueId());
                 StoredItem item = queue == null ? null : queue.tracked().get(lease.item());

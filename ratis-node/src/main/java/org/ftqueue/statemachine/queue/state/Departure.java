@@ -14,6 +14,8 @@ public enum Departure {
     RETRIED(true),
     /** It was deleted by its id. */
     DELETED(false),
+    /** It was cancelled by its id. */
+    CANCELLED(false),
     /** It was dropped at the end of its time to live, or of its queue's SQS retention period. */
     EXPIRED(false),
     /** No node had its chunk, and {@code skip-lost} deleted it. */

@@ -15,13 +15,14 @@ import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.DoneNote;
 import org.ftqueue.statemachine.queue.store.ItemExtras;
 import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.StoredCheckpoints;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.statemachine.queue.store.Ties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps acknowledged items. They move to a second queue as dead letters do, and so go to disk and are found by their ids in the same way.
+ * Keeps acknowledged and cancelled items. They move to a second queue as dead letters do, and go to disk and are found in the same way.
  * That queue has the negated id of the first, exists while the first keeps done items, and cannot be named by a request.
  */
 public record DoneItems(QueueTable queues) {
@@ -44,26 +45,41 @@ public record DoneItems(QueueTable queues) {
     /** Removes an item that its worker has finished, and returns whether it is kept. */
     public boolean acknowledge(Queue queue, StoredItem item, Optional<byte[]> result, long stampNanos) {
         queue.remove(item, Departure.ACKNOWLEDGED);
-        return keep(queue, item, item.counted(), result, stampNanos);
+        return keep(queue, item, item.counted(), result, false, stampNanos);
+    }
+
+    /** Removes an item that is cancelled. */
+    public void cancel(Queue queue, StoredItem item, long stampNanos) {
+        queue.remove(item, Departure.CANCELLED);
+        keep(queue, item, item.counted(), Optional.empty(), true, stampNanos);
     }
 
     /** Removes a dead letter that a worker of its source has finished after all, in one of so many deliveries. */
     public void acknowledgeDead(Queue deadLetters, StoredItem item, Queue source, int deliveries, long stampNanos) {
         deadLetters.remove(item, Departure.ACKNOWLEDGED);
         deadLetters.ledger().creditAcknowledgement(item.extras(), source.ledger());
-        keep(source, item, deliveries, Optional.empty(), stampNanos);
+        keep(source, item, deliveries, Optional.empty(), false, stampNanos);
     }
 
-    private boolean keep(Queue queue, StoredItem item, int deliveries, Optional<byte[]> result, long stampNanos) {
+    private boolean keep(
+            Queue queue,
+            StoredItem ended,
+            int deliveries,
+            Optional<byte[]> result,
+            boolean cancelled,
+            long stampNanos) {
         if (queue.settings().keepDoneMillis() == 0) {
             return false;
         }
         ItemStore store = queues.context().store;
+        // An acknowledgement waits for no load. Checkpoints on disk stay there, and no reply shows them.
+        StoredItem item = ended.isOnDisk() ? ended : StoredCheckpoints.without(ended, store);
         boolean apart = item.isOnDisk()
                 || item.body().length() + result.map(bytes -> bytes.length).orElse(0)
                         > Item.MAX_BYTES - DoneNote.MOST_BYTES;
         DoneNote note = new DoneNote(
                 apart,
+                cancelled,
                 TimeUnit.NANOSECONDS.toMillis(stampNanos),
                 queues.timeOfDay().millis(),
                 deliveries,

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.function.ObjLongConsumer;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.LevelRule;
@@ -24,8 +25,14 @@ import org.pcollections.TreePMap;
  * its unique keys. So a purge can account for items without reading them. A copy costs nothing.
  */
 public final class Ledger {
-    private static final long OBJECT_BYTES = 112;
+    private static final long OBJECT_BYTES = 120;
     private static final long BYTES_PER_COUNT = HeapSize.TREE_NODE + 2 * HeapSize.BOXED_LONG;
+
+    /** In a snapshot, before the {@link Cancellations} of a queue that has any. The first count is never this low. */
+    private static final long CANCELLATIONS_FOLLOW = Long.MIN_VALUE;
+
+    /** A job that fails keeps its checkpoints, so this many bytes of them count as one more lease in {@link #unacknowledged}. */
+    private static final int CHECKPOINT_BYTES_PER_LEASE = 2 << 10;
 
     private final QueueContext context;
 
@@ -52,6 +59,7 @@ public final class Ledger {
     private long withOrigin;
     private long countBytes;
     private UniqueKeys uniqueKeys = UniqueKeys.NONE;
+    private Cancellations cancellations = Cancellations.NONE;
 
     Ledger(QueueContext context, int queueId, long popped) {
         this.context = context;
@@ -73,6 +81,7 @@ public final class Ledger {
         withOrigin = other.withOrigin;
         countBytes = other.countBytes;
         uniqueKeys = other.uniqueKeys;
+        cancellations = other.cancellations;
     }
 
     // ---- arrivals
@@ -90,12 +99,17 @@ public final class Ledger {
         tally(EndedBatches.countedTies(context, extras.ties()), extras.countedOrigin(), 1);
     }
 
-    /** Counts a waiting item for another batch. The one that it had must have ended. */
-    void joined(ItemExtras before, ItemExtras after) {
+    /** Counts an item with other checkpoints, or a waiting one for another batch. The batch that it had must have ended. */
+    void replaced(ItemExtras before, ItemExtras after) {
+        unacknowledged += leasesFor(after) - leasesFor(before);
         if (before.ties() != after.ties()) {
             tally(before.ties(), null, -1);
             pushed(after, 1);
         }
+    }
+
+    private static int leasesFor(ItemExtras extras) {
+        return extras.largeBytes() / CHECKPOINT_BYTES_PER_LEASE;
     }
 
     void holdKey(Label key, long number) {
@@ -137,6 +151,11 @@ public final class Ledger {
     }
 
     void depart(Departure cause, StoredItem item) {
+        if (cause == Departure.ACKNOWLEDGED) {
+            unacknowledged -= leasesFor(item.extras());
+        } else if (cause == Departure.CANCELLED) {
+            cancellations = cancellations.plus(item);
+        }
         releaseKey(item);
         untie(cause, item.extras().ties(), item.extras().countedOrigin(), 1);
         depart(cause, 1);
@@ -181,7 +200,7 @@ public final class Ledger {
         context.batches = switch (cause) {
             case ACKNOWLEDGED, POPPED -> context.batches.plus(id, -pending, pending, 0);
             case MOVED, RETRIED -> context.batches.plus(id, dead, 0, -dead);
-            case DEAD_LETTERED, DELETED, EXPIRED, LOST, PURGED, DESTROYED ->
+            case DEAD_LETTERED, DELETED, CANCELLED, EXPIRED, LOST, PURGED, DESTROYED ->
                 context.batches.plus(id, -pending, 0, pending);
         };
     }
@@ -250,7 +269,12 @@ public final class Ledger {
 
     /** Returns the outcomes of a queue that keeps so many done items now. */
     public QueueOutcomes outcomes(long done) {
-        return new QueueOutcomes(acknowledged, failed, deadLettered, dropped, done, evicted);
+        return new QueueOutcomes(acknowledged, failed, deadLettered, dropped, done, evicted, cancellations.count());
+    }
+
+    /** Returns whether the item of a lost lease is known to be cancelled. */
+    public boolean isCancelled(Lease lease) {
+        return cancellations.include(lease);
     }
 
     /** Returns how many items are known to be dead letters of other queues than this one. */
@@ -263,7 +287,7 @@ public final class Ledger {
     }
 
     long heldBytes() {
-        return OBJECT_BYTES + countBytes + uniqueKeys.heldBytes();
+        return OBJECT_BYTES + countBytes + uniqueKeys.heldBytes() + cancellations.heldBytes();
     }
 
     // ---- snapshots
@@ -274,6 +298,10 @@ public final class Ledger {
     }
 
     public void writeTo(DataOutputStream out) throws IOException {
+        if (cancellations.count() > 0) {
+            out.writeLong(CANCELLATIONS_FOLLOW);
+            cancellations.writeTo(out);
+        }
         for (long count : new long[] {acknowledged, failed, deadLettered, dropped, evicted, lastDoneNanos}) {
             out.writeLong(count);
         }
@@ -296,6 +324,10 @@ public final class Ledger {
 
     void restore(DataInputStream in) throws IOException {
         acknowledged = in.readLong();
+        if (acknowledged == CANCELLATIONS_FOLLOW) {
+            cancellations = Cancellations.read(in);
+            acknowledged = in.readLong();
+        }
         failed = in.readLong();
         deadLettered = in.readLong();
         dropped = in.readLong();

@@ -198,10 +198,10 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         addTracked(item, ready);
     }
 
-    /** Gives an item with a unique key another body or batch. It keeps its place and its time. */
+    /** Gives a tracked item another body, batch or checkpoints. It keeps its place and its time. */
     public void replace(StoredItem item, StoredItem after) {
         tracked.relocate(item, after);
-        ledger.joined(item.extras(), after.extras());
+        ledger.replaced(item.extras(), after.extras());
         ledger.totals().noteLength(after.body().length());
     }
 

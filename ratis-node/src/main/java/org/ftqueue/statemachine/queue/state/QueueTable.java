@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
@@ -19,6 +20,7 @@ import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -409,5 +411,17 @@ public final class QueueTable {
         lastChunkNumber = header.lastChunkNumber();
         context.timeOfDay.restore(header.dayMillis());
         context.idEra.restore(header.idEra());
+    }
+
+    /** Returns the item of a valid lease, or null. */
+    public @Nullable StoredItem held(Lease lease) {
+        QueueView queue = read(lease.queueId());
+        StoredItem item = queue == null ? null : queue.tracked().get(lease.item());
+        return item == null || !item.leaseHolds() || item.deliveries() != lease.delivery() ? null : item;
+    }
+
+    /** Returns the store of all bodies in the heap. */
+    public ItemStore store() {
+        return context.store;
     }
 }

@@ -225,4 +225,9 @@ public interface QueueView {
         // An item of the list has no time of its own.
         return next.readyAtNanos() == 0 ? fresh().firstSinceNanos() : next.readyAtNanos();
     }
+
+    /** Returns whether the body of an item is in the {@link #missingChunk}. */
+    default boolean lacksChunkOf(StoredItem item) {
+        return item.body() instanceof ColdBody cold && cold.chunk().equals(missingChunk());
+    }
 }

@@ -131,7 +131,8 @@ public final class Totals {
                 departed(Departure.DEAD_LETTERED),
                 dropped,
                 done,
-                evicted);
+                evicted,
+                departed(Departure.CANCELLED));
     }
 
     public void countAnew() {

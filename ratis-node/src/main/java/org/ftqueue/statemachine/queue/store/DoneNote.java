@@ -11,11 +11,12 @@ import org.jspecify.annotations.Nullable;
  * What a done item has beside the record of a waiting one. It is stored after the item's body, so it takes no heap once that is on disk.
  *
  * @param apart       whether the note stands alone, and the next item has attributes, body and failure
- * @param stampMillis replicated time of the acknowledgement
+ * @param stampMillis replicated time of the acknowledgement or cancellation
  * @param dayMillis   its time of day
  */
 public record DoneNote(
         boolean apart,
+        boolean cancelled,
         long stampMillis,
         long dayMillis,
         int deliveries,
@@ -24,11 +25,15 @@ public record DoneNote(
     /** No note is longer without its result. */
     public static final int MOST_BYTES = 320;
 
+    // The bits of the first byte.
+    private static final int APART = 1;
+    private static final int CANCELLED = 2;
+
     /** Returns a body with this note after it, and then the body's length; without a body, the note alone. */
     public byte[] after(@Nullable Body body, ItemStore store) {
         int bodyBytes = body == null ? 0 : body.length();
         WireWriter note = new WireWriter(32)
-                .flag(apart)
+                .u8((apart ? APART : 0) | (cancelled ? CANCELLED : 0))
                 .varint(stampMillis)
                 .varint(dayMillis)
                 .varint(deliveries);
@@ -55,8 +60,10 @@ public record DoneNote(
                 stored.before(stored.length() - Integer.BYTES)
                         .after(bodyIn(stored, store).length()),
                 store);
+        int flags = in.u8("flags");
         return new DoneNote(
-                in.flag("apart"),
+                (flags & APART) != 0,
+                (flags & CANCELLED) != 0,
                 in.varint("time"),
                 in.varint("time of day"),
                 (int) in.varint("deliveries"),

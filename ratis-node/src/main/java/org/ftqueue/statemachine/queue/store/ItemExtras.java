@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id             null while the item has the place that it was pushed to, from which its id follows
  * @param attributeBytes how many of the stored bytes are attributes
- * @param largeBytes     how many of those, at their beginning, only SQS programs receive
+ * @param largeBytes     how many of those, at their beginning, are tagged fields: large attributes of SQS, and checkpoints
  * @param ttlNanos       how long it may be ready without being delivered, {@link #NO_TTL}, or see {@link #suspendedUntil}
  * @param failure        null if no attempt has failed
  * @param group          null if it is in none
@@ -98,6 +98,14 @@ public record ItemExtras(
         return bytes == largeBytes
                 ? this
                 : new ItemExtras(id, attributeBytes, bytes, ttlNanos, failure, group, firstReceivedMillis, ties);
+    }
+
+    /** Returns those of an item whose tagged fields have been replaced by so many bytes. */
+    ItemExtras withResizedLarge(int bytes) {
+        return of(id, attributeBytes - largeBytes + bytes, ttlNanos, failure, group)
+                .withLarge(bytes)
+                .receivedAt(firstReceivedMillis)
+                .withTies(ties);
     }
 
     /** Returns them with other {@link Ties}. */

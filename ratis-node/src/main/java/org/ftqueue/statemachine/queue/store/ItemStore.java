@@ -7,7 +7,7 @@ import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * Holds the bodies of the items that a replica has in its heap; it knows no {@link ColdBody}. Commands of clients add, move and drop
- * bodies; only a move into a fair queue reads one, for its attributes. Bytes come out into a reply after its command has run, into a
+ * bodies; they read only checkpoints, and attributes for a fair queue. Bytes come out into a reply after its command has run, into a
  * search of a frozen state, into a chunk, and into a snapshot.
  *
  * <p>The same calls must give the same snapshot on every node. The methods that take a body may be called by any thread; the

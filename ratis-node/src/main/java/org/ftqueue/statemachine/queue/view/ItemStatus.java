@@ -96,7 +96,8 @@ final class ItemStatus {
         Result.Rejected gone = new Result.Rejected(
                 Reason.ITEM_GONE,
                 "item " + id + " is no longer kept in queue '" + queue.label()
-                        + "': it is done, deleted or in another queue"
+                        + "': it is done, " + (queue.ledger().outcomes(0).cancelled() > 0 ? "cancelled, " : "")
+                        + "deleted or in another queue"
                         + (done == null ? "; with 'ftq queue set --keep-done', a queue keeps done items" : ""));
         throw moved.explain(gone, id, reader);
     }

@@ -1,6 +1,5 @@
-package org.ftqueue.outbox;
+package org.ftqueue.api;
 
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -9,38 +8,39 @@ import java.util.regex.Pattern;
  * Reads the tokens of JSON (RFC 8259), since this module depends on no JSON library. Methods throw {@link IllegalArgumentException} for
  * any other text. For one thread.
  */
-final class JsonScanner {
+public final class JsonScanner {
     private static final String ESCAPES = "\"\\/bfnrt";
     private static final String ESCAPED = "\"\\/\b\f\n\r\t";
     private static final Pattern LITERAL =
             Pattern.compile("null|true|false|-?(0|[1-9][0-9]*+)([.][0-9]++)?([eE][+-]?[0-9]++)?");
-    private static final int MAX_DEPTH = 500;
+    private static final Pattern COUNT = Pattern.compile("0|[1-9][0-9]{0,18}+");
 
     private final String text;
     private final String rule;
     private int position;
 
     /** {@code rule} begins each error, and says what the text must be. */
-    JsonScanner(String text, String rule) {
+    public JsonScanner(String text, String rule) {
         this.text = text;
         this.rule = rule;
     }
 
-    /** Requires that the rest is one value of any type. */
-    void requireValue() {
-        value(0);
+    /** Requires that the rest is one value of any type, with at most so many arrays or objects inside each other. */
+    public void requireValue(int levels) {
+        value(levels);
         requireEnd();
     }
 
-    private void value(int depth) {
-        require(depth < MAX_DEPTH);
+    private void value(int levels) {
         if (skip('[')) {
-            elements(']', () -> value(depth + 1));
+            require(levels > 0);
+            elements(']', () -> value(levels - 1));
         } else if (skip('{')) {
+            require(levels > 0);
             elements('}', () -> {
                 string();
                 require(skip(':'));
-                value(depth + 1);
+                value(levels - 1);
             });
         } else if (text.startsWith("\"", position)) {
             string();
@@ -52,7 +52,7 @@ final class JsonScanner {
     }
 
     /** Reads the rest of an array or object, through its closing bracket. */
-    void elements(char end, Runnable element) {
+    public void elements(char end, Runnable element) {
         if (!skip(end)) {
             do {
                 element.run();
@@ -61,15 +61,47 @@ final class JsonScanner {
         }
     }
 
-    String string() {
+    /** Reads an integer from 0 to {@link Long#MAX_VALUE}. */
+    long count() {
+        skipSpace();
+        Matcher digits = COUNT.matcher(text).region(position, text.length());
+        require(digits.lookingAt());
+        long count = Long.parseUnsignedLong(digits.group());
+        require(count >= 0);
+        position = digits.end();
+        return count;
+    }
+
+    boolean skipNull() {
+        skipSpace();
+        boolean found = text.startsWith("null", position);
+        position += found ? "null".length() : 0;
+        return found;
+    }
+
+    /** Returns the JSON string that {@link #string} reads as this text. */
+    static String quote(String text) {
+        StringBuilder json = new StringBuilder().append('"');
+        for (int i = 0; i < text.length(); i++) {
+            char each = text.charAt(i);
+            if (each < ' ') {
+                json.append("\\u").append(HexFormat.of().toHexDigits(each));
+            } else {
+                json.append(each == '"' || each == '\\' ? "\\" : "").append(each);
+            }
+        }
+        return json.append('"').toString();
+    }
+
+    /** Reads a string, and returns it without quotes and escapes. */
+    public String string() {
         require(skip('"'));
         StringBuilder value = new StringBuilder();
         for (char each = next(); each != '"'; each = next()) {
             require(each >= ' ');
             value.append(each == '\\' ? escaped() : each);
         }
-        // Half of a surrogate pair has no UTF-8.
-        require(StandardCharsets.UTF_8.newEncoder().canEncode(value));
+        require(Utf8.canEncode(value));
         return value.toString();
     }
 
@@ -93,7 +125,8 @@ final class JsonScanner {
         return text.charAt(position++);
     }
 
-    boolean skip(char token) {
+    /** Reads this character if it is the next token, and returns whether it was. */
+    public boolean skip(char token) {
         skipSpace();
         boolean found = position < text.length() && text.charAt(position) == token;
         position += found ? 1 : 0;
@@ -106,12 +139,14 @@ final class JsonScanner {
         }
     }
 
-    void requireEnd() {
+    /** Requires that only white space is left. */
+    public void requireEnd() {
         skipSpace();
         require(position == text.length());
     }
 
-    void require(boolean condition) {
+    /** Reports an error at the current offset unless the condition holds. */
+    public void require(boolean condition) {
         if (!condition) {
             throw new IllegalArgumentException(rule + ", and is not near offset " + position);
         }

@@ -1,0 +1,70 @@
+package org.ftqueue.api;
+
+import static org.ftqueue.api.QueueCommand.MAX_BATCH;
+import static org.ftqueue.api.QueueCommand.MAX_BATCH_BYTES;
+import static org.ftqueue.api.QueueCommand.MAX_IDS;
+import static org.ftqueue.api.QueueCommand.Transaction.MAX_OPERATIONS;
+
+import java.util.List;
+import org.ftqueue.api.QueueCommand.CloseBatch;
+import org.ftqueue.api.QueueCommand.OpenBatch;
+import org.ftqueue.api.QueueCommand.Pop;
+import org.ftqueue.api.QueueCommand.Push;
+import org.ftqueue.api.QueueCommand.PushForIds;
+import org.ftqueue.api.QueueCommand.Settlement;
+import org.ftqueue.api.QueueCommand.Take;
+import org.ftqueue.api.QueueCommand.TakeItems;
+
+/** The longer checks of the records in {@link QueueCommand}. Each throws {@link IllegalArgumentException}. */
+final class CommandBounds {
+
+    private CommandBounds() {}
+
+    static void checkPush(List<byte[]> items, PushOptions options) {
+        long bytes = 0;
+        for (int i = 0; i < items.size(); i++) {
+            bytes += items.get(i).length;
+        }
+        if (items.isEmpty() || items.size() > MAX_BATCH || bytes > MAX_BATCH_BYTES) {
+            throw new IllegalArgumentException("one push carries 1 to " + MAX_BATCH + " items and at most "
+                    + MAX_BATCH_BYTES + " bytes, not " + items.size() + " items of " + bytes + " bytes");
+        }
+        if (items.size() > 1 && options.unique().isPresent()) {
+            throw new IllegalArgumentException("a push with a unique key carries one item, not " + items.size());
+        }
+        long withAttributes = bytes + (long) items.size() * options.attributes().storedBytes();
+        if (withAttributes > MAX_BATCH_BYTES + Attributes.MAX_STORED_BYTES) {
+            throw new IllegalArgumentException("each item of a push stores the attributes, so these " + items.size()
+                    + " items take " + withAttributes + " bytes of at most "
+                    + (MAX_BATCH_BYTES + Attributes.MAX_STORED_BYTES) + "; push fewer at once");
+        }
+    }
+
+    static void checkTransaction(List<QueueCommand> operations) {
+        if (operations.isEmpty() || operations.size() > MAX_OPERATIONS) {
+            throw new IllegalArgumentException(
+                    "a transaction has 1 to " + MAX_OPERATIONS + " operations, not " + operations.size());
+        }
+        for (QueueCommand operation : operations) {
+            if (!(operation instanceof Push
+                    || operation instanceof PushForIds
+                    || operation instanceof TakeItems
+                    || operation instanceof Pop
+                    || operation instanceof Take
+                    || operation instanceof OpenBatch
+                    || operation instanceof CloseBatch
+                    || operation instanceof Settlement)) {
+                // Sessions remember this text, so it must equal that of earlier versions.
+                throw new IllegalArgumentException(
+                        "a transaction is made of pushes, pops, takes, acks, releases, extensions and rejections");
+            }
+        }
+    }
+
+    static List<ItemId> checked(List<ItemId> ids) {
+        if (ids.isEmpty() || ids.size() > MAX_IDS) {
+            throw new IllegalArgumentException("one command names 1 to " + MAX_IDS + " items, not " + ids.size());
+        }
+        return List.copyOf(ids);
+    }
+}

@@ -1,0 +1,77 @@
+package org.ftqueue.statemachine.queue.command;
+
+import java.util.List;
+import org.ftqueue.api.Checkpoints;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.store.ItemExtras;
+import org.ftqueue.statemachine.queue.store.StoredCheckpoints;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.queue.CheckpointField;
+import org.ftqueue.wire.queue.JobOps;
+
+/** Stores checkpoints and progress. They pass the limit on a queue's bytes, since only jobs that finish can free it. */
+public record CheckpointCommands(QueueTable queues, Deliveries deliveries) {
+
+    private static final int STORED = 1;
+    private static final int DROPPED = 0;
+
+    public List<Handler<?>> handlers() {
+        return List.of(new Handler<>(JobOps.CHECKPOINT, Deliveries::needsTake, (call, checkpoint) -> save(checkpoint)));
+    }
+
+    private Result save(Checkpoint checkpoint) {
+        Lease lease = checkpoint.lease();
+        StoredItem item = queues.held(lease);
+        if (item == null) {
+            return deliveries.lost(lease);
+        } else if (checkpoint.isDropped()) {
+            return Result.number(DROPPED);
+        }
+        QueueView queue = queues.existing(QueueRef.of(lease.queueId()));
+        if (!item.isOnDisk()) {
+            return store(queue, item, checkpoint);
+        } else if (!queue.lacksChunkOf(item)) {
+            queues.wants().needBodies(queue, List.of(item));
+            return Result.NOT_LOADED;
+        }
+        // Waiting would hold up all later requests of the worker's session.
+        return checkpoint.isProgress()
+                ? Result.number(DROPPED)
+                : new Result.Rejected(
+                        Reason.LEASE_LOST,
+                        "lease " + lease + " cannot go on: no node that answers has a valid copy of chunk "
+                                + queue.missingChunk() + ", which holds its item");
+    }
+
+    private Result store(QueueView queue, StoredItem item, Checkpoint checkpoint) {
+        CheckpointField field = StoredCheckpoints.of(item, queues.store()).with(checkpoint);
+        // Clients of every version accept an item of this length in a reply.
+        int freeBytes = Math.max(
+                0,
+                Item.MAX_BYTES
+                        - field.overheadBytes()
+                        - (item.body().length() - item.extras().largeBytes()));
+        int allowedBytes = Math.min(freeBytes, Checkpoints.MAX_BYTES);
+        if (field.length() > allowedBytes && field.lengthWithoutProgress() > allowedBytes) {
+            return new Result.Rejected(
+                    Reason.TOO_LARGE, Checkpoints.tooLarge(field.lengthWithoutProgress(), allowedBytes));
+        } else if (field.length() > freeBytes && checkpoint.isProgress()) {
+            return Result.number(DROPPED);
+        }
+        StoredItem after = StoredCheckpoints.with(
+                item, field.length() > freeBytes ? field.withoutProgress() : field, queues.store());
+        queues.write(queue)
+                .replace(
+                        item,
+                        checkpoint.isProgress()
+                                ? after
+                                : after.with(after.extras().withTtl(ItemExtras.NO_TTL)));
+        return Result.number(STORED);
+    }
+}

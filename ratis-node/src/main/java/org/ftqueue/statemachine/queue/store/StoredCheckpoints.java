@@ -1,0 +1,40 @@
+package org.ftqueue.statemachine.queue.store;
+
+import java.util.Arrays;
+import org.ftqueue.wire.queue.CheckpointField;
+
+/** Reads and replaces the {@link CheckpointField} at the start of an item's stored bytes. An item that has any must be in the heap. */
+public final class StoredCheckpoints {
+
+    private StoredCheckpoints() {}
+
+    /** Returns whether the item may have checkpoints, without its bytes. */
+    public static boolean mayExist(StoredItem item) {
+        return item.extras().largeBytes() > 0;
+    }
+
+    /** Returns the item's field, which may be empty. Any thread. */
+    public static CheckpointField of(StoredItem item, ItemStore store) {
+        return mayExist(item)
+                ? CheckpointField.in(
+                        store.bytesOf(item.body().before(item.extras().largeBytes())))
+                : CheckpointField.NONE;
+    }
+
+    /** Returns a copy of an item in the heap with another field. */
+    public static StoredItem with(StoredItem item, CheckpointField field, ItemStore store) {
+        ItemExtras extras = item.extras();
+        byte[] fields = field.stored(
+                extras.attributeBytes() - extras.largeBytes(), item.content().length());
+        Body rest = item.body().after(extras.largeBytes());
+        byte[] stored = Arrays.copyOf(fields, fields.length + rest.length());
+        store.copy(rest, stored, fields.length);
+        return item.with(store.add(stored)).with(extras.withResizedLarge(fields.length));
+    }
+
+    /** Returns the item without checkpoints and progress. */
+    public static StoredItem without(StoredItem item, ItemStore store) {
+        CheckpointField field = of(item, store);
+        return field.length() == 0 ? item : with(item, field.cleared(), store);
+    }
+}
