@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,8 +21,15 @@ import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.ftqueue.Slow;
 import org.ftqueue.api.FTQueue;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.TakenItem;
+import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +83,36 @@ class MetricsDocumentTest {
                 sometimes.stream().filter(name -> !shown.containsKey(name)).forEach(expected::remove);
                 assertThat(shown).isEqualTo(expected);
             });
+            assertHistogramsAddUpAndNameNoTask(cluster);
+        }
+    }
+
+    private void assertHistogramsAddUpAndNameNoTask(ThreeNodes cluster) throws Exception {
+        int jobs = 10;
+        FtqClient worker = cluster.patientClient();
+        QueueRef queue = QueueRef.of(worker.create(Label.of("tasks")).join());
+        for (int i = 0; i < jobs; i++) {
+            worker.push(queue, List.of(Item.of("{\"task\": \"shop.send\"}")), PushOptions.NONE)
+                    .join();
+            TakenItem job = worker.takeItems(List.of(queue), 1, Duration.ofHours(1), Duration.ZERO, "w")
+                    .join()
+                    .get(0);
+            worker.call(QueueOps.ACK, new QueueCommand.Acknowledge(job.lease())).join();
+        }
+        StringBuilder pages = new StringBuilder();
+        for (NodeConfig node : cluster.config().nodes()) {
+            pages.append(get(node));
+        }
+
+        assertThat(pages).doesNotContain("shop.send");
+        for (String time : List.of("wait", "run")) {
+            Pattern count = Pattern.compile("ftqueue_job_" + time + "_seconds_count\\{queue=\"tasks\"} (\\d+)");
+            // An election can cost the job that is in flight.
+            assertThat(count.matcher(pages)
+                            .results()
+                            .mapToInt(sample -> Integer.parseInt(sample.group(1)))
+                            .sum())
+                    .isBetween(jobs / 2, jobs);
         }
     }
 

@@ -19,7 +19,7 @@ import org.openjdk.jol.vm.VM;
  * Sums the sizes of all objects that one reaches, as JOL's {@code GraphStats} does. That class throws two exceptions for each field of a
  * JDK class and lays each object out again, which takes minutes for a large state.
  */
-final class ReachableBytes {
+public final class ReachableBytes {
     static {
         // Lets JOL look into records and lambdas.
         System.setProperty("jol.magicFieldOffset", "true");
@@ -32,7 +32,7 @@ final class ReachableBytes {
 
     private ReachableBytes() {}
 
-    static long of(Object root) {
+    public static long of(Object root) {
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Object> open = new ArrayDeque<>();
         Consumer<Object> visit = object -> {

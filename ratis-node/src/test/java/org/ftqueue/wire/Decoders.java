@@ -56,6 +56,7 @@ enum Decoders {
             QueueReplies::decodeDescription,
             Stream.of(
                     "reply-description",
+                    "reply-description-jobs",
                     "reply-description-pace",
                     "reply-description-outcomes",
                     "reply-description-fair")),

@@ -38,6 +38,7 @@ class EveryDecoderTest {
             "ChatCodec.operationName",
             "ChatCodec.adds",
             "ChatCodec.createsAccount",
+            "TaskName.of",
             "MemberChange.isOne",
             "MemberChange.decode");
 

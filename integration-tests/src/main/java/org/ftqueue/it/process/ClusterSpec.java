@@ -40,6 +40,8 @@ public record ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebi
         INTERMEDIATE_CA,
         /** The JVM of a container with one core and {@link #CONTAINER_MEBIBYTES}, started by {@code bin/ftq}. Nothing enforces the limit. */
         CONTAINER,
+        /** A JVM that measures no wait and run times, to tell what they cost. */
+        UNMEASURED_JOBS,
         /** A JDWP port on loopback, for {@link Debugger}. */
         DEBUG_PORT,
         /** Fsyncs that {@link SlowFsyncs} can delay. Needs gcc. */
@@ -151,6 +153,9 @@ public record ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebi
         List<String> options = new ArrayList<>();
         if (has(Own.LINKS)) {
             options.add(ClusterLinks.writeHosts(directory, id, nodes));
+        }
+        if (has(Own.UNMEASURED_JOBS)) {
+            options.add("-Dftq.jobs.unmeasured=true");
         }
         if (has(Own.DEBUG_PORT)) {
             options.add(Debugger.JVM_OPTION);

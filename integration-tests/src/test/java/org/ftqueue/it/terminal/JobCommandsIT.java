@@ -49,6 +49,24 @@ class JobCommandsIT {
     }
 
     @Test
+    void showAndTopHaveTheTimesOfJobs() {
+        done("queue create timed");
+        // 'top' may ask a node that has only just begun to measure.
+        Awaitility.await().pollInSameThread().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            done("queue push timed {\"task\":\"shop.send\"}");
+            done("queue ack timed " + done("queue take timed").split("\t", -1)[0]);
+            for (String command : List.of("queue show timed", "top --count 1 --interval 100ms")) {
+                assertThat(done(command + " -o json"))
+                        .containsPattern(
+                                "\"timed\"[^}]*\"waitP50Millis\":[0-9][^}]*\"runP99Millis\":[0-9]+,\"drainMillis\":0");
+                assertThat(done(command + " -o table")).contains("wait p95", "run p95");
+            }
+        });
+        assertThat(done("queue show timed -o json")).contains("\"tasks\":[{\"task\":\"shop.send\",\"perSecond\":");
+        assertThat(done("queue show timed -o table")).contains("shop.send", "runs/s");
+    }
+
+    @Test
     void eachOutcomeIsCountedListedAndFoundById() throws IOException {
         String ids = keeping("out");
         done("queue push out good flaky bad");

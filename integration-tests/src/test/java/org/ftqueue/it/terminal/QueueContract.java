@@ -83,7 +83,7 @@ final class QueueContract {
                                 "[0-9]+\tshown\t0\t0\t0\t0\t0\n",
                                 "id label size leased delayed dead oldestReadyMillis bytes pushed popped maxDeliveries"
                                         + " deadLetters waiting pushesPerSecond popsPerSecond position paused dropExpired maxItems maxBytes rate maxLeased"
-                                        + OUTCOMES + " groups")
+                                        + OUTCOMES + " groups waitP95Millis runP95Millis drainMillis")
                         .after("queue create shown"),
                 answering("queue set", "options --max-deliveries 5", "", "maxDeliveries deadLetters position requestId")
                         .after("queue create options"));

@@ -6,17 +6,18 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reduces the reason of a failure to its cause: the first line, with a placeholder for each number, id, address and time. Failures that
+ * Reduces the reason of a failure to its cause: its main line, with a placeholder for each number, id, address and time. Failures that
  * differ only in those have the same cause. Thread-safe.
  */
 public final class FailureCause {
     /** The longest cause, in characters. */
-    public static final int MAX_LENGTH = 300;
+    public static final int MAX_LENGTH = 500;
 
     private static final String ANY = "#";
     private static final int MOST_READ = 1_024;
@@ -37,12 +38,17 @@ public final class FailureCause {
     private static final Pattern NAME = Pattern.compile(
             "[A-Za-z][A-Za-z0-9]*(?:Error|Exception)|S3|[hH]2|EC2|urllib3|psycopg2|sqlite3|boto3|okhttp3|[bB]ase64|OAuth2|IPv[46]");
 
+    /** What {@code ftq work} puts before the end of a program's standard error. */
+    private static final Pattern PROGRAM =
+            Pattern.compile("(?:timeout [^:]*+: )?(?:exit code \\d++|it was terminated): ");
+
+    private static final Pattern ERROR = Pattern.compile("(?i)error|exception|^panic|^fatal");
+
     /** Applied before words are looked at. */
     private static final List<Rule> VALUES = List.of(
-            // An e-mail address; the query of a URL; the value of a key in PostgreSQL and in MySQL.
+            // An e-mail address; the query of a URL; a key in MySQL; a temporary file of Python.
             new Rule("@", "(?<![\\p{L}\\d._%+-])[\\p{L}\\d._%+-]++@[\\p{L}\\d-]++\\.[\\p{L}\\d.-]*\\p{L}", ANY),
             new Rule("?", "\\?[\\w%.\\[\\]-]++=[^\\s'\")]*+", "?" + ANY),
-            new Rule(")=(", "\\)=\\(.*\\)(?= already exists| is )", ")=(" + ANY + ")"),
             new Rule("Duplicate entry '", "Duplicate entry '.*' for key", "Duplicate entry '" + ANY + "' for key"),
             new Rule("/tmp", "/tmp[a-z0-9_]{8}\\b", "/tmp" + ANY));
 
@@ -61,11 +67,28 @@ public final class FailureCause {
 
     /** Returns the cause as one line; it is empty for a blank reason. It is a user's text, and may have any other characters. */
     public static String of(String reason) {
-        String text = cut(reason.stripLeading(), MOST_READ).lines().findFirst().orElse("");
+        String text = mainLine(cut(reason.stripLeading(), MOST_READ));
         for (Rule rule : VALUES) {
             text = rule.applyTo(text);
         }
         return cut(withPlaceholders(text).strip(), MAX_LENGTH);
+    }
+
+    /** An exception comes before its stack, while a program prints its error after all else. */
+    private static String mainLine(String reason) {
+        Matcher program = PROGRAM.matcher(reason);
+        if (!program.lookingAt()) {
+            return reason.lines().findFirst().orElse("");
+        }
+        return program.group()
+                + reason.substring(program.end())
+                        .lines()
+                        .filter(line -> !line.isEmpty() && !Character.isWhitespace(line.charAt(0)))
+                        .reduce((earlier, later) -> ERROR.matcher(earlier).find()
+                                        && !ERROR.matcher(later).find()
+                                ? earlier
+                                : later)
+                        .orElse("");
     }
 
     /** Replaces each run of words that is one value, such as a UUID, a date or a list of numbers, by one placeholder. */

@@ -28,6 +28,7 @@ import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.RecentJobs;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.wire.queue.BatchCodec;
@@ -81,6 +82,23 @@ class GoldenJobsTest {
                 new Query.ShowBatch(NAME),
                 "query-batches",
                 new Query.ListBatches(Optional.of(NAME)));
+    }
+
+    @Test
+    void aDescriptionHasTheRecentJobs() {
+        byte[] golden = Golden.bytes("reply-description-jobs");
+        RecentJobs.Attempts attempts =
+                new RecentJobs.Attempts(3, 1, 0.5, new RecentJobs.Percentiles(4, 20, 30, 40, 50));
+
+        assertThat(QueueReplies.decodeDescription(golden).traffic().jobs())
+                .isEqualTo(new RecentJobs(
+                        new RecentJobs.Percentiles(7, 1, 2, 3, 4),
+                        attempts,
+                        0.25,
+                        List.of(new RecentJobs.Task("mail", attempts)),
+                        List.of(new RecentJobs.Worker("app", "w1", 9, attempts))));
+        assertThat(QueueReplies.description(QueueReplies.decodeDescription(golden)))
+                .isEqualTo(golden);
     }
 
     @Test

@@ -19,7 +19,7 @@ final class QueueSeries {
     static final int MOST_NAMED = 50;
 
     /** Each replacement costs Prometheus new series. */
-    private static final int MOST_REPLACED = 5;
+    static final int MOST_REPLACED = 5;
 
     private static final int SERIES_BYTES = 500;
     private static final long[] BOUNDS_MILLIS =

@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "show",
         description = {
-            "Show a queue's item counts, traffic, settings and outcomes.",
+            "Show a queue's item counts, traffic, settings, outcomes and job times.",
             "Ready items ('size' in JSON and CSV) can be taken now, unless their group or a limit holds them",
             "back. Workers hold leased items, delayed items become ready later, dead items are in the",
             "dead-letter queue. 'Waiting' counts the consumers that wait at the answering node, usually the",
@@ -31,6 +31,8 @@ import picocli.CommandLine.Mixin;
             "The outcomes count acknowledged items, failed attempts, and items that were dead-lettered or",
             "dropped. 'done' items are kept now ('queue set --keep-done'); 'doneEvicted' ones were deleted",
             "early, because space was short. A table leaves the outcomes out while all are 0.",
+            "Percentiles of wait and run time, and the tasks, cover the last 5 to 10 minutes. 'empty in'",
+            "estimates when no item will be ready; it is '-' if the queue does not shrink.",
             "Plain output has the first seven columns, separated by tabs."
         },
         footer = {"", "Examples:", "  ftq queue show jobs", "  ftq queue show jobs -o json"})
@@ -81,12 +83,20 @@ final class QueueShow extends ShellCommand implements DashedWords {
         fields.addAll(SettingsColumns.lastFields(details.settings()));
         fields.add(new Field(
                 SettingsColumns.column("groups", details.settings().fairness().fair()), Cell.of(details.groups())));
-        if (shell.output().forPeople() && !details.outcomes().equals(QueueOutcomes.NONE)) {
-            // One line has no space for both.
-            shell.print(Result.one(fields));
-            shell.output().tell("");
-            return shell.print(Result.one(outcomes));
+        if (!shell.output().forPeople()) {
+            fields.addAll(JobTimes.fields(details));
+            return shell.print(Result.one(fields));
         }
-        return shell.print(Result.one(fields));
+        // One line has no space for all.
+        List<Result> further = new ArrayList<>(JobTimes.tables(details));
+        if (!details.outcomes().equals(QueueOutcomes.NONE)) {
+            further.add(0, Result.one(outcomes));
+        }
+        ExitCode code = shell.print(Result.one(fields));
+        for (Result table : further) {
+            shell.output().tell("");
+            shell.print(table);
+        }
+        return code;
     }
 }

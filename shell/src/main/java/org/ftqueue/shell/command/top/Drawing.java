@@ -61,6 +61,12 @@ final class Drawing {
     private static final QueueColumn FAILED = new QueueColumn(
             new Title("failed", 2, false, 6), false, queue -> Figures.whole(queue.outcome(QueueOutcomes::failed)));
 
+    /** Shown, as {@link #RUN} and {@link #DRAIN}, only if some queue has recent jobs. */
+    private static final QueueColumn WAIT = timeColumn("wait p95", 2, false, "waitP95Millis");
+
+    private static final QueueColumn RUN = timeColumn("run p95", 1, false, "runP95Millis");
+    private static final QueueColumn DRAIN = timeColumn("empty in", 4, true, "drainMillis");
+
     private static final List<QueueColumn> QUEUE_COLUMNS = List.of(
             new QueueColumn(new Title("ready", 0, false, 9), false, queue -> Long.toString(queue.size())),
             new QueueColumn(new Title("leased", 2, false, 6), false, queue -> Figures.whole(queue.held(Held::leased))),
@@ -74,6 +80,9 @@ final class Drawing {
                     false,
                     queue -> Figures.time(
                             queue.size() == 0 ? OptionalLong.empty() : queue.held(Held::oldestReadyMillis))),
+            WAIT,
+            RUN,
+            DRAIN,
             new QueueColumn(new Title("waiting", 6, false, 7), true, queue -> Figures.whole(queue.held(Held::waiting))),
             new QueueColumn(new Title("bytes", 5, false, 10), true, queue -> Figures.bytes(queue.bytes())),
             new QueueColumn(new Title("pushes/s", 3, false, 8), false, queue -> Figures.rate(queue.pushesPerSecond())),
@@ -215,7 +224,11 @@ final class Drawing {
     private List<Line> queues() {
         boolean failures = overview.rows().stream()
                 .anyMatch(queue -> queue.outcome(QueueOutcomes::failed).orElse(0) > 0);
+        boolean timed = overview.rows().stream()
+                .anyMatch(queue -> queue.time("waitP95Millis").isPresent()
+                        || queue.time("runP95Millis").isPresent());
         List<QueueColumn> shown = QUEUE_COLUMNS.stream()
+                .filter(column -> timed || !List.of(WAIT, RUN, DRAIN).contains(column))
                 .filter(column -> failures || !List.of(ACKNOWLEDGED, FAILED).contains(column))
                 .filter(column -> columns >= WIDE_COLUMNS || !column.wide())
                 .toList();
@@ -228,6 +241,11 @@ final class Drawing {
             lines.add(new Line(text, lines.isEmpty() ? Emphasis.TITLE : Emphasis.NONE));
         }
         return lines;
+    }
+
+    private static QueueColumn timeColumn(String title, int rank, boolean wide, String name) {
+        return new QueueColumn(
+                new Title(title, rank, false, title.length()), wide, queue -> Figures.time(queue.time(name)));
     }
 
     private List<QueueRow> shownQueues() {

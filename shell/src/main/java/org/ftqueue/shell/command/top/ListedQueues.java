@@ -1,7 +1,10 @@
 package org.ftqueue.shell.command.top;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueuePage;
@@ -21,8 +24,16 @@ record ListedQueues(List<Queue> queues, int lastId, boolean more) {
      * What else there is to a queue than its ready items.
      *
      * @param waiting consumers at the node that was asked
+     * @param times   the known ones of {@link QueueDetails#times}
      */
-    record Held(long leased, long delayed, long dead, long oldestReadyMillis, int waiting, QueueOutcomes outcomes) {}
+    record Held(
+            long leased,
+            long delayed,
+            long dead,
+            long oldestReadyMillis,
+            int waiting,
+            QueueOutcomes outcomes,
+            Map<String, OptionalLong> times) {}
 
     static ListedQueues of(QueuePage page) {
         return new ListedQueues(
@@ -52,6 +63,9 @@ record ListedQueues(List<Queue> queues, int lastId, boolean more) {
                 queue.dead(),
                 queue.oldestReadyMillis(),
                 queue.traffic().waiting(),
-                queue.outcomes());
+                queue.outcomes(),
+                queue.times().entrySet().stream()
+                        .filter(time -> time.getValue().isPresent())
+                        .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
 }

@@ -36,4 +36,9 @@ record QueueRow(
     OptionalLong held(ToLongFunction<Held> number) {
         return held.isPresent() ? OptionalLong.of(number.applyAsLong(held.get())) : OptionalLong.empty();
     }
+
+    /** Returns one of {@link Held#times} by its name in JSON; empty if it is not known. */
+    OptionalLong time(String name) {
+        return held.map(all -> all.times().get(name)).orElse(OptionalLong.empty());
+    }
 }

@@ -43,7 +43,14 @@ final class Samples {
             .column(Column.onlyData("deadLettered"), queue -> queue.outcome(QueueOutcomes::deadLettered))
             .column(Column.onlyData("dropped"), queue -> queue.outcome(QueueOutcomes::dropped))
             .column(Column.onlyData("done"), queue -> queue.outcome(QueueOutcomes::done))
-            .column(Column.onlyData("doneEvicted"), queue -> queue.outcome(QueueOutcomes::doneEvicted));
+            .column(Column.onlyData("doneEvicted"), queue -> queue.outcome(QueueOutcomes::doneEvicted))
+            .column(Column.onlyData("waitP50Millis"), queue -> queue.time("waitP50Millis"))
+            .column(Column.onlyData("waitP95Millis"), queue -> queue.time("waitP95Millis"))
+            .column(Column.onlyData("waitP99Millis"), queue -> queue.time("waitP99Millis"))
+            .column(Column.onlyData("runP50Millis"), queue -> queue.time("runP50Millis"))
+            .column(Column.onlyData("runP95Millis"), queue -> queue.time("runP95Millis"))
+            .column(Column.onlyData("runP99Millis"), queue -> queue.time("runP99Millis"))
+            .column(Column.onlyData("drainMillis"), queue -> queue.time("drainMillis"));
 
     private Samples() {}
 

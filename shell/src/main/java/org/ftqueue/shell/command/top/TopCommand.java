@@ -21,6 +21,7 @@ import picocli.CommandLine.Option;
             "Keys: q quits; b s a p o l sort queues by traffic, size, oldest item, pushes, pops, label; space",
             "pauses; arrows and page keys scroll; ? shows the keys.",
             "Rates are averages since the previous sample. Purged items count in growth/s, but not as pops.",
+            "Wait and run time are the 95th percentiles of the last 5 to 10 minutes.",
             "Each sample reads up to 10,000 queues; the following samples read the rest.",
             "Without a terminal, each sample is printed: as a table, as one JSON object per line, or as one CSV",
             "or plain line. Exit code 4 if no node answered in the last sample.",

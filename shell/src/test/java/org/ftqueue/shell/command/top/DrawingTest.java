@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
@@ -41,7 +42,8 @@ class DrawingTest {
                         OptionalDouble.of(i % 5 * 100),
                         OptionalDouble.of(i % 3 * 2.5),
                         OptionalDouble.of(i % 5 * 100 - i % 3 * 2.5),
-                        Optional.of(new ListedQueues.Held(i % 4, i % 2, 0, 2_500L * i, i % 3, QueueOutcomes.NONE))))
+                        Optional.of(new ListedQueues.Held(
+                                i % 4, i % 2, 0, 2_500L * i, i % 3, QueueOutcomes.NONE, Map.of()))))
                 .toList();
     }
 

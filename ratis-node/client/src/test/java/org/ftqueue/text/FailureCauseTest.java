@@ -1,0 +1,96 @@
+package org.ftqueue.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class FailureCauseTest {
+    private final Random random = new Random(1);
+
+    @Test
+    void recordedMessagesHaveOneCauseForEachKindOfFailure() throws IOException {
+        List<List<String>> causes = Stream.of(Files.readString(Path.of("src/test/resources/failure-reasons.txt"))
+                        .split("\n\n"))
+                .skip(1)
+                .map(kind -> kind.lines()
+                        .map(line -> FailureCause.of(line.replace("\\n", "\n")))
+                        .distinct()
+                        .toList())
+                .toList();
+
+        assertThat(causes)
+                .hasSizeGreaterThan(20)
+                .doesNotHaveDuplicates()
+                .allSatisfy(kind -> assertThat(kind).hasSize(1));
+    }
+
+    private byte[] bytes(int count) {
+        byte[] bytes = new byte[count];
+        random.nextBytes(bytes);
+        return bytes;
+    }
+
+    @Test
+    void everyValueBecomesOnePlaceholder() {
+        List<Supplier<Object>> values = List.of(
+                random::nextLong,
+                () -> random.nextGaussian() / 1_000,
+                () -> new UUID(random.nextLong(), random.nextLong()),
+                () -> HexFormat.of().formatHex(bytes(4)),
+                () -> HexFormat.ofDelimiter(":").formatHex(bytes(6)),
+                () -> "fe80::" + Integer.toHexString(random.nextInt(1 << 16)),
+                () -> "10.0." + random.nextInt(256) + ".7:" + random.nextInt(65_536),
+                () -> (char) ('a' + random.nextInt(26)) + ".é+x@example.org",
+                () -> random.ints(1 + random.nextInt(4))
+                        .mapToObj(Integer::toString)
+                        .collect(Collectors.joining(", ")),
+                () -> Instant.ofEpochMilli(random.nextLong(1L << 41)),
+                () -> DateTimeFormatter.RFC_1123_DATE_TIME.format(
+                        Instant.ofEpochMilli(random.nextLong(1L << 41)).atOffset(ZoneOffset.ofHours(-5))));
+
+        for (Supplier<Object> value : values) {
+            assertThat(Stream.generate(value)
+                            .limit(3_000)
+                            .map(each -> FailureCause.of("bad value " + each + ", added"))
+                            .distinct())
+                    .containsExactly("bad value #, added");
+        }
+    }
+
+    @Test
+    void namesStayAndIdsWithAPrefixDoNot() {
+        assertThat(FailureCause.of("OAuth2Error: S3 has no cus_NffrFeUfNVqHib or cus_9s6XKzkNRiz8i3\r\n  at a.B"))
+                .isEqualTo("OAuth2Error: S3 has no cus_# or cus_#");
+        assertThat(FailureCause.of("订单123不存在")).isEqualTo("订单#不存在");
+    }
+
+    @Test
+    void ofAProgramsOutputTheLastErrorCounts() {
+        assertThat(FailureCause.of("exit code 1: ...back (most recent call last):\n  File \"a.py\"\nKeyError: 7"))
+                .isEqualTo("exit code #: KeyError: #");
+        assertThat(FailureCause.of("exit code 1: a.js:1\nTypeError: no\n    at onError (a.js:1)\n\nNode.js v20"))
+                .isEqualTo("exit code #: TypeError: no");
+        assertThat(FailureCause.of("exit code 2: sending to north\nmailbox full"))
+                .isEqualTo("exit code #: mailbox full");
+        assertThat(FailureCause.of("exit code 2")).isEqualTo("exit code #");
+    }
+
+    @Test
+    void aCauseIsBounded() {
+        assertThat(FailureCause.of(" \n")).isEmpty();
+        assertThat(FailureCause.of("x" + "😀".repeat(5_000))).hasSize(FailureCause.MAX_LENGTH - 1);
+    }
+}
