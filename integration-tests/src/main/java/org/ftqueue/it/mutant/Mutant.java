@@ -302,11 +302,12 @@ public enum Mutant {
     EXCEEDS_TENANT_LEASES(
             "a tenant gets one lease more than its limit",
             List.of(FaultKind.KILL_FOLLOWER),
-            new Patch("statemachine/queue/items/Turns.java", "most - group.leased()", "most + 1 - group.leased()")),
+            new Patch(
+                    "statemachine/queue/items/Turns.java", "most - group.allLeases()", "most + 1 - group.allLeases()")),
     FAVOURS_SLOW_TENANTS(
             "the turn of a tenant does not depend on its leases, so slow jobs can occupy all workers",
             List.of(FaultKind.KILL_FOLLOWER),
-            new Patch("statemachine/queue/items/Turns.java", " | group.leased();", ";")),
+            new Patch("statemachine/queue/items/Turns.java", " | group.allLeases();", ";")),
     DELETES_LISTED_CHUNKS(
             "a chunk is deleted once a snapshot is newer, although that snapshot lists it",
             List.of(FaultKind.KILL_FOLLOWER),

@@ -194,6 +194,44 @@ class BecomingFairTest extends FairScenario {
         assertThat(queue.machine.itemCount()).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"busy", ""})
+    void aLeaseThatIsNotConvertedYetCountsForItsGroup(String group) throws IOException {
+        push("flood", 9_000);
+        push(group, 1);
+        take();
+        queue.runUntilQuiet();
+        Lease running = take();
+        configure(FAIR.withGroupMaxLeased(1));
+        push(group, 1);
+
+        assertThat(queue.take(9)).isEmpty();
+        queue.restart();
+        assertThat(queue.take(9)).isEmpty();
+        queue.apply(new QueueCommand.Acknowledge(running));
+
+        assertThat(queue.take(9)).hasSize(1);
+        assertThat(unconverted().has(running.item())).isTrue();
+    }
+
+    @Test
+    void aPauseUntilItsEndKeepsNewItemsBehindTheOlderOnes() {
+        IntStream.range(0, 3).forEach(round -> pushInterleaved());
+        spillAll();
+        queue.apply(new QueueCommand.Pause(JOBS));
+        configure(FAIR);
+        push("t1", 1);
+        queue.runUntilQuiet();
+        assertThat(unconverted()).isEqualTo(Unconverted.NONE);
+        queue.apply(new QueueCommand.Resume(JOBS));
+
+        assertThat(drain())
+                .filteredOn(item -> groupOf(item.item()).equals("t1"))
+                .map(item -> item.lease().item())
+                .hasSize(376)
+                .isSorted();
+    }
+
     @Test
     void aShortQueueDoesNotWaitForALongOne() {
         QueueRef other = QueueRef.of(THEN);

@@ -90,7 +90,12 @@ final class ModelTurns {
     }
 
     boolean isFull(Optional<Label> group) {
-        return isFull(group, count(group, ItemState.LEASED));
+        return members().stream().anyMatch(item -> item.group.equals(group))
+                && isFull(
+                        group,
+                        queue.items.stream()
+                                .filter(item -> item.state == ItemState.LEASED && item.group.equals(group))
+                                .count());
     }
 
     private long count(Optional<Label> group, ItemState state) {
@@ -143,9 +148,9 @@ final class ModelTurns {
         trial.copyFrom(this);
         Map<Optional<Label>, Deque<ModelItem>> ready = new HashMap<>();
         Map<Optional<Label>, Long> leased = new HashMap<>();
-        for (ModelItem item : members()) {
+        for (ModelItem item : queue.items) {
             leased.merge(item.group, item.state == ItemState.LEASED ? 1L : 0L, Long::sum);
-            if (item.state == ItemState.READY) {
+            if (item.state == ItemState.READY && !unconverted.has(item.number)) {
                 ready.computeIfAbsent(item.group, group -> new ArrayDeque<>()).add(item);
             }
         }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param ready     the numbers of its ready {@link TrackedItems}
  * @param firstPart the lowest number in its {@linkplain Groups#parts parts on disk}, or {@link StoredItem#NO_NUMBER}
  * @param unreadyNumbers those of its leased and delayed items
+ * @param unconvertedLeases the leases on its {@link Unconverted} items, which no other component counts; 0 while it has no other item
  * @param bytes     sum of the lengths of its items
  * @param ticket    orders the beginnings of the waits of all groups. A wait begins with a delivery, or with the first ready item
  */
@@ -22,6 +23,7 @@ public record FairGroup(
         long partItems,
         PackedRows unreadyNumbers,
         int leased,
+        int unconvertedLeases,
         long bytes,
         long ticket,
         Pace pace,
@@ -57,6 +59,7 @@ public record FairGroup(
                 0,
                 0,
                 0,
+                0,
                 Pace.FREE,
                 Blockage.NONE);
     }
@@ -68,6 +71,11 @@ public record FairGroup(
     /** Returns how many items are leased or delayed. */
     public int unready() {
         return unreadyNumbers.size;
+    }
+
+    /** Returns the leases that count for its limit and its turn. */
+    int allLeases() {
+        return leased + unconvertedLeases;
     }
 
     public long itemCount() {
@@ -106,6 +114,7 @@ public record FairGroup(
                     partItems,
                     changed(unreadyNumbers, item, sign),
                     leased + leases,
+                    unconvertedLeases,
                     sum,
                     ticket,
                     pace,
@@ -113,7 +122,18 @@ public record FairGroup(
         }
         PackedRows numbers = changed(ready, item, sign);
         Blockage after = blockageAfter(item.number());
-        return new FairGroup(name, numbers, firstPart, partItems, unreadyNumbers, leased, sum, ticket, pace, after);
+        return new FairGroup(
+                name,
+                numbers,
+                firstPart,
+                partItems,
+                unreadyNumbers,
+                leased,
+                unconvertedLeases,
+                sum,
+                ticket,
+                pace,
+                after);
     }
 
     /** The same for a part on disk; {@code first} is the new {@link #firstPart}. */
@@ -121,11 +141,49 @@ public record FairGroup(
         long items = partItems + (long) sign * part.size();
         long sum = bytes + (long) sign * part.bytes();
         return new FairGroup(
-                name, ready, first, items, unreadyNumbers, leased, sum, ticket, pace, blockageAfter(part.first()));
+                name,
+                ready,
+                first,
+                items,
+                unreadyNumbers,
+                leased,
+                unconvertedLeases,
+                sum,
+                ticket,
+                pace,
+                blockageAfter(part.first()));
     }
 
     FairGroup with(Blockage next) {
-        return new FairGroup(name, ready, firstPart, partItems, unreadyNumbers, leased, bytes, ticket, pace, next);
+        return new FairGroup(
+                name,
+                ready,
+                firstPart,
+                partItems,
+                unreadyNumbers,
+                leased,
+                unconvertedLeases,
+                bytes,
+                ticket,
+                pace,
+                next);
+    }
+
+    FairGroup withUnconvertedLeases(int count) {
+        return count == unconvertedLeases
+                ? this
+                : new FairGroup(
+                        name,
+                        ready,
+                        firstPart,
+                        partItems,
+                        unreadyNumbers,
+                        leased,
+                        count,
+                        bytes,
+                        ticket,
+                        pace,
+                        blockage);
     }
 
     private Blockage blockageAfter(long changedNumber) {
@@ -138,7 +196,17 @@ public record FairGroup(
 
     FairGroup withTurn(long nextTicket, Pace nextPace) {
         return new FairGroup(
-                name, ready, firstPart, partItems, unreadyNumbers, leased, bytes, nextTicket, nextPace, blockage);
+                name,
+                ready,
+                firstPart,
+                partItems,
+                unreadyNumbers,
+                leased,
+                unconvertedLeases,
+                bytes,
+                nextTicket,
+                nextPace,
+                blockage);
     }
 
     /** Returns the bytes of heap that it takes, without its place in a line of {@link Turns}. */

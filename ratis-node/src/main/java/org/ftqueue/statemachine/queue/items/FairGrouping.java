@@ -39,26 +39,27 @@ final class FairGrouping implements Grouping {
     @Override
     public void add(TrackedItems items, StoredItem item, Standing standing) {
         FairGroup group = turns.get(item.extras().group());
-        turns = turns.changed(group, put(items, group, item, standing));
+        change(items, group, put(items, group, item, standing));
     }
 
     @Override
     public void remove(TrackedItems items, StoredItem item) {
         FairGroup group = turns.get(item.extras().group());
-        turns = turns.changed(group, drop(items, group, item));
+        change(items, group, drop(items, group, item));
     }
 
     @Override
     public void replace(TrackedItems items, StoredItem item, StoredItem after, Standing standing) {
         FairGroup group = turns.get(item.extras().group());
-        turns = turns.changed(group, put(items, drop(items, group, item), after, standing));
+        change(items, group, put(items, drop(items, group, item), after, standing));
     }
 
     @Override
     public void deliver(TrackedItems items, StoredItem item, @Nullable StoredItem leased, long stampNanos) {
         FairGroup group = turns.get(item.extras().group());
         FairGroup rest = drop(items, group, item);
-        turns = turns.delivered(group, leased == null ? rest : put(items, rest, leased, Standing.UNREADY), stampNanos);
+        turns = turns.delivered(
+                group, counted(items, leased == null ? rest : put(items, rest, leased, Standing.UNREADY)), stampNanos);
     }
 
     @Override
@@ -68,7 +69,7 @@ final class FairGrouping implements Grouping {
         items.put(TrackedItems.sharing(same, group.name()), standing);
         if (group.blockage() != FairGroup.Blockage.NONE
                 || item.body().length() != same.body().length()) {
-            turns = turns.changed(group, group.with(item, standing, -1).with(same, standing, 1));
+            change(items, group, group.with(item, standing, -1).with(same, standing, 1));
         }
     }
 
@@ -76,7 +77,7 @@ final class FairGrouping implements Grouping {
     public void countPart(TrackedItems items, ColdPart part, int sign) {
         Label name = Objects.requireNonNull(part.groups().only());
         FairGroup group = turns.get(name);
-        turns = turns.changed(group, group.with(part, firstPartOf(items, name), sign));
+        change(items, group, group.with(part, firstPartOf(items, name), sign));
     }
 
     @Override
@@ -98,7 +99,13 @@ final class FairGrouping implements Grouping {
                 after = put(items, after, item, Standing.HELD_BACK);
             }
         }
-        turns = turns.changed(before, after);
+        change(items, before, after);
+    }
+
+    @Override
+    public void orderedLeasesChanged(TrackedItems items, @Nullable Label name) {
+        FairGroup group = turns.get(name);
+        change(items, group, group);
     }
 
     @Override
@@ -140,6 +147,15 @@ final class FairGrouping implements Grouping {
     @Override
     public long reservedBytes(TrackedItems items, long deadLetters, int onDisk) {
         return turns.reservedBytes(deadLetters);
+    }
+
+    private void change(TrackedItems items, FairGroup before, FairGroup after) {
+        turns = turns.changed(before, counted(items, after));
+    }
+
+    private static FairGroup counted(TrackedItems items, FairGroup group) {
+        return group.withUnconvertedLeases(
+                items.unconverted().isEmpty() || group.itemCount() == 0 ? 0 : items.orderedLeases(group.name()));
     }
 
     private static FairGroup put(TrackedItems items, FairGroup group, StoredItem item, Standing standing) {

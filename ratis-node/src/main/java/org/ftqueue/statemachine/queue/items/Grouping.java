@@ -44,6 +44,9 @@ sealed interface Grouping permits OrderedGrouping, FairGrouping {
     /** Replaces one of {@link Groups#parts} by the same items in other forms. Its group keeps its turn. */
     void replacePart(TrackedItems items, ColdPart part, List<StoredItem> loaded, List<ColdPart> rest);
 
+    /** Follows a change of {@link TrackedItems#orderedLeases}. */
+    void orderedLeasesChanged(TrackedItems items, @Nullable Label name);
+
     /** See {@link TrackedItems#numbersOf}. */
     LongUnaryOperator numbersOf(TrackedItems items, Label group);
 

@@ -35,12 +35,13 @@ enum OrderedGrouping implements Grouping {
         Label name = item.extras().group();
         if (name == null) {
             items.put(item, standing);
-            return;
+        } else {
+            items.put(
+                    TrackedItems.sharing(item, items.groups().get(name).name()),
+                    standing == Standing.UNREADY ? standing : Standing.HELD_BACK);
+            items.change(name, group -> group.plus(item.number(), TrackedItems.leasesOf(item, standing)));
         }
-        items.put(
-                TrackedItems.sharing(item, items.groups().get(name).name()),
-                standing == Standing.UNREADY ? standing : Standing.HELD_BACK);
-        items.change(name, group -> group.plus(item.number(), TrackedItems.leasesOf(item, standing)));
+        items.countOrderedLeases(name, TrackedItems.leasesOf(item, standing));
     }
 
     @Override
@@ -50,6 +51,7 @@ enum OrderedGrouping implements Grouping {
         if (name != null) {
             items.change(name, group -> group.minus(item.number(), TrackedItems.leasesOf(item, standing)));
         }
+        items.countOrderedLeases(name, -TrackedItems.leasesOf(item, standing));
     }
 
     @Override
@@ -87,6 +89,11 @@ enum OrderedGrouping implements Grouping {
         items.unlink(part);
         loaded.forEach(items::addReady);
         rest.forEach(items::link);
+    }
+
+    @Override
+    public void orderedLeasesChanged(TrackedItems items, @Nullable Label name) {
+        // Its Group has counted them.
     }
 
     @Override

@@ -45,6 +45,8 @@ public final class TrackedItems implements TrackedItemsView {
     private int waitingCount;
     private long waitingBytes;
     private int leased;
+    /** The {@link #orderedLeases} of the items without a group. */
+    private int ungroupedLeases;
 
     /** How many have a time to live, ready or not. */
     private int withTtl;
@@ -75,6 +77,7 @@ public final class TrackedItems implements TrackedItemsView {
         copy.waitingCount = waitingCount;
         copy.waitingBytes = waitingBytes;
         copy.leased = leased;
+        copy.ungroupedLeases = ungroupedLeases;
         copy.withTtl = withTtl;
         copy.growingOnDisk = growingOnDisk;
         copy.changingTime = changingTime;
@@ -343,6 +346,19 @@ public final class TrackedItems implements TrackedItemsView {
     @Override
     public Unconverted unconverted() {
         return unconverted;
+    }
+
+    /** Returns the leases of a group that {@link OrderedGrouping} holds; for null, of the items without a group. */
+    int orderedLeases(@Nullable Label name) {
+        return name == null ? ungroupedLeases : groups.get(name).leased();
+    }
+
+    /** Must follow each change of {@link #orderedLeases}, after that of the {@link Group}. */
+    void countOrderedLeases(@Nullable Label name, int added) {
+        if (added != 0) {
+            ungroupedLeases += name == null ? added : 0;
+            grouping.orderedLeasesChanged(this, name);
+        }
     }
 
     private Grouping groupingOf(long number) {

@@ -229,7 +229,7 @@ public final class Turns {
     /** Returns how many more items of the group may be leased. */
     public long freeLeases(FairGroup group) {
         int most = maxLeasedOf(group);
-        return most == 0 ? Long.MAX_VALUE : Math.max(0, most - group.leased());
+        return most == 0 ? Long.MAX_VALUE : Math.max(0, most - group.allLeases());
     }
 
     // ---- changes
@@ -440,7 +440,7 @@ public final class Turns {
             return new Place(
                     hasReady ? Line.RATE : Line.RESTING, 0, group.pace().wakeAtNanos(), key);
         } else if (hasReady) {
-            int rank = (priorityOf(group) << LEASE_BITS) | group.leased();
+            int rank = (priorityOf(group) << LEASE_BITS) | group.allLeases();
             return new Place(freeLeases(group) == 0 ? Line.MAX_LEASED : Line.TURN, rank, group.ticket(), key);
         }
         // A group outlives its items until its pace has passed, or single pushes would evade the rate.
