@@ -448,7 +448,16 @@ tests:
       - {series: 'ftqueue_queue_oldest_ready_seconds{job="ftqueue", instance="n1:7301", queue="fair"}', values: '7200x40'}
       - {series: 'ftqueue_queue_oldest_deliverable_seconds{job="ftqueue", instance="n1:7301", queue="fair"}', values: '0x7 7200x2 0x9 7200x20'}
       - {series: 'ftqueue_queue_oldest_paused_seconds{job="ftqueue", instance="n1:7301", queue="fair"}', values: '7200x20 0x20'}
+      - {series: 'ftqueue_queue_fullest_group_ratio{job="ftqueue", instance="n1:7301", queue="fair"}', values: '0.95x20 0.8x20'}
     alert_rule_test:
+      - eval_time: 10m
+        alertname: FtqueueGroupNearlyFull
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', queue: 'fair', severity: 'warning'}
+            exp_annotations:
+              summary: 'A group of queue ''fair'' has 95% of its limit on items'
+              description: 'Pushes beyond the limit are refused. Find the group with ''ftq group list LABEL''; let it run faster, purge it, or raise --group-max-items.'
+      - {eval_time: 30m, alertname: FtqueueGroupNearlyFull, exp_alerts: []}
       - {eval_time: 10m, alertname: FtqueueItemsWaitLong, exp_alerts: []}
       - eval_time: 10m
         alertname: FtqueuePausedGroupWaits

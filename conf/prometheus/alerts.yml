@@ -275,6 +275,14 @@ groups:
           summary: A group of queue '{{ $labels.queue }}' is paused, and an item has been ready for {{ $value | humanizeDuration }}
           description: Find it with 'ftq group list LABEL', and if the pause is no longer needed, end it with 'ftq group resume LABEL KEY'.
 
+      - alert: FtqueueGroupNearlyFull
+        expr: max by (job, queue) (ftqueue_queue_fullest_group_ratio) >= 0.9
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A group of queue '{{ $labels.queue }}' has {{ $value | humanizePercentage }} of its limit on items
+          description: Pushes beyond the limit are refused. Find the group with 'ftq group list LABEL'; let it run faster, purge it, or raise --group-max-items.
+
       - alert: FtqueuePausedQueueWaits
         expr: >-
           max by (job, queue) (ftqueue_queue_oldest_ready_seconds{queue!~".+[.]dead"}) > 3600

@@ -30,12 +30,13 @@ public record QueueOverview(
     }
 
     /**
-     * For how long the oldest items of a fair queue have been ready; 0 if there are none.
+     * For how long the oldest items of a fair queue have been ready (0 if there are none), and how full its groups are.
      *
      * @param deliverableMillis in the groups that are neither paused nor at a limit of their own
      * @param pausedMillis      in the paused groups
+     * @param fullestRatio      the items of the largest group, divided by the limit for each group; 0 without a limit
      */
-    public record GroupWaits(long deliverableMillis, long pausedMillis) {}
+    public record GroupWaits(long deliverableMillis, long pausedMillis, double fullestRatio) {}
 
     /**
      * What queues hold together that are not told apart.

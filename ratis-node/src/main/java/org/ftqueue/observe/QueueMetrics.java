@@ -48,6 +48,9 @@ final class QueueMetrics implements MultiCollector {
                 "For how long the oldest item of a fair queue has been ready that its own group does not hold back");
         private final GaugeSnapshot.Builder oldestPaused = gauge(
                 "ftqueue_queue_oldest_paused_seconds", "For how long the oldest item of a paused group has been ready");
+        private final GaugeSnapshot.Builder fullestGroup = gauge(
+                "ftqueue_queue_fullest_group_ratio",
+                "Items of the largest group of a fair queue, divided by the limit for each group");
         private final CounterSnapshot.Builder pushed =
                 counter("ftqueue_queue_pushed_items", "Items pushed since the queue was created");
         private final CounterSnapshot.Builder popped = counter(
@@ -75,6 +78,7 @@ final class QueueMetrics implements MultiCollector {
             ranked.groupWaits().ifPresent(waits -> {
                 add(oldestDeliverable, waits.deliverableMillis() / MILLIS_PER_SECOND, QUEUE, label);
                 add(oldestPaused, waits.pausedMillis() / MILLIS_PER_SECOND, QUEUE, label);
+                add(fullestGroup, waits.fullestRatio(), QUEUE, label);
             });
             add(pushed, queue.summary().pushed(), QUEUE, label);
             add(popped, queue.summary().popped(), QUEUE, label);
@@ -124,6 +128,7 @@ final class QueueMetrics implements MultiCollector {
                     groups.build(),
                     oldestDeliverable.build(),
                     oldestPaused.build(),
+                    fullestGroup.build(),
                     pushed.build(),
                     popped.build(),
                     allPushed.build(),

@@ -189,11 +189,21 @@ class OneGroupTest extends FairScenario {
         queue.apply(new PauseGroup(JOBS, ACME));
         push("acme", 1);
         after(1_000);
-        assertThat(waits()).isEqualTo(new QueueOverview.GroupWaits(0, 1_000));
+        assertThat(waits()).isEqualTo(new QueueOverview.GroupWaits(0, 1_000, 0));
 
         push("bob", 1);
         after(1_000);
-        assertThat(waits()).isEqualTo(new QueueOverview.GroupWaits(1_000, 2_000));
+        assertThat(waits()).isEqualTo(new QueueOverview.GroupWaits(1_000, 2_000, 0));
+    }
+
+    @Test
+    void theFullestGroupCountsWithItsLeasedItems() {
+        configure(FAIR.withGroupMaxItems(4));
+        push("acme", 3);
+        push("bob", 2);
+        take();
+
+        assertThat(waits().fullestRatio()).isEqualTo(0.75);
     }
 
     private QueueOverview.GroupWaits waits() {

@@ -12,7 +12,7 @@ import org.ftqueue.statemachine.queue.items.GroupItems;
 import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.QueueView;
 
-/** Tells the items of a frozen fair queue that wait for a worker from those that their own group holds back. Any thread. */
+/** Tells the items of a frozen fair queue that wait for a worker from those that their own group holds back, and finds its fullest group. Any thread. */
 final class GroupAges {
 
     /** Of each priority, so many groups are asked: those whose turns come first, which as a rule have waited longest. */
@@ -26,7 +26,20 @@ final class GroupAges {
                 .map(turns -> new GroupWaits(
                         listing.readyMillis(deliverableSinceNanos(queue, turns)),
                         listing.readyMillis(sinceNanos(
-                                queue, turns.paused().stream().map(turns::get).iterator(), GroupCommand.MAX_PAUSED))));
+                                queue, turns.paused().stream().map(turns::get).iterator(), GroupCommand.MAX_PAUSED)),
+                        fullestRatio(queue, turns)));
+    }
+
+    /** Passes over the groups if they have a limit. A push of many items is refused before its group is at the limit, hence a ratio. */
+    private static double fullestRatio(QueueView queue, Turns turns) {
+        long most = queue.settings().fairness().groupMaxItems();
+        return most == 0
+                ? 0
+                : (double) turns.groups().stream()
+                                .mapToLong(FairGroup::itemCount)
+                                .max()
+                                .orElse(0)
+                        / most;
     }
 
     private static long deliverableSinceNanos(QueueView queue, Turns turns) {

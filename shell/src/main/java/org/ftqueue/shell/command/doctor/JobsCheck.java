@@ -19,7 +19,7 @@ import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.wire.queue.JobOps;
 
-/** Warns of failing schedules and blocked batches, and reports outcomes. It sees what the caller may read, and omits what is unused. */
+/** Warns of failing schedules, blocked batches and full groups, and reports outcomes. It sees what the caller may read, and omits what is unused. */
 record JobsCheck(Supplier<Jobs> jobs) implements Check {
     private static final int MOST_NAMED = 10;
 
@@ -29,7 +29,11 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
      * @param batches the unfinished ones
      * @param queues  those with outcomes
      */
-    record Jobs(List<ScheduleInfo> schedules, List<BatchInfo> batches, List<QueueDetails> queues) {}
+    record Jobs(
+            List<ScheduleInfo> schedules,
+            List<BatchInfo> batches,
+            List<QueueDetails> queues,
+            List<FullGroup> fullGroups) {}
 
     /** Returns the check for a cluster. It finds nothing without a leader, which other checks report. */
     static JobsCheck of(ClusterChoice cluster, Supplier<ClusterView> look, Duration timeout) {
@@ -37,14 +41,24 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
             Level level =
                     look.get().leader().map(leader -> leader.levels().cluster()).orElse(Level.FIRST);
             if (!level.isAtLeast(Level.THIRD)) {
-                return new Jobs(List.of(), List.of(), List.of());
+                return new Jobs(List.of(), List.of(), List.of(), List.of());
             }
             try (FtqClient client =
                     FtqClient.connect(ClientOptions.of(cluster.nodes()).withDeadline(timeout))) {
                 List<ScheduleInfo> schedules = client.schedules().join();
-                return level.isAtLeast(Level.FOURTH)
-                        ? new Jobs(schedules, unfinished(client), withOutcomes(client))
-                        : new Jobs(schedules, List.of(), List.of());
+                if (!level.isAtLeast(Level.FOURTH)) {
+                    return new Jobs(schedules, List.of(), List.of(), List.of());
+                }
+                List<QueueDetails> queues = notable(client);
+                return new Jobs(
+                        schedules,
+                        unfinished(client),
+                        queues.stream().filter(JobsCheck::hasOutcomes).toList(),
+                        queues.stream()
+                                .filter(FullGroup::canBeIn)
+                                .flatMap(queue -> FullGroup.of(queue, client).stream())
+                                .limit(MOST_NAMED)
+                                .toList());
             }
         });
     }
@@ -62,13 +76,17 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
         return found;
     }
 
-    private static List<QueueDetails> withOutcomes(FtqClient client) {
+    private static boolean hasOutcomes(QueueDetails queue) {
+        return !queue.outcomes().equals(QueueOutcomes.NONE);
+    }
+
+    private static List<QueueDetails> notable(FtqClient client) {
         List<QueueDetails> found = new ArrayList<>();
         QueueDetails.Page page = new QueueDetails.Page(List.of(), 0, true);
         while (page.more()) {
             page = client.listDetails("*", page.lastId(), Query.MAX_PAGE).join();
             page.queues().stream()
-                    .filter(queue -> !queue.outcomes().equals(QueueOutcomes.NONE))
+                    .filter(queue -> hasOutcomes(queue) || FullGroup.canBeIn(queue))
                     .forEach(found::add);
         }
         return found;
@@ -89,6 +107,13 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
         Jobs listed = jobs.get();
         List<Finding> rows = new ArrayList<>(schedules(listed.schedules()));
         rows.addAll(batches(listed.batches()));
+        for (FullGroup full : listed.fullGroups()) {
+            rows.add(
+                    warning(
+                            "queue " + full.queue(),
+                            full.finding(),
+                            "pushes beyond the limit are refused; see 'ftq group list', and let the group run faster, purge it, or raise --group-max-items"));
+        }
         rows.addAll(outcomes(listed.queues()));
         return rows;
     }

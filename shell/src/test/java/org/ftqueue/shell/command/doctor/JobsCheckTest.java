@@ -6,7 +6,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.BatchInfo;
+import org.ftqueue.api.GroupInfo;
+import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Rate;
 import org.junit.jupiter.api.Test;
 
 class JobsCheckTest {
@@ -14,7 +17,8 @@ class JobsCheckTest {
         Label name = Label.of("payroll\033[2J\n");
         BatchInfo batch = new BatchInfo(
                 name, state, 0, 1, 0, name, Optional.empty(), 0, false, Optional.empty(), "queue 'payroll' is full");
-        return new JobsCheck(() -> new JobsCheck.Jobs(List.of(), Collections.nCopies(count, batch), List.of()))
+        return new JobsCheck(
+                        () -> new JobsCheck.Jobs(List.of(), Collections.nCopies(count, batch), List.of(), List.of()))
                 .examine();
     }
 
@@ -34,6 +38,20 @@ class JobsCheckTest {
         assertThat(new Report(examine(1, BatchInfo.State.BLOCKED)).remedies().get(0))
                 .contains("batch payroll")
                 .doesNotContain("\033", "\n");
+    }
+
+    @Test
+    void aSupportDumpDoesNotNameAFullGroup() {
+        GroupInfo group = new GroupInfo(
+                Optional.of(Label.of("acme")), 9, 0, 0, 0, Rate.NONE, GroupOverrides.NONE, Optional.empty());
+        var jobs = new JobsCheck.Jobs(
+                List.of(), List.of(), List.of(), List.of(new FullGroup(Label.of("payroll"), group, 10)));
+
+        assertThat(new Report(new JobsCheck(() -> jobs).examine())
+                        .withoutLabels()
+                        .toString())
+                .contains("9 of at most 10 items")
+                .doesNotContain("acme", "payroll");
     }
 
     @Test
