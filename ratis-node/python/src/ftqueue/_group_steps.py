@@ -26,9 +26,23 @@ def move_group(source: Queue, group: str, *, to: Queue) -> Command[Page[int]]:
 
 
 def retry_group(queue: Queue, group: str) -> Command[Page[int]]:
-    """Returns the dead letters that one group has now to their queue, which need not be fair. Otherwise as `purge_group`."""
+    """Returns the dead letters that one group has now to the queue that they failed in.
+
+    `queue` is that queue or its dead-letter queue; neither need be fair. Otherwise as `purge_group`.
+    """
     commands._label(group, "group")  # For a listing, None would mean all groups.
-    return _retry_page(queue, _listings.items(queue, state="dead", body_bytes=0, group=group))
+    return _retry_page(queue, _listings.items(queue, state="dead", body_bytes=0, group=group), _retry_held(queue, group))
+
+
+def _retry_held(queue: Queue, group: str) -> Command[Page[int]]:
+    """The first ready items tell a dead-letter queue, so that the backlog of any other queue is not searched."""
+    first = _listings.items(queue, state="ready", body_bytes=0)
+    retry = _retry_page(queue, _listings.items(queue, state="ready", body_bytes=0, group=group), None)
+    return Command(first.encoded, lambda reply: Page([], retry if any(map(_is_dead_letter, first.decode(reply).rows)) else None))
+
+
+def _is_dead_letter(item: QueuedItem) -> bool:
+    return item.state == "dead" or (item.failure is not None and item.failure.queue != item.queue)
 
 
 def _step(head: bytes, end: int = 0) -> Command[Page[int]]:
@@ -40,13 +54,14 @@ def _step(head: bytes, end: int = 0) -> Command[Page[int]]:
     return Command(head + struct.pack(">Q", end), decode)
 
 
-def _retry_page(queue: Queue, listing: Command[Page[QueuedItem]]) -> Command[Page[int]]:
+def _retry_page(queue: Queue, listing: Command[Page[QueuedItem]], at_end: Command[Page[int]] | None) -> Command[Page[int]]:
     def decode(reply: bytes) -> Page[int]:
         page = listing.decode(reply)
-        following = _retry_page(queue, page.next) if page.next else None
-        if not page.rows:
+        following = _retry_page(queue, page.next, at_end) if page.next else at_end
+        ids = [item.id for item in page.rows if _is_dead_letter(item)]
+        if not ids:
             return Page([], following)
-        retry = commands.retry(queue, *(item.id for item in page.rows))
+        retry = commands.retry(queue, *ids)
         return Page([], Command(retry.encoded, lambda states: Page([retry.decode(states).count("dead")], following)))
 
     return Command(listing.encoded, decode)

@@ -56,6 +56,8 @@ class FairQueueTest(WithNodes):
         self.assertEqual(client.purge_group(jobs, "t1"), 300)
         self.assertTrue(client.resume_group(jobs, "t1"))
         self.assertEqual([(item.group, item.state) for item in client.items(jobs)], [("t12", "leased"), ("t12", "dead")])
+        self.assertEqual([client.retry_group(f"{jobs}.dead", group) for group in ("t1", "t12")], [0, 1])
+        self.assertEqual([item.state for item in client.items(jobs)], ["leased", "ready"])
 
     def test_tasks_that_a_task_enqueues_keep_its_tenant(self):
         jobs, seen = self.queue(), []

@@ -8,10 +8,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.ftqueue.api.GroupStep;
+import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.wire.queue.ItemOps;
 
@@ -46,21 +49,47 @@ final class GroupSteps {
         });
     }
 
-    /** Retries the items of all pages of a listing. */
-    CompletableFuture<Long> retry(Query.Items listing) {
-        retryPage(listing);
+    /** Retries a group's dead letters: those of the queue, and then those that it holds for other queues. */
+    CompletableFuture<Long> retry(QueueRef queue, Label group) {
+        retryPage(listing(queue, ItemFilter.ALL.in(ItemState.DEAD).inGroup(group)), () -> retryHeld(queue, group));
         return total;
     }
 
-    private void retryPage(Query.Items listing) {
+    /** The first ready items tell a dead-letter queue, so that the backlog of any other queue is not searched. */
+    private void retryHeld(QueueRef queue, Label group) {
+        ItemFilter ready = ItemFilter.ALL.in(ItemState.READY);
+        after(client.query(ItemOps.ITEMS, listing(queue, ready)), first -> {
+            if (first.items().stream().anyMatch(GroupSteps::isDeadLetter)) {
+                retryPage(listing(queue, ready.inGroup(group)), () -> total.complete(count));
+            } else {
+                total.complete(count);
+            }
+        });
+    }
+
+    private static Query.Items listing(QueueRef queue, ItemFilter filter) {
+        return new Query.Items(queue, filter, Optional.empty(), GroupStep.MAX_ITEMS, 0);
+    }
+
+    private static boolean isDeadLetter(QueuedItem item) {
+        return item.state() == ItemState.DEAD
+                || item.failure()
+                        .filter(failure -> !failure.queue().equals(item.queue()))
+                        .isPresent();
+    }
+
+    private void retryPage(Query.Items listing, Runnable atEnd) {
         after(client.query(ItemOps.ITEMS, listing), page -> {
-            List<ItemId> ids = page.items().stream().map(QueuedItem::id).toList();
+            List<ItemId> ids = page.items().stream()
+                    .filter(GroupSteps::isDeadLetter)
+                    .map(QueuedItem::id)
+                    .toList();
             CompletableFuture<List<Optional<ItemState>>> retried = ids.isEmpty()
                     ? CompletableFuture.completedFuture(List.of())
                     : client.call(ItemOps.RETRY, new QueueCommand.RetryItems(listing.queue(), ids));
             after(retried, states -> {
                 count += Collections.frequency(states, Optional.of(ItemState.DEAD));
-                page.next().map(listing::at).ifPresentOrElse(this::retryPage, () -> total.complete(count));
+                page.next().map(listing::at).ifPresentOrElse(next -> retryPage(next, atEnd), atEnd);
             });
         });
     }

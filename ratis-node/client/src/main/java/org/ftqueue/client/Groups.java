@@ -10,8 +10,6 @@ import org.ftqueue.api.GroupCommand.ResumeGroup;
 import org.ftqueue.api.GroupInfo;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.GroupStep;
-import org.ftqueue.api.ItemFilter;
-import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
@@ -88,15 +86,12 @@ public final class Groups {
                         client.call(GroupOps.MOVE_GROUP, new MoveGroup(queue, group, to, GroupStep.MAX_ITEMS, end)));
     }
 
-    /** Returns the dead letters that a group has now to this queue, which need not be fair. Otherwise as {@link #purge}. */
+    /**
+     * Returns the dead letters that a group has now to the queue that they failed in. This is that queue or its dead-letter queue; neither
+     * need be fair. Otherwise as {@link #purge}.
+     */
     public CompletableFuture<Long> retry(Label group) {
-        return new GroupSteps(client)
-                .retry(new Query.Items(
-                        queue,
-                        ItemFilter.ALL.in(ItemState.DEAD).inGroup(group),
-                        Optional.empty(),
-                        GroupStep.MAX_ITEMS,
-                        0));
+        return new GroupSteps(client).retry(queue, group);
     }
 
     /** Lists up to {@code count} groups, at most 1,000, the largest first. */

@@ -309,6 +309,11 @@ class InMemoryFtqTest {
         assertThat(groups.purge(ann).join()).isEqualTo(300);
         assertThat(groups.resume(ann).join()).isTrue();
         assertThat(client.details(queue).join().dead()).isOne();
+
+        Groups dead = client.groups(QueueRef.of(Label.of("tenants.dead")));
+        assertThat(dead.retry(ann).join()).isZero();
+        assertThat(dead.retry(Label.of("anna")).join()).isOne();
+        assertThat(client.size(queue).join()).isOne();
     }
 
     @Test
