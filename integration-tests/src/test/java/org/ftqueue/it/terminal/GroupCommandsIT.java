@@ -69,6 +69,8 @@ class GroupCommandsIT {
                         Map.entry("queue purge plain --group ann --yes", "set '--fair on'"),
                         Map.entry("queue purge fair --group ann", "items of group 'ann'"),
                         Map.entry("queue move fair fair --group ann", "its own end"),
+                        Map.entry("queue pause fair --group ann", "use 'ftq group pause LABEL KEY'"),
+                        Map.entry("queue resume --group=ann fair", "use 'ftq group resume LABEL KEY'"),
                         Map.entry("group list missing", "missing"),
                         Map.entry("group list fair --count 1001", "from 1 to 1000"),
                         Map.entry("group set fair ann", "give --max-leased, --rate or --priority"),
@@ -102,8 +104,37 @@ class GroupCommandsIT {
 
         FtqCommand.Ended ended = DESK.inProcess().run("queue", "set", "used", "--fair", "on");
 
-        assertThat(ended.err()).contains("strict order has ended in queue 'used'");
+        assertThat(ended.err())
+                .contains("strict order has ended in queue 'used'", "a new item can start before older ones");
         assertThat(done("queue pop used --count 3 -o plain").lines()).containsExactly("a1", "b1", "a2");
+    }
+
+    @Test
+    void aMoveWaitsForAConversion() {
+        done("queue create sorting");
+        done("queue create sorted");
+        for (int i = 0; i < 6; i++) {
+            done("queue push sorting --delay 1h" + " later".repeat(10_000));
+        }
+        done("queue push sorting a b c");
+        done("queue set sorting --fair on");
+
+        assertThat(done("queue move sorting sorted --deadline 2m")).isEqualTo("3\n");
+    }
+
+    @Test
+    void theDoctorNamesAGroupThatIsNearlyFull() {
+        for (String queue : new String[] {"tight", "roomy"}) {
+            done("queue create " + queue);
+            done("queue set " + queue + " --fair on --group-max-items 10");
+            done("queue push " + queue + " --group ann" + " row".repeat(8));
+            done("queue push " + queue + " --group bob row row");
+        }
+        done("queue push tight --group ann row");
+
+        assertThat(DESK.inProcess().run("doctor", "-o", "json").out())
+                .contains("queue tight", "its largest group has 9 of at most 10 items: 'ann'")
+                .doesNotContain("roomy");
     }
 
     private static String remarks(String line) {

@@ -45,6 +45,11 @@ public final class Nearest {
             "history", "the arrow keys and Ctrl-R find earlier lines",
             "connect", "'use HOST:PORT' changes the cluster");
 
+    /** By command and option: the options that another command stands in for. */
+    private static final Map<String, String> OTHER_COMMANDS = Map.of(
+            "ftq queue pause --group", "for one group, use 'ftq group pause LABEL KEY'",
+            "ftq queue resume --group", "for one group, use 'ftq group resume LABEL KEY'");
+
     private Nearest() {}
 
     /**
@@ -100,7 +105,9 @@ public final class Nearest {
                 .map(OptionSpec::names)
                 .flatMap(Stream::of)
                 .toList();
-        return question(nearest(word.split("=", 2)[0], names));
+        String option = word.split("=", 2)[0];
+        return Optional.ofNullable(OTHER_COMMANDS.get(command.getCommandSpec().qualifiedName() + " " + option))
+                .or(() -> question(nearest(option, names)));
     }
 
     /** Returns a question that names the other words which are spelled most alike; empty if none is near. */

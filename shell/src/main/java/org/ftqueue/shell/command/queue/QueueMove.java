@@ -1,11 +1,13 @@
 package org.ftqueue.shell.command.queue;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.GroupCommand.MoveGroup;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.RejectionDetail.Obstacle;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
@@ -65,7 +67,7 @@ final class QueueMove extends ShellCommand implements DashedWords {
         Moves moves = new Moves();
         Operations.Done last = work.run(
                 moves::position,
-                () -> moves.send(operations, shell.options().requestId().isPresent()));
+                () -> moves.send(operations, shell.options().requestId().isPresent(), shell.deadline()));
         ExitCode code = operations.print(last, Field.everywhere("moved", moves.moved));
         remarkOnRest(moves.moved, shell);
         return code;
@@ -104,11 +106,13 @@ final class QueueMove extends ShellCommand implements DashedWords {
 
     /** The requests of one run of the command. */
     private final class Moves {
+        private static final long RETRY_MILLIS = 20;
+
         private long moved;
         private long left;
 
         /** Sends them, and returns the last. With {@code once}, it asks for one step of an earlier command. */
-        Operations.Done send(Operations operations, boolean once) {
+        Operations.Done send(Operations operations, boolean once, Duration timeout) throws InterruptedException {
             left = count != null
                     ? count
                     : once
@@ -118,11 +122,27 @@ final class QueueMove extends ShellCommand implements DashedWords {
                                     .number();
             Operations.Done step;
             do {
-                step = operations.change(new QueueCommand.Move(QueueRef.of(from), QueueRef.of(to), stepItems()));
+                step = step(operations, once ? Duration.ZERO : timeout);
                 moved += step.number();
                 left -= step.number();
             } while (left > 0 && step.number() > 0 && !once);
             return step;
+        }
+
+        /** Waits up to so long while the queue looks for its next item: behind blocked groups, or because it is becoming fair. */
+        private Operations.Done step(Operations operations, Duration timeout) throws InterruptedException {
+            long endNanos = System.nanoTime() + timeout.toNanos();
+            while (true) {
+                try {
+                    return operations.change(new QueueCommand.Move(QueueRef.of(from), QueueRef.of(to), stepItems()));
+                } catch (Failure failure) {
+                    if (!failure.detail(Obstacle.class).equals(Optional.of(Obstacle.SEARCHING))
+                            || System.nanoTime() - endNanos >= 0) {
+                        throw failure;
+                    }
+                }
+                Thread.sleep(RETRY_MILLIS);
+            }
         }
 
         private int stepItems() {

@@ -119,7 +119,7 @@ final class QueueSet extends ShellCommand implements DashedWords {
             shell.output()
                     .remark(
                             "strict order has ended in queue '" + label
-                                    + "': items of one group can now run at the same time. Its items keep their groups and ids, and join the turns in the background, oldest first");
+                                    + "': items of one group can now run at the same time. Its items keep their groups and ids, and join the turns in the background, oldest first. Until all have, a new item can start before older ones of its group, unless the queue is paused");
         }
         List<Field> fields = new ArrayList<>(List.of(
                 Field.notPlain("maxDeliveries", Cell.Limit.onDeliveries(options.maxDeliveries())),
