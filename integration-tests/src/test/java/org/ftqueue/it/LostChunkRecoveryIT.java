@@ -29,6 +29,7 @@ import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,7 +55,7 @@ class LostChunkRecoveryIT {
             client.create(Label.of("jobs")).join();
             NumberedItems items = new NumberedItems(client, "jobs", ITEM_BYTES);
             if (fair) {
-                items.shareAmong(TENANTS);
+                items.shareAmong(TENANTS, Assertions::fail);
             }
             items.pushBytes((long) ITEMS * ITEM_BYTES);
             String mark = NumberedItems.mark("jobs", DAMAGED_ITEM);

@@ -11,16 +11,16 @@ import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
 
 /** Reads figures of running nodes. Thread-safe; each method blocks. */
-final class NodeMeter {
+public final class NodeMeter {
     private final HttpClient http = HttpClient.newHttpClient();
     private final TestCluster cluster;
 
-    NodeMeter(TestCluster cluster) {
+    public NodeMeter(TestCluster cluster) {
         this.cluster = cluster;
     }
 
     /** Returns the sum of the samples whose line begins with this text. */
-    double metric(NodeId node, String name) {
+    public double metric(NodeId node, String name) {
         URI uri = URI.create("http://" + cluster.httpAddress(node) + "/metrics");
         try {
             return http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())

@@ -136,6 +136,7 @@ public final class Campaign implements AutoCloseable {
                     clients.setIdle(false);
                 }
                 TimeUnit.MILLISECONDS.sleep(step.restMillis());
+                clients.reviewStalls();
             }
             if (!plan.itemsInHeap()
                     && violations.isEmpty()
@@ -227,6 +228,7 @@ public final class Campaign implements AutoCloseable {
     }
 
     private Recorded recorded(List<LeaderInterval> leaders, Verdict replicas) {
+        clients.reviewStalls();
         List<String> incidents = new ArrayList<>(violations);
         incidents.addAll(clients.violations());
         incidents.addAll(cluster.incidents());

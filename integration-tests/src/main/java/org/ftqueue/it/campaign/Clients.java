@@ -44,6 +44,7 @@ final class Clients implements AutoCloseable {
     private final Consumer<String> progress;
     private final List<StandingBacklog> backlogs;
     private final SqsTraffic sqs;
+    private final Stalls stalls;
     private final RunningSchedule schedule = new RunningSchedule();
     private final List<UserThreads> users = new ArrayList<>();
     private Optional<Load> load = Optional.empty();
@@ -54,13 +55,14 @@ final class Clients implements AutoCloseable {
         this.plan = plan;
         this.progress = progress;
         this.options = ClientOptions.of(cluster.addresses()).withDeadline(OrderCheck.DEADLINE);
+        this.stalls = Stalls.of(cluster, queues::now);
         this.backlogs = List.of(
                 StandingBacklog.plain(
                         options,
                         plan.heapMebibytes() == 0
                                 ? StandingBacklog.Size.SMALL
                                 : StandingBacklog.Size.beyond(plan.heapMebibytes())),
-                StandingBacklog.fair(options));
+                StandingBacklog.fair(options, stalls::passed));
         this.sqs =
                 new SqsTraffic(cluster.nodes().stream().map(cluster::sqsAddress).toList());
     }
@@ -137,15 +139,23 @@ final class Clients implements AutoCloseable {
         }
     }
 
+    /** Decides whether tenants had to take exact turns since the last call. Must precede {@link #jobHistory} and {@link #violations}. */
+    void reviewStalls() {
+        if (stalls.review()) {
+            progress.accept("a read found no valid copy of a chunk, so tenants were allowed to pass each other");
+        }
+    }
+
     /** Returns empty for a plan without workers. */
     Optional<WorkHistory> jobHistory() {
-        return plan.workers() > 0 ? Optional.of(jobs.history()) : Optional.empty();
+        return plan.workers() > 0 ? Optional.of(jobs.history().with(stalls.found())) : Optional.empty();
     }
 
     /** Returns the violations that the clients without a stored history have found so far, one line each. */
     List<String> violations() {
         List<String> violations = new ArrayList<>();
         backlogs.forEach(backlog -> backlog.violation().ifPresent(violations::add));
+        stalls.violation().ifPresent(violations::add);
         violations.addAll(schedule.violations());
         violations.addAll(sqs.violations());
         return violations;

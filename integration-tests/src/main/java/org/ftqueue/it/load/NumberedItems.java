@@ -41,7 +41,7 @@ public final class NumberedItems {
     private long first;
     private long end;
     private boolean waitsForSpace;
-    private int tenants;
+    private Optional<Rotation> rotation = Optional.empty();
 
     /**
      * Uses an empty queue.
@@ -119,8 +119,12 @@ public final class NumberedItems {
 
     /** Pushes so many items in one request; returns its refusal, if there is one. */
     public Optional<Outcome.Rejected> tryPush(int count) {
-        if (tenants > 0) {
-            return refusal(client.transaction(pushesOfTenants(count)), replies -> end += count);
+        if (rotation.isPresent()) {
+            Rotation turns = rotation.get();
+            return refusal(client.transaction(pushesOfTenants(count, turns.tenants())), replies -> {
+                end += count;
+                turns.pushed(count);
+            });
         }
         List<byte[]> items = new ArrayList<>();
         while (items.size() < count) {
@@ -130,16 +134,18 @@ public final class NumberedItems {
     }
 
     /**
-     * Makes the empty queue fair, and gives the items to so many tenants in rotation. They come in the order of their numbers only if
-     * each tenant gets exactly its turn. Needs level 5, and its client library.
+     * Makes the empty queue fair, and gives the items to so many tenants in rotation. From then on, an item must be the next of its
+     * tenant, and {@link #first} only counts the consumed ones. Needs level 5, and its client library.
+     *
+     * @param passed gets one line for each delivery out of turn, which is right only while another tenant is stalled
      */
-    public void shareAmong(int count) {
+    public void shareAmong(int count, Consumer<String> passed) {
         client.groups(queue).makeFair().join();
-        tenants = count;
+        rotation = Optional.of(new Rotation(count, passed));
     }
 
     /** Returns one push for each tenant, so the items are stored in another order than they are delivered in. */
-    private List<QueueCommand> pushesOfTenants(int count) {
+    private List<QueueCommand> pushesOfTenants(int count, int tenants) {
         List<QueueCommand> pushes = new ArrayList<>();
         for (long from = end; from < end + Math.min(count, tenants); from++) {
             List<byte[]> items = LongStream.iterate(from, number -> number < end + count, number -> number + tenants)
@@ -220,12 +226,22 @@ public final class NumberedItems {
         return item;
     }
 
+    private long claimedNumber(byte[] item) {
+        try {
+            return numberOf(item);
+        } catch (NumberFormatException | IndexOutOfBoundsException damaged) {
+            // The comparison of its bytes reports it.
+            return first;
+        }
+    }
+
     private void check(byte[] item) {
-        byte[] expected = item(first);
+        long due = rotation.map(turns -> turns.delivered(claimedNumber(item))).orElse(first);
+        byte[] expected = item(due);
         if (!Arrays.equals(item, expected)) {
-            int shown = Math.min(item.length, mark(label, first).length());
+            int shown = Math.min(item.length, mark(label, due).length());
             throw new IllegalStateException("queue '" + label + "' gave " + item.length + " bytes that begin with "
-                    + new String(item, 0, shown, StandardCharsets.US_ASCII) + " for item " + first
+                    + new String(item, 0, shown, StandardCharsets.US_ASCII) + " for item " + due
                     + "; they differ at byte " + Arrays.mismatch(item, expected));
         }
         first++;

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
@@ -38,6 +39,7 @@ public final class StandingBacklog implements AutoCloseable {
     private final FtqClient client;
     private final Size size;
     private final NumberedItems items;
+    private final Consumer<NumberedItems> setUp;
     private final Thread thread = new Thread(this::turnOver, "standing-backlog");
     private volatile boolean idle;
     private volatile boolean ending;
@@ -61,15 +63,20 @@ public final class StandingBacklog implements AutoCloseable {
 
     /** Connects; {@link #start} fills the queue. */
     public static StandingBacklog plain(ClientOptions options, Size size) {
-        return new StandingBacklog(options, PLAIN, size);
+        return new StandingBacklog(options, PLAIN, size, items -> {});
     }
 
-    /** As {@link #plain}, for a small backlog in a fair queue, whose tenants must take exact turns. */
-    public static StandingBacklog fair(ClientOptions options) {
-        return new StandingBacklog(options, FAIR, FAIR_SIZE);
+    /** As {@link #plain}, for a small backlog in a fair queue, whose tenants must take turns; see {@link NumberedItems#shareAmong}. */
+    public static StandingBacklog fair(ClientOptions options, Consumer<String> passed) {
+        return new StandingBacklog(
+                options,
+                FAIR,
+                FAIR_SIZE,
+                items -> items.shareAmong(TENANTS, line -> passed.accept("queue '" + FAIR + "': " + line)));
     }
 
-    private StandingBacklog(ClientOptions options, String label, Size size) {
+    private StandingBacklog(ClientOptions options, String label, Size size, Consumer<NumberedItems> setUp) {
+        this.setUp = setUp;
         this.client = FtqClient.connect(options.withDeadline(DEADLINE));
         this.size = size;
         this.items = new NumberedItems(client, label, size.itemBytes());
@@ -80,9 +87,7 @@ public final class StandingBacklog implements AutoCloseable {
     /** Creates and fills the queue, and starts the thread. Blocks. */
     public void start(RecordingClient creator) {
         creator.create(items.label());
-        if (items.label().equals(FAIR)) {
-            items.shareAmong(TENANTS);
-        }
+        setUp.accept(items);
         client.submit(new QueueCommand.SetLimits(QueueLimits.OF_NEW_CLUSTER)).join();
         items.pushBytes(size.bytes());
         thread.start();

@@ -45,6 +45,9 @@ final class Job {
     final Tenant tenant;
     int value;
     State state = State.PLANNED;
+    /** The step of the model at which it came into its queue. */
+    long arrivedAt;
+
     Optional<String> uniqueKey = Optional.empty();
     Optional<Batch> memberOf = Optional.empty();
     Optional<Batch> followUpOf = Optional.empty();
@@ -64,6 +67,16 @@ final class Job {
     Job(Tenant tenant, int value) {
         this.tenant = tenant;
         this.value = value;
+    }
+
+    /** Returns whether it came before its queue was fair. */
+    boolean predatesFairness() {
+        return arrivedAt < tenant.queue.fairSince;
+    }
+
+    /** Returns whether it certainly takes part in the turns. */
+    boolean hasJoinedTurns() {
+        return !predatesFairness() || arrivedAt <= tenant.queue.convertedThrough;
     }
 
     /** Returns whether this lease may settle it. An expired lease may, until the next delivery. */

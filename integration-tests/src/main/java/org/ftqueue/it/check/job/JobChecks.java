@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.ftqueue.api.Level;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.Verdict;
+import org.ftqueue.it.check.work.Stall;
 import org.ftqueue.it.check.work.WorkEvent;
 import org.ftqueue.it.check.work.WorkHistory;
 
@@ -24,17 +25,18 @@ public final class JobChecks {
      */
     public record Finding(String claim, Verdict verdict, Map<String, Integer> cases) {}
 
-    private JobChecks(List<WorkEvent> events, Level level) {
+    private JobChecks(List<WorkEvent> events, List<Stall> stalls, Level level) {
         claims.add(new LifeCycleClaim(model, events));
         claims.add(new BatchClaim(model));
         claims.add(new UniqueKeyClaim(model));
         claims.add(new ResultClaim(model));
         if (level.isAtLeast(Level.FIFTH)) {
             claims.add(new TenantLimitsClaim(model, events));
-            claims.add(new TenantTurnsClaim(model));
+            claims.add(new TenantTurnsClaim(model, stalls));
         }
         if (level.isAtLeast(Level.SIXTH)) {
             claims.add(new OneTenantClaim(model));
+            claims.add(new ConversionClaim(model));
         }
     }
 
@@ -47,7 +49,7 @@ public final class JobChecks {
      */
     public static List<Finding> findings(WorkHistory history, Level level) {
         List<WorkEvent> events = history.inOrderOfPosition();
-        JobChecks checks = new JobChecks(events, level);
+        JobChecks checks = new JobChecks(events, history.stalls(), level);
         Optional<String> unfinished = checks.replay(
                 events,
                 history.events().stream()

@@ -16,6 +16,7 @@ import org.ftqueue.it.check.job.Job.State;
 import org.ftqueue.it.check.work.JobOperation.CloseBatch;
 import org.ftqueue.it.check.work.JobOperation.KeepDone;
 import org.ftqueue.it.check.work.JobOperation.MakeFair;
+import org.ftqueue.it.check.work.JobOperation.MakeOrdered;
 import org.ftqueue.it.check.work.JobOperation.MoveBack;
 import org.ftqueue.it.check.work.JobOperation.MoveTenantBack;
 import org.ftqueue.it.check.work.JobOperation.OpenBatch;
@@ -92,11 +93,22 @@ final class JobModel {
         long leaseMillis = ((Take) take.operation()).leaseMillis();
         delivery.id().ifPresent(id -> byId.put(id, job));
         byLease.put(delivery.lease(), job);
+        if (!job.hasJoinedTurns()) {
+            convertThrough(job);
+        }
         job.lease = Optional.of(delivery.lease());
         job.leasedUntilNanos = take.invoked() + TimeUnit.MILLISECONDS.toNanos(leaseMillis);
         change(job, leaseMillis == 0 ? State.POPPED : State.LEASED);
         job.tenant.servedAt = ++step;
         job.tenant.waitingSince = step;
+    }
+
+    private void convertThrough(Job job) {
+        JobQueue queue = job.tenant.queue;
+        queue.tenants.values().stream()
+                .filter(tenant -> tenant.firstReady().isEmpty())
+                .forEach(tenant -> tenant.waitingSince = ++step);
+        queue.convertedThrough = job.arrivedAt;
     }
 
     /** Applies all else that an applied event did. Batches end after it, never between the steps of a transaction. */
@@ -144,7 +156,11 @@ final class JobModel {
         } else if (operation instanceof KeepDone keep) {
             queue(keep.queue()).keepDoneMillis = keep.millis();
         } else if (operation instanceof MakeFair fair) {
-            queue(fair.queue()).fairness = Optional.of(fair);
+            JobQueue queue = queue(fair.queue());
+            queue.fairSince = queue.fairness.isEmpty() ? ++step : queue.fairSince;
+            queue.fairness = Optional.of(fair);
+        } else if (operation instanceof MakeOrdered ordered) {
+            queue(ordered.queue()).fairness = Optional.empty();
         } else if (operation instanceof SetGroup set) {
             queue(set.queue()).tenant(Optional.of(set.group())).overrides = Optional.of(set);
         } else if (operation instanceof UnsetGroup unset) {
@@ -203,6 +219,9 @@ final class JobModel {
         }
         if (state != State.READY && state != State.DELAYED) {
             job.uniqueKey.ifPresent(key -> tenant.queue.waiting.remove(key, job));
+        }
+        if (state.isInQueue() && !job.state.isInQueue()) {
+            job.arrivedAt = ++step;
         }
         job.state = state;
         keepIn(tenant.jobs, job, state.isInQueue());

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.ftqueue.it.check.work.JobOperation.MakeFair;
 
-/** One queue of the {@link JobModel}. A queue that is not fair has only the tenant without a name. */
+/** One queue of the {@link JobModel}. The order within the groups of a queue that is not fair is left to other checks. */
 final class JobQueue {
     final int id;
     final Map<Optional<String>, Tenant> tenants = new LinkedHashMap<>();
@@ -21,6 +21,11 @@ final class JobQueue {
     final Set<Job> deadLetters = new LinkedHashSet<>();
 
     Optional<MakeFair> fairness = Optional.empty();
+    /** The step of the model at which it became fair. */
+    long fairSince;
+    /** Earlier jobs join the turns unseen, the oldest first. Those that arrived up to this step have, as a delivery has shown. */
+    long convertedThrough;
+
     long keepDoneMillis;
     long acknowledged;
 

@@ -32,9 +32,11 @@ final class Tenant {
         this.name = name;
     }
 
-    /** Returns the oldest job that is certainly ready. */
+    /** Returns the oldest job that is certainly ready, and takes part in the turns. */
     Optional<Job> firstReady() {
-        return jobs.stream().filter(job -> job.state == Job.State.READY).findFirst();
+        return jobs.stream()
+                .filter(job -> job.state == Job.State.READY && job.hasJoinedTurns())
+                .findFirst();
     }
 
     /** Returns a copy of its dead letters, the oldest first. */

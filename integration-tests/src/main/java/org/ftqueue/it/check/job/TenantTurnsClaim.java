@@ -1,17 +1,20 @@
 package org.ftqueue.it.check.job;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.ftqueue.api.Reason;
 import org.ftqueue.it.check.Result;
+import org.ftqueue.it.check.work.Stall;
 import org.ftqueue.it.check.work.WorkEvent;
 import org.ftqueue.it.check.work.WorkOperation.Take;
 
 /**
  * Of the tenants within their limits, the next is the one with the first priority, then the fewest leases, then the longest wait. It
  * delivers its oldest ready job. A delivery is wrong only if another one was due whichever leases and delays had ended.
+ * During a {@link Stall}, any tenant may be passed, but keeps its order and its wait.
  */
 final class TenantTurnsClaim extends Claim {
     /** Why one tenant comes before another. */
@@ -31,16 +34,23 @@ final class TenantTurnsClaim extends Claim {
         }
     }
 
-    TenantTurnsClaim(JobModel model) {
+    private final List<Stall> stalls;
+
+    TenantTurnsClaim(JobModel model, List<Stall> stalls) {
         super(
                 model,
                 "Each tenant got its turn",
                 Stream.of(Precedence.values()).map(Precedence::asCase).toArray(String[]::new));
+        this.stalls = stalls;
+    }
+
+    private boolean mayMeetStall(WorkEvent take) {
+        return stalls.stream().anyMatch(stall -> stall.overlaps(take.invoked(), take.returned()));
     }
 
     @Override
     void answered(WorkEvent event) {
-        if (event.operation() instanceof Take take && event.isRejected(Reason.QUEUE_EMPTY)) {
+        if (event.operation() instanceof Take take && event.isRejected(Reason.QUEUE_EMPTY) && !mayMeetStall(event)) {
             take.queues().stream()
                     .map(model::queue)
                     .filter(queue -> queue.fairness.isPresent())
@@ -59,9 +69,12 @@ final class TenantTurnsClaim extends Claim {
         }
         served.jobs.stream()
                 .takeWhile(earlier -> !earlier.equals(job))
-                .filter(earlier -> earlier.state == Job.State.READY)
+                .filter(earlier -> earlier.state == Job.State.READY && earlier.hasJoinedTurns())
                 .findFirst()
                 .ifPresent(earlier -> violated(take, job + " overtook " + earlier + " of " + served));
+        if (mayMeetStall(take)) {
+            return;
+        }
         Set<Precedence> won = EnumSet.noneOf(Precedence.class);
         for (Tenant other : served.queue.tenants.values()) {
             if (!other.equals(served) && other.canDeliver()) {

@@ -55,6 +55,14 @@ public sealed interface JobOperation extends WorkOperation {
         }
     }
 
+    /** Turns the fairness of an empty queue off. */
+    record MakeOrdered(int queue) implements JobOperation {
+        @Override
+        public String toString() {
+            return "ordered " + queue;
+        }
+    }
+
     /** Sets all overrides of a tenant. */
     record SetGroup(int queue, String group, int maxLeased, Rate rate, int priority) implements JobOperation {
         @Override

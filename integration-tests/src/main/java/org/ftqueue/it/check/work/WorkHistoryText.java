@@ -16,6 +16,7 @@ import org.ftqueue.it.check.EventLine;
 import org.ftqueue.it.check.work.JobOperation.CloseBatch;
 import org.ftqueue.it.check.work.JobOperation.KeepDone;
 import org.ftqueue.it.check.work.JobOperation.MakeFair;
+import org.ftqueue.it.check.work.JobOperation.MakeOrdered;
 import org.ftqueue.it.check.work.JobOperation.MoveBack;
 import org.ftqueue.it.check.work.JobOperation.MoveTenantBack;
 import org.ftqueue.it.check.work.JobOperation.OpenBatch;
@@ -54,6 +55,7 @@ import org.ftqueue.it.check.work.WorkOperation.Transaction;
  * c2#2  31..40  release 1-0-1 0 = 0              @4-0
  * c2#3  41..50  all ack 1-1-1 + push 2 8 = 0     @5-0   # a transaction
  * outage 60..90
+ * stall 95..99
  * </pre>
  *
  * From level 3 on:
@@ -82,28 +84,35 @@ import org.ftqueue.it.check.work.WorkOperation.Transaction;
 public final class WorkHistoryText {
     private static final Pattern OUTAGE = Pattern.compile("outage (\\d+)\\.\\.(\\d+)");
 
+    private static final Pattern STALL = Pattern.compile("stall (\\d+)\\.\\.(\\d+)");
+
     private WorkHistoryText() {}
 
     public static String write(WorkHistory history) {
         return Stream.concat(
                         history.events().stream().map(EventLine::write),
-                        history.outages().stream().map(Outage::toString))
+                        Stream.concat(history.outages().stream(), history.stalls().stream())
+                                .map(Object::toString))
                 .collect(Collectors.joining("\n", "", "\n"));
     }
 
-    /** @throws IllegalArgumentException naming the first line that is neither event nor outage */
+    /** @throws IllegalArgumentException naming the first line that is no event, outage or stall */
     public static WorkHistory read(String text) {
         List<WorkEvent> events = new ArrayList<>();
         List<Outage> outages = new ArrayList<>();
+        List<Stall> stalls = new ArrayList<>();
         text.lines().map(line -> line.replaceFirst("(^|\\s)#\\s.*", "").strip()).forEach(line -> {
             Matcher outage = OUTAGE.matcher(line);
+            Matcher stall = STALL.matcher(line);
             if (outage.matches()) {
                 outages.add(new Outage(Long.parseLong(outage.group(1)), Long.parseLong(outage.group(2))));
+            } else if (stall.matches()) {
+                stalls.add(new Stall(Long.parseLong(stall.group(1)), Long.parseLong(stall.group(2))));
             } else if (!line.isEmpty()) {
                 events.add(event(EventLine.read(line)));
             }
         });
-        return new WorkHistory(events, outages);
+        return new WorkHistory(events, outages, stalls);
     }
 
     private static WorkEvent event(EventLine parts) {
@@ -166,6 +175,7 @@ public final class WorkHistoryText {
             case "remove" -> new RemoveBatch(words[1]);
             case "move" -> new MoveBack(number.applyAsInt(1), number.applyAsInt(2), number.applyAsInt(3));
             case "keep-done" -> new KeepDone(number.applyAsInt(1), number.applyAsInt(2));
+            case "ordered" -> new MakeOrdered(number.applyAsInt(1));
             case "fair" -> new MakeFair(number.applyAsInt(1), number.applyAsInt(2), number.applyAsInt(3));
             case "set-group" ->
                 new SetGroup(

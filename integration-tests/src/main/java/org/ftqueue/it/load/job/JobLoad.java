@@ -43,6 +43,9 @@ public final class JobLoad implements AutoCloseable {
             scripts.add(new StandingTenants(client, queues));
         }
         scripts.forEach(Script::beforeFaults);
+        if (queues.steersTenants()) {
+            Conversions.begin(client, queues);
+        }
     }
 
     /**
@@ -63,12 +66,16 @@ public final class JobLoad implements AutoCloseable {
         Supplier<JobClient> clients = () -> new JobClient(connections.get(), recorder);
         Seen<ItemId> ids = new Seen<>();
         Seen<String> batches = new Seen<>();
-        return List.of(
+        List<UserThreads.User> users = new ArrayList<>(List.of(
                 new JobProducer(clients.get(), queues, ids, batches),
                 new JobProducer(clients.get(), queues, ids, batches),
                 new JobWorker(clients.get(), queues, ids, wait),
                 new JobWorker(clients.get(), queues, ids, wait),
-                new JobOperator(clients.get(), queues, ids, batches));
+                new JobOperator(clients.get(), queues, ids, batches)));
+        if (queues.steersTenants()) {
+            users.add(new Conversions(clients.get(), queues));
+        }
+        return users;
     }
 
     /** Sets whether the clients pause. */

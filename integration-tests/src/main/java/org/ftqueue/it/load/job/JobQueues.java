@@ -23,8 +23,10 @@ import org.ftqueue.it.check.work.JobOperation.OpenBatch;
  * @param followUps gets the follow-ups of all batches
  * @param standing  only {@link StandingJobs} use it
  * @param standingFair only {@link StandingTenants} use it
+ * @param converted only {@link Conversions} use it
  */
-record JobQueues(Level level, Source plain, Source shared, int followUps, int standing, int standingFair) {
+record JobQueues(
+        Level level, Source plain, Source shared, int followUps, int standing, int standingFair, int converted) {
     /** Of each tenant without overrides. */
     static final int MAX_LEASED = 2;
 
@@ -51,7 +53,8 @@ record JobQueues(Level level, Source plain, Source shared, int followUps, int st
                 source.apply("jobs.shared"),
                 creator.applyAsInt(FOLLOW_UPS),
                 creator.applyAsInt("jobs.standing"),
-                creator.applyAsInt("jobs.standing-fair"));
+                creator.applyAsInt("jobs.standing-fair"),
+                creator.applyAsInt("jobs.converted"));
         FtqClient library = client.work().library();
         for (int queue : queues.served()) {
             library.setOptions(QueueRef.of(queue), new QueueOptions(0, Optional.empty()))
@@ -82,7 +85,7 @@ record JobQueues(Level level, Source plain, Source shared, int followUps, int st
 
     /** Returns all but the dead-letter queues. */
     List<Integer> served() {
-        return List.of(plain.id(), shared.id(), followUps, standing, standingFair);
+        return List.of(plain.id(), shared.id(), followUps, standing, standingFair, converted);
     }
 
     Source anySource(SplittableRandom random) {

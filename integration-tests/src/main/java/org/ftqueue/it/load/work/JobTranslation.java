@@ -26,6 +26,7 @@ import org.ftqueue.it.check.work.JobOperation;
 import org.ftqueue.it.check.work.JobOperation.CloseBatch;
 import org.ftqueue.it.check.work.JobOperation.KeepDone;
 import org.ftqueue.it.check.work.JobOperation.MakeFair;
+import org.ftqueue.it.check.work.JobOperation.MakeOrdered;
 import org.ftqueue.it.check.work.JobOperation.MoveBack;
 import org.ftqueue.it.check.work.JobOperation.MoveTenantBack;
 import org.ftqueue.it.check.work.JobOperation.OpenBatch;
@@ -85,6 +86,8 @@ final class JobTranslation {
                     GroupStep.FIRST);
         } else if (operation instanceof KeepDone keep) {
             return QueueCommand.Configure.keepDone(QueueRef.of(keep.queue()), keep.millis());
+        } else if (operation instanceof MakeOrdered ordered) {
+            return QueueCommand.Configure.fairness(QueueRef.of(ordered.queue()), Fairness.Change.NONE.withFair(false));
         } else if (operation instanceof MakeFair fair) {
             return QueueCommand.Configure.fairness(
                     QueueRef.of(fair.queue()),

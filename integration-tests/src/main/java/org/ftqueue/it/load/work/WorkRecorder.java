@@ -65,6 +65,6 @@ public final class WorkRecorder extends ClientRecorder<WorkEvent> {
     }
 
     public WorkHistory history() {
-        return new WorkHistory(events(), List.copyOf(outages));
+        return new WorkHistory(events(), List.copyOf(outages), List.of());
     }
 }

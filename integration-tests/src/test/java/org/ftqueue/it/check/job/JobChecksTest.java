@@ -167,6 +167,41 @@ class JobChecksTest {
     }
 
     @Test
+    void aTenantIsPassedOnlyDuringAStallAndKeepsItsWait() {
+        Example example = new Example(TURNS, """
+                fair 1 0 0 = 0
+                push 1 1 group a = 1
+                push 1 4,5,6 group b = 4
+                take 1 1 0 ids = [1-1-1:4:1-1:(group=b)]
+                take 1 1 0 ids = [1-2-1:5:1-2:(group=b)]
+                take 1 1 0 ids = [1-0-1:1:1-0:(group=a)]
+                stall 0..55000000
+                """);
+        example.assertBrokenBy("..55", "..45", "a longer wait");
+        example.assertBrokenBy("1-2-1:5:1-2", "1-3-1:6:1-3", "overtook");
+        example.assertBrokenBy("1-0-1:1:1-0:(group=a)", "1-3-1:6:1-3:(group=b)", "a longer wait");
+    }
+
+    @Test
+    void earlierJobsJoinTheTurnsUnseenButInOrder() {
+        String history = """
+                push 1 1,2 group a = 2
+                push 1 3,4 group b = 4
+                fair 1 0 0 = 0
+                take 1 1 0 ids = QUEUE_EMPTY
+                push 1 5,6 group a = 6
+                take 1 1 0 ids = [1-4-1:5:1-4:(group=a)]
+                take 1 1 0 ids = [1-2-1:3:1-2:(group=b)]
+                take 1 1 0 ids = [1-0-1:1:1-0:(group=a)]
+                ordered 1 = QUEUE_NOT_EMPTY
+                """;
+        Example example = new Example("A queue in use", history);
+        example.assertBrokenBy("1-2-1:3:1-2", "1-3-1:4:1-3", "overtook");
+        example.assertBrokenBy("QUEUE_NOT_EMPTY", "0", "counted as empty");
+        new Example(TURNS, history).assertBrokenBy("1-0-1:1:1-0", "1-5-1:6:1-5", "overtook");
+    }
+
+    @Test
     void oneTenantIsPausedMovedAndPurged() {
         Example example = new Example("Each pause", """
                 fair 1 0 0 = 0
@@ -189,7 +224,7 @@ class JobChecksTest {
 
     @Test
     void anEmptyHistoryDecidesNothing() {
-        assertThat(findings("")).hasSize(7).allMatch(finding -> finding.verdict() instanceof Verdict.Undecided);
+        assertThat(findings("")).hasSize(8).allMatch(finding -> finding.verdict() instanceof Verdict.Undecided);
     }
 
     @Test
@@ -221,7 +256,10 @@ class JobChecksTest {
         long number = 0;
         for (String line : operations.lines().toList()) {
             long nanos = TimeUnit.MILLISECONDS.toNanos(10 * ++number);
-            text.append("c1#" + number + " " + nanos + ".." + nanos + " " + line + " @" + number + "-0\n");
+            text.append(
+                    line.startsWith("stall")
+                            ? line + "\n"
+                            : "c1#" + number + " " + nanos + ".." + nanos + " " + line + " @" + number + "-0\n");
         }
         return JobChecks.findings(WorkHistoryText.read(text.toString()), Level.NEWEST);
     }

@@ -35,7 +35,7 @@ class JobLoadTest {
     @MethodSource("levels")
     void theScriptsAloneHaveEveryCase(Level level) throws Exception {
         assertThat(JobChecks.findings(history(level, 0), level))
-                .hasSize(level.isAtLeast(Level.SIXTH) ? 7 : level.isAtLeast(Level.FIFTH) ? 6 : 4)
+                .hasSize(level.isAtLeast(Level.SIXTH) ? 8 : level.isAtLeast(Level.FIFTH) ? 6 : 4)
                 .extracting(JobChecks.Finding::verdict)
                 .containsOnly(new Verdict.Passed());
     }

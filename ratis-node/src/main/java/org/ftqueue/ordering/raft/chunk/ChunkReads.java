@@ -25,13 +25,15 @@ final class ChunkReads {
 
     private final LocalReads local;
     private final Repairs repairs;
+    private final MissingChunks missing;
     private final Map<ChunkName, byte[]> cache = new LinkedHashMap<>(16, 0.75f, true);
     private final AtomicLong readBytes = new AtomicLong();
     private long cachedBytes;
 
-    ChunkReads(LocalReads local, Repairs repairs) {
+    ChunkReads(LocalReads local, Repairs repairs, MissingChunks missing) {
         this.local = local;
         this.repairs = repairs;
+        this.missing = missing;
     }
 
     /** Returns the checked bytes of a chunk; fails with an {@link IOException} when neither this node nor another gave them. */
@@ -75,13 +77,16 @@ final class ChunkReads {
     }
 
     /** A disk that is only slow may still give the chunk. */
-    private static void failWith(
+    private void failWith(
             CompletableFuture<byte[]> here, ChunkName name, Throwable elsewhere, CompletableFuture<byte[]> result) {
         CompletableFuture<?> unused = here.whenComplete((bytes, failure) -> {
             if (failure != null) {
                 String line = "no valid copy of chunk " + name + " was found; here: " + ChunkThreads.reason(failure)
                         + "; on other nodes: " + ChunkThreads.reason(elsewhere);
                 boolean slow = ChunkThreads.isCausedBy(failure, TimeoutException.class);
+                if (!slow) {
+                    missing.readFailed(name, line);
+                }
                 result.completeExceptionally(slow ? new InterruptedIOException(line) : new IOException(line));
             }
         });

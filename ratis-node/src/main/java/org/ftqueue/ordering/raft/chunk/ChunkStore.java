@@ -74,7 +74,7 @@ public final class ChunkStore implements Chunks, AutoCloseable {
         this.writer = new ChunkWriter(files, () -> room, missing::found, listener::failed);
         this.local = new LocalReads(disk, index, writer, missing);
         this.repairs = new Repairs(missing, local, writer, () -> room);
-        this.reads = new ChunkReads(local, repairs);
+        this.reads = new ChunkReads(local, repairs, missing);
         this.ranges = new RangeReads(disk, index, reads);
         this.sweeper = new Sweeper(disk, index, writer, local, missing, () -> room);
         this.scrubber = new Scrubber(index, local);

@@ -17,6 +17,7 @@ final class MissingChunks {
     private final NavigableSet<ChunkName> names = new TreeSet<>();
     private @Nullable ChunkName lastTried;
     private int lines;
+    private boolean toldOfFailedRead;
     private long repaired;
 
     MissingChunks(ChunkStore.Listener listener) {
@@ -29,6 +30,7 @@ final class MissingChunks {
      * @param what one line that names it and says what is wrong
      */
     synchronized boolean add(ChunkName name, String what) {
+        toldOfFailedRead &= !names.isEmpty();
         boolean added = names.add(name);
         if (added && lines < MOST_LINES) {
             lines++;
@@ -36,6 +38,14 @@ final class MissingChunks {
                     + (lines == MOST_LINES ? "; further chunks are not logged, but 'ftq log verify' lists them" : ""));
         }
         return added;
+    }
+
+    /** Logs that no node gave a missing chunk to a read, which can stall a queue. Does so once, until none is missing. */
+    synchronized void readFailed(ChunkName name, String line) {
+        if (!toldOfFailedRead && names.contains(name)) {
+            toldOfFailedRead = true;
+            listener.warning(line + "; its items wait until a node has one");
+        }
     }
 
     /** Notes that there is a good copy of a chunk, whether it was missing or not. */

@@ -152,6 +152,10 @@ class ChunkDamageTest {
                 .isInstanceOf(IOException.class)
                 .hasMessage("no valid copy of chunk " + name + " was found; here: chunk " + name
                         + " is damaged, in chunks.1 at byte 24: " + wrong + "; on other nodes: " + wrong);
+        assertThatThrownBy(store.read(name)::join).hasCauseInstanceOf(IOException.class);
+        assertThat(node.warnings)
+                .filteredOn(line -> line.startsWith("no valid copy of chunk " + name))
+                .hasSize(1);
 
         store.repairFrom(ChunkDamageTest::fromPeer);
         assertThat(store.read(name).join()).isEqualTo(bytes(name));
