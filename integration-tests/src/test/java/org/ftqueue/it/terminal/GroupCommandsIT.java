@@ -2,9 +2,13 @@ package org.ftqueue.it.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Fair queues in the shell. Each test has queues of its own. */
 class GroupCommandsIT {
@@ -110,12 +114,11 @@ class GroupCommandsIT {
     }
 
     @Test
-    void aMoveWaitsForAConversion() {
+    void aMoveWaitsForAConversion(@TempDir Path directory) throws IOException {
         done("queue create sorting");
         done("queue create sorted");
-        for (int i = 0; i < 6; i++) {
-            done("queue push sorting --delay 1h" + " later".repeat(10_000));
-        }
+        Path rows = Files.writeString(directory.resolve("rows"), "later\n".repeat(20_000));
+        DESK.inProcess().done("queue", "push", "sorting", "--delay", "1h", "--file", rows.toString());
         done("queue push sorting a b c");
         done("queue set sorting --fair on");
 
