@@ -9,8 +9,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Fairness;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -30,13 +33,19 @@ import org.ftqueue.api.RecentJobs;
 import org.ftqueue.api.RecentJobs.Percentiles;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.SqsReplies;
+import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine.Answers;
+import org.ftqueue.statemachine.queue.HeapChunks;
+import org.ftqueue.statemachine.queue.state.BacklogCommand;
+import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.SqsOps;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a leader and a follower measure of the commands in their log. */
 class JobTimesTest {
@@ -53,7 +62,7 @@ class JobTimesTest {
     private Replica follower = node();
 
     private Replica node() {
-        Replica node = new Replica(Runnable::run, () -> TimeUnit.MILLISECONDS.toNanos(millis));
+        Replica node = new Replica(Runnable::run, () -> TimeUnit.MILLISECONDS.toNanos(millis), new HeapChunks());
         node.jobMeter().enable();
         return node;
     }
@@ -285,6 +294,43 @@ class JobTimesTest {
 
         assertThat(jobs().attempts().runTime()).isEqualTo(all(1, 50_000));
         assertThat(jobs().waitTime()).isEqualTo(all(1, 51_000));
+    }
+
+    @Test
+    void aJobKeepsItsNameWhenItsBodyGoesToDiskWhileItRuns() {
+        push("report", PushOptions.NONE);
+        Lease running = takeAfter(0);
+        order(Envelope.backlog(new BacklogCommand.SpillBodies(1, List.of(running.item())).encode(new HeapItemStore())));
+        assertThat(leader.backlog().view().figures().items()).isOne();
+        acknowledgeAfter(9, running);
+
+        assertThat(jobs().tasks()).extracting(RecentJobs.Task::name).containsExactly("report");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void jobsFromDiskHaveTheirWaitAlsoInAFairQueue(boolean fair) {
+        apply(QueueCommand.Configure.fairness(
+                JOBS,
+                new Fairness.Change(Optional.of(fair), OptionalInt.empty(), Optional.empty(), OptionalLong.empty())));
+        for (int i = 0; i < 3; i++) {
+            push("mail", fair ? PushOptions.NONE.inGroup(Label.of("tenant")) : PushOptions.NONE);
+            millis += 2_000;
+        }
+        leader.backlog()
+                .view()
+                .spills(1 << 20, 1 << 20, 200, queue -> 0, queue -> false)
+                .forEach(spill -> order(Envelope.backlog(spill)));
+        assertThat(leader.backlog().view().figures().items()).isEqualTo(3);
+        for (int i = 0; i < 3; i++) {
+            for (Backlog.Load load : leader.backlog().view().load(new Backlog.Want(1, 1, List.of()), 1 << 20)) {
+                load.read().get().join().commands().forEach(command -> order(Envelope.backlog(command)));
+            }
+            acknowledgeAfter(2_000, takeAfter(0));
+        }
+
+        assertThat(leader.jobMeter().histograms().get(0).waitTime().sumMillis()).isEqualTo(3 * 6_000);
+        assertThat(jobs().tasks()).extracting(RecentJobs.Task::name).containsExactly("mail");
     }
 
     @Test

@@ -36,6 +36,7 @@ public final class JobMeter {
     private final Busiest.Quota tasks = new Busiest.Quota(MOST_NAMES_OF_QUEUE, MOST_TASKS);
     private final Busiest.Quota workers = new Busiest.Quota(MOST_NAMES_OF_QUEUE, MOST_WORKERS);
     private final QueueSeries series = new QueueSeries();
+    private final SpilledNames spilled = new SpilledNames();
 
     private volatile boolean enabled;
     private volatile boolean caughtUp;
@@ -92,6 +93,8 @@ public final class JobMeter {
                 ended(entry, ended);
             } else if (event instanceof JobEvents.Arrived arrived) {
                 arrived(entry, arrived);
+            } else if (event instanceof JobEvents.Spilled job) {
+                spilled.add(job);
             } else {
                 destroyed(((JobEvents.Destroyed) event).queueId());
             }
@@ -126,7 +129,7 @@ public final class JobMeter {
         long runMillis = take == null ? Tally.NO_RUN_TIME : Math.max(0, entry.dayMillis() - take.dayMillis());
         QueueJobs queue = admit(event.queueId(), event.queue(), Math.max(0, runMillis));
         if (queue != null) {
-            queue.ended(event.task(), event.failed(), runMillis, nowNanos);
+            queue.ended(spilled.taskOf(event), event.failed(), runMillis, nowNanos);
         }
         if (queue != null && take != null) {
             queue.settledBy(take.worker(), event.failed(), runMillis, nowNanos);
@@ -204,6 +207,6 @@ public final class JobMeter {
     /** Returns the bytes of heap that all figures take. Passes over them. */
     public synchronized long heldBytes() {
         advance();
-        return series.heldBytes() + queues.heldBytes((id, queue) -> queue.heldBytes());
+        return series.heldBytes() + spilled.heldBytes() + queues.heldBytes((id, queue) -> queue.heldBytes());
     }
 }

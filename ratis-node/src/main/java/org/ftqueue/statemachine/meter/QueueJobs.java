@@ -147,7 +147,7 @@ final class QueueJobs {
                         WORKER_KEY_BYTES + heldBytes(key.identity()) + heldBytes(key.name()) + tally.heldBytes());
     }
 
-    private static long heldBytes(String text) {
+    static long heldBytes(String text) {
         return STRING_BYTES + HeapSize.bytes(text.length() * Character.BYTES);
     }
 }

@@ -32,7 +32,7 @@ class JobMeterTest {
                 new JobMeter.Entry(0, DAY_MILLIS, true),
                 List.of(
                         new JobEvents.Started(queue, label, 0, 0, 1),
-                        new JobEvents.Ended(queue, label, false, task, holder, 1)));
+                        new JobEvents.Ended(queue, label, 0, false, task, holder, 1)));
     }
 
     private void pass(long millis) {

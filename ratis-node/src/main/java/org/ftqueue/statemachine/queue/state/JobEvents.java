@@ -38,8 +38,12 @@ public final class JobEvents {
      * @param leaseEndNanos replicated time at which its lease expires or has expired
      */
     @SuppressWarnings("ArrayRecordComponent") // Events are never compared.
-    public record Ended(int queueId, Label queue, boolean failed, String task, byte[] holder, long leaseEndNanos)
+    public record Ended(
+            int queueId, Label queue, long number, boolean failed, String task, byte[] holder, long leaseEndNanos)
             implements Event {}
+
+    /** The body of a leased task went to disk. */
+    public record Spilled(int queueId, long number, String task) implements Event {}
 
     /** The queue was destroyed. */
     public record Destroyed(int queueId) implements Event {}
@@ -81,16 +85,26 @@ public final class JobEvents {
 
     void departed(int queueId, Label queue, StoredItem item, Departure cause) {
         if (collecting && cause == Departure.ACKNOWLEDGED) {
-            events.add(new Ended(queueId, queue, false, taskOf(item), item.holder(), item.readyAtNanos()));
+            events.add(
+                    new Ended(queueId, queue, item.number(), false, taskOf(item), item.holder(), item.readyAtNanos()));
         }
     }
 
     void failed(int queueId, Label queue, StoredItem item) {
         if (collecting) {
-            events.add(new Ended(queueId, queue, true, taskOf(item), item.holder(), item.readyAtNanos()));
+            events.add(
+                    new Ended(queueId, queue, item.number(), true, taskOf(item), item.holder(), item.readyAtNanos()));
         }
     }
 
+    void spilled(int queueId, StoredItem item) {
+        String task = collecting && item.leaseHolds() ? taskOf(item) : "";
+        if (!task.isEmpty()) {
+            events.add(new Spilled(queueId, item.number(), task));
+        }
+    }
+
+    /** The body of a delivered item is retained, so it is not copied. */
     private String taskOf(StoredItem item) {
         return item.isOnDisk()
                 ? ""

@@ -58,7 +58,7 @@ public final class Spills {
         if (command instanceof BacklogCommand.Spill spill) {
             spill(queue.freshToPage(), spill);
         } else if (command instanceof BacklogCommand.SpillBodies spill) {
-            spillBodies(queue.trackedToPage(), spill.numbers());
+            spillBodies(queue.id(), queue.trackedToPage(), spill.numbers());
         } else if (command instanceof BacklogCommand.SpillGroup spill) {
             spillGroup(queue.trackedToPage(), spill);
         } else if (command instanceof BacklogCommand.Load load) {
@@ -147,7 +147,7 @@ public final class Spills {
         }
     }
 
-    private void spillBodies(TrackedItems tracked, List<Long> numbers) {
+    private void spillBodies(int queueId, TrackedItems tracked, List<Long> numbers) {
         boolean notes = queues.follows(LevelRule.TRACKED_ITEMS_ON_DISK);
         List<StoredItem> items = new ArrayList<>();
         int length = 0;
@@ -177,6 +177,7 @@ public final class Spills {
         at = 0;
         for (StoredItem item : items) {
             ColdBody place = ColdBody.in(chunk, bytes, at, item.body().length(), notes ? FailureNote.length(item) : 0);
+            queues.jobEvents().spilled(queueId, item);
             tracked.relocate(item, FailureNote.stored(item, place));
             at += place.storedBytes();
         }
