@@ -25,6 +25,7 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.Postgres;
 import org.ftqueue.it.process.Python;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Rolling deployments of a Spring and a Python application, {@code Billing} and {@code billing.py}, on PostgreSQL. Version 2 replaces
  * version 1 by SIGTERM, and is rolled back by SIGKILL. Each signal meets a job halfway in every queue.
  */
+@Tag("full")
 class DeploymentIT {
     @RegisterExtension
     static final Scenario SCENARIO = Scenario.onSharedNodes();

@@ -85,6 +85,7 @@ class DjangoIT {
     }
 
     @Test
+    @Tag("full")
     void eachOrderHasOneReceiptAndOneCreditOnPostgresWhileEverythingIsKilled() throws Exception {
         try (Postgres database = new Postgres()) {
             runTheShop(database, "");

@@ -24,6 +24,7 @@ import org.ftqueue.it.protocol.ChatReceiver;
 import org.ftqueue.it.protocol.ChatServers;
 import org.ftqueue.it.protocol.ChatUser;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -88,11 +89,13 @@ class HostileInputIT {
     }
 
     @Test
+    @Tag("full")
     void linesThatDoNotEnd() throws IOException {
         withstand(StalledPeers.inLines(NodeAddress.parse(cluster.lineAddress(node))));
     }
 
     @Test
+    @Tag("full")
     void callsThatDoNotEnd() throws IOException {
         withstand(StalledPeers.inCalls(NodeAddress.parse(cluster.grpcAddress(node))));
     }

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three queues, workers from each to the next, and nodes and workers that are killed all the time: as many results as items. */
 @Alone
+@Tag("full")
 class PipelineIT {
     private static final int ITEMS = sized(2_000, 50_000);
     private static final int ITEMS_OF_PROGRAMS = sized(1_000, 3_000);
@@ -64,7 +65,6 @@ class PipelineIT {
     }
 
     @Test
-    @Tag("full")
     void everyItemHasOneResultWhateverDies() throws Exception {
         List<UserThreads.User> workers = new ArrayList<>();
         for (int i = 0; i < WORKERS_OF_A_QUEUE; i++) {

@@ -138,6 +138,7 @@ class PythonPackageIT {
     }
 
     @Test
+    @Tag("full")
     void everyItemOfTheExamplesHasOneResultWhileWorkersAndNodesAreKilled() throws Exception {
         SharedCluster.destroyQueues();
         TestCluster cluster = SharedCluster.take();

@@ -21,14 +21,17 @@ class TiersTest {
     private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
 
     /** The classes that only the third tier runs, each with a class that covers its feature in the other tiers. */
-    private static final Map<String, String> THIRD_TIER = Map.of(
-            "/ChatKillsIT.java", "/TwoOfFiveIT.java",
-            "/FullDiskUpgradeIT.java", "/RollingUpgradeIT.java",
-            "/ImageIT.java", "/ImageBuildTest.java",
-            "/LargestItemsIT.java", "/BacklogIT.java",
-            "/SmallContainerIT.java", "/LargeItemConsumersTest.java",
-            "/SnapshotIT.java", "/BacklogIT.java",
-            "/TwoClustersThroughGrpcIT.java", "/TwoClustersIT.java");
+    private static final Map<String, String> THIRD_TIER = Map.ofEntries(
+            Map.entry("/ChatKillsIT.java", "/TwoOfFiveIT.java"),
+            Map.entry("/DeploymentIT.java", "/WorkerScenariosIT.java"),
+            Map.entry("/FullDiskUpgradeIT.java", "/RollingUpgradeIT.java"),
+            Map.entry("/ImageIT.java", "/ImageBuildTest.java"),
+            Map.entry("/LargestItemsIT.java", "/BacklogIT.java"),
+            Map.entry("/PipelineIT.java", "/WorkerIT.java"),
+            Map.entry("/RestoreDrillIT.java", "/BackupIT.java"),
+            Map.entry("/SmallContainerIT.java", "/LargeItemConsumersTest.java"),
+            Map.entry("/SnapshotIT.java", "/BacklogIT.java"),
+            Map.entry("/TwoClustersThroughGrpcIT.java", "/TwoClustersIT.java"));
 
     @Test
     void everyTestClassBelongsToATier() throws IOException {

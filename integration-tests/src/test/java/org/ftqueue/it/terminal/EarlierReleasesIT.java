@@ -108,13 +108,10 @@ class EarlierReleasesIT {
         return lastOfRelease.values().stream();
     }
 
-    /** The second tier opens every cluster of the last release, and the richest of each earlier one. */
+    /** The second tier opens every cluster of the last release here. It opens the richest of each earlier one to raise it. */
     static Stream<Arguments> clusters() {
         Predicate<Arguments> ofLast = cluster -> ((Path) cluster.get()[0]).endsWith(Release.PREVIOUS.toString());
-        return Tier.sized(
-                Stream.concat(
-                        richestClusters().filter(ofLast.negate()), allClusters().filter(ofLast)),
-                allClusters());
+        return Tier.sized(allClusters().filter(ofLast), allClusters());
     }
 
     static Stream<Arguments> clustersToRaise() {
@@ -305,6 +302,7 @@ class EarlierReleasesIT {
     void aClusterIsRaisedToTheNewestLevelAndRestarts(Path release, String cluster) throws IOException {
         unpack(release);
         startCluster(cluster);
+        assertSameDigests(release, cluster);
         succeed(cluster, "cluster upgrade");
         long raisedIndex = status(cluster).appliedIndex();
         assertThat(status(cluster).snapshotIndex()).isLessThan(raisedIndex);

@@ -20,11 +20,13 @@ import org.ftqueue.it.PageBlocks;
 import org.ftqueue.it.process.FreePorts;
 import org.ftqueue.it.process.SharedCluster;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A secured cluster loses all three disks, and comes back by the commands of the page about backups and the shipped units. */
+@Tag("full")
 class RestoreDrillIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("ftq.repository"));
     private static final Path STAND_INS =
