@@ -1,0 +1,118 @@
+package org.ftqueue.it;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.NodeId;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.it.process.TestCluster;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the gRPC worker for Node, {@code conf/grpc} of the distribution. */
+class NodeWorkerIT {
+    @RegisterExtension
+    static final Scenario SCENARIO = Scenario.onSharedNodes();
+
+    private static final int JOBS = 1_000;
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final QueueRef ORDERS = QueueRef.of(Label.of("orders"));
+    private static final QueueRef RECEIPTS = QueueRef.of(Label.of("receipts"));
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void eachJobHasOneResultThroughTheDeathOfTheLeader() throws Exception {
+        TestCluster cluster = SCENARIO.cluster();
+        FtqClient client = SCENARIO.client();
+        install(cluster.distribution().home());
+        NodeId leader = cluster.awaitLeader();
+        StringBuilder leaderFirst = new StringBuilder(cluster.grpcAddress(leader));
+        cluster.nodes().forEach(node -> leaderFirst.append(',').append(cluster.grpcAddress(node)));
+        String[] command = {"node", "worker.mjs", leaderFirst.toString(), "orders", "receipts"};
+
+        assertExits(start(command), 1);
+        assertThat(output()).hasLineCount(1).contains("orders", "NO_SUCH_QUEUE");
+
+        client.create(Label.of("orders")).join();
+        client.create(Label.of("receipts")).join();
+        Process worker = start(command);
+        client.push(ORDERS, List.of("no JSON".getBytes(UTF_8))).join();
+        await().atMost(TIMEOUT).until(() -> output().contains("SyntaxError"));
+        client.push(
+                        ORDERS,
+                        numbered("{\"order\": %d}").stream()
+                                .map(body -> body.getBytes(UTF_8))
+                                .toList())
+                .join();
+        long atTheKill = awaitResults(client, worker, JOBS / 5);
+        cluster.kill(leader);
+        assertThat(atTheKill).isLessThan(JOBS);
+        awaitResults(client, worker, JOBS);
+        worker.destroy();
+
+        assertExits(worker, 0);
+        assertThat(client.pop(RECEIPTS, 2 * JOBS).join())
+                .map(body -> new String(body, UTF_8))
+                .containsExactlyInAnyOrderElementsOf(numbered("receipt for order %d"));
+        assertThat(client.items(ORDERS, ItemFilter.ALL, Optional.empty(), 10)
+                        .join()
+                        .items())
+                .singleElement()
+                .satisfies(
+                        bad -> assertThat(bad.failure().orElseThrow().reason()).contains("SyntaxError"));
+    }
+
+    private static List<String> numbered(String format) {
+        return IntStream.range(0, JOBS).mapToObj(format::formatted).toList();
+    }
+
+    private long awaitResults(FtqClient client, Process worker, int count) {
+        return await().atMost(TIMEOUT)
+                .failFast(() -> assertThat(worker.isAlive()).as("%s", output()).isTrue())
+                .until(() -> client.details(RECEIPTS).join().summary().pushed(), pushed -> pushed >= count);
+    }
+
+    private void install(Path home) throws IOException, InterruptedException {
+        for (String file : List.of("package.json", "package-lock.json", "session.mjs", "worker.mjs")) {
+            Files.copy(home.resolve("conf/grpc").resolve(file), directory.resolve(file));
+        }
+        assertExits(start("cp", "-R", home.resolve("proto").toString(), "."), 0);
+        assertExits(start("npm", "ci", "--prefer-offline", "--ignore-scripts", "--no-audit"), 0);
+    }
+
+    private Process start(String... command) throws IOException {
+        Process process = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("output").toFile())
+                .start();
+        SCENARIO.<AutoCloseable>opening(process::destroyForcibly);
+        return process;
+    }
+
+    private void assertExits(Process process, int code) throws IOException, InterruptedException {
+        assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                .as("%s", output())
+                .isTrue();
+        assertThat(process.exitValue()).as("%s", output()).isEqualTo(code);
+    }
+
+    private String output() throws IOException {
+        return Files.readString(directory.resolve("output"));
+    }
+}
