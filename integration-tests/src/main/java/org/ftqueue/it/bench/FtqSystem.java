@@ -34,6 +34,11 @@ public final class FtqSystem implements LinkedSystem {
         return cluster.addresses();
     }
 
+    /** Returns the process ids of the nodes. */
+    List<Long> pids() {
+        return cluster.nodes().stream().map(cluster::pid).toList();
+    }
+
     /** One more, to be closed. */
     FtqClient client() {
         return FtqClient.connect(ClientOptions.of(addresses()));

@@ -20,9 +20,12 @@ public final class PeerSpeed {
     private final Map<String, MeasuredSystem> systems = new LinkedHashMap<>();
     private final Table table = new Table(
             "load | system | a second, median (min to max) | p50 ms | p99 ms | FTQueue's ratio, median (min to max)");
+    private final boolean asService;
     private long failures;
 
-    private PeerSpeed() {}
+    private PeerSpeed(boolean asService) {
+        this.asService = asService;
+    }
 
     /**
      * Prints a table, and exits with code 1 if an operation failed.
@@ -35,13 +38,14 @@ public final class PeerSpeed {
         int warmUpRounds = numbers.size() > 1 ? numbers.get(1).intValue() : 2;
         Predicate<String> runs = Parts.chosen(args, "--small", "--large", "--workers");
         Distribution distribution = Distribution.ofSystemProperty();
-        PeerSpeed speed = new PeerSpeed();
+        PeerSpeed speed = new PeerSpeed(List.of(args).contains("--service"));
+        Peer[] peers = speed.asService
+                ? new Peer[] {Peer.RABBITMQ}
+                : new Peer[] {Peer.RABBITMQ, Peer.KAFKA, Peer.NATS, Peer.ZOOKEEPER, Peer.ETCD};
         try {
             speed.systems.put(FtqSystem.NAME, new FtqSystem(distribution));
             Distribution.baseline().ifPresent(other -> speed.systems.put("baseline", new FtqSystem(other)));
-            for (Peer peer : List.of(args).contains("--no-peers")
-                    ? List.<Peer>of()
-                    : Peer.installed(Peer.RABBITMQ, Peer.KAFKA, Peer.NATS, Peer.ZOOKEEPER, Peer.ETCD)) {
+            for (Peer peer : List.of(args).contains("--no-peers") ? List.<Peer>of() : Peer.installed(peers)) {
                 speed.systems.put(peer.toString(), peer.start(distribution));
             }
             for (ItemLoad load : ItemLoad.ALL) {
@@ -61,8 +65,11 @@ public final class PeerSpeed {
         Map<String, Runs> results = new LinkedHashMap<>();
         try {
             for (Map.Entry<String, MeasuredSystem> system : systems.entrySet()) {
-                order.add(Map.entry(
-                        system.getKey(), new LoadTurns(system.getValue().connect(load.connections()), load)));
+                LoadTurns turns = new LoadTurns(system.getValue().connect(load.connections()), load);
+                order.add(Map.entry(system.getKey(), turns));
+                if (asService && system.getValue() instanceof FtqSystem ours) {
+                    WarmUp.untilCompilersRest(load.name() + " | " + system.getKey(), turns, TURN_SECONDS, ours.pids());
+                }
             }
             for (int round = -warmUpRounds; round < rounds; round++) {
                 for (int place = 0; place < order.size(); place++) {

@@ -1,0 +1,47 @@
+package org.ftqueue.it.bench;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The CPU time of some JVMs on Linux, and the part of it that their compilers have used, in clock ticks. */
+record CompilerTime(long allTicks, long compilerTicks) {
+    /** Reads the times of these running processes. */
+    static CompilerTime of(List<Long> pids) throws IOException {
+        long all = 0;
+        long compilers = 0;
+        for (long pid : pids) {
+            Path process = Path.of("/proc", Long.toString(pid));
+            all += ticks(Files.readString(process.resolve("stat")));
+            try (DirectoryStream<Path> threads = Files.newDirectoryStream(process.resolve("task"))) {
+                for (Path thread : threads) {
+                    compilers += ticksIfCompiler(thread);
+                }
+            }
+        }
+        return new CompilerTime(all, compilers);
+    }
+
+    /** Returns the compilers' share of the CPU time since an earlier reading, up to 1. */
+    double shareSince(CompilerTime earlier) {
+        return (double) (compilerTicks - earlier.compilerTicks) / Math.max(1, allTicks - earlier.allTicks);
+    }
+
+    private static long ticksIfCompiler(Path thread) {
+        try {
+            String stat = Files.readString(thread.resolve("stat"));
+            // Linux cuts the name "C2 CompilerThread0".
+            return stat.contains(" CompilerThre)") ? ticks(stat) : 0;
+        } catch (IOException ended) {
+            return 0;
+        }
+    }
+
+    /** User and system time are the 12th and 13th fields after the name. */
+    private static long ticks(String stat) {
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+        return Long.parseLong(fields[11]) + Long.parseLong(fields[12]);
+    }
+}
