@@ -6,8 +6,10 @@ from ._once.schema import create_once_table
 from .batches import AsyncBatches, Batches
 from .client import AsyncClient, AsyncTransaction, Client, Result, Transaction, connect, connect_async
 from .errors import (
+    Cancelled,
     FtqError,
     GroupFull,
+    JobInterrupted,
     Moved,
     Obstacle,
     OutcomeUnknownError,
@@ -20,8 +22,19 @@ from .errors import (
     WorkerFaultError,
 )
 from .items import Failure, Item, Lease, Pushed, Schedule, ScheduleOptions
-from .jobs import Job, JobFailedError, ResultNotKeptError
-from .records import BatchInfo, BatchState, GroupInfo, Holder, ItemState, QueueDetails, QueuedItem, QueueOutcomes, QueueSettings
+from .jobs import Job, JobCancelledError, JobFailedError, ResultNotKeptError
+from .records import (
+    BatchInfo,
+    BatchState,
+    GroupInfo,
+    Holder,
+    ItemState,
+    Progress,
+    QueueDetails,
+    QueuedItem,
+    QueueOutcomes,
+    QueueSettings,
+)
 from .tasks import Task, Tasks, current_item
 from .worker import WorkItem
 
@@ -32,6 +45,7 @@ __all__ = [
     "BatchInfo",
     "BatchState",
     "Batches",
+    "Cancelled",
     "Client",
     "Failure",
     "FtqError",
@@ -41,12 +55,15 @@ __all__ = [
     "Item",
     "ItemState",
     "Job",
+    "JobCancelledError",
     "JobFailedError",
+    "JobInterrupted",
     "Lease",
     "Moved",
     "Obstacle",
     "OutcomeUnknownError",
     "PermanentFailureError",
+    "Progress",
     "Pushed",
     "QueueDetails",
     "QueueFull",

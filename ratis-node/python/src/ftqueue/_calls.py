@@ -21,9 +21,10 @@ def call(handler: Callable[[WorkItem], object], item: WorkItem) -> BaseException
         for result in _parts(returned):
             with exit_is_success:
                 _require_done(item, _waited(result))
-        item._results.require_once_awaited()
+        item._require_finished()
         require_no_interrupt(item)
     except BaseException as error:
+        item._flush_progress()
         return blame(item, error)
     finally:
         item._results.closed = True
@@ -41,7 +42,10 @@ async def await_handler(handler: Callable[[WorkItem], object], item: WorkItem) -
         for result in _parts(returned):
             with exit_is_success:
                 _require_done(item, await _awaited(result))
-        item._results.require_once_awaited()
+        item._require_finished()
+    except BaseException:
+        item._flush_progress()
+        raise
     finally:
         item._results.closed = True
 

@@ -3,9 +3,9 @@
 import re
 
 from ._wire import Reader
-from .errors import Detail, GroupFull, Moved, Obstacle, QueueFull, Reason
+from .errors import Cancelled, Detail, GroupFull, Moved, Obstacle, QueueFull, Reason
 
-_QUEUE_FULL, _GROUP_FULL, _MOVED = 16, 20, 32
+_QUEUE_FULL, _GROUP_FULL, _MOVED, _CANCELLED = 16, 20, 32, 33
 _HINT_ENDS = {
     Obstacle.PAUSED: r"' is paused; 'ftq queue resume' lets it deliver again$",
     Obstacle.RATE: r"' has reached its rate, \S+$",
@@ -40,6 +40,8 @@ def decode(data: bytes) -> Detail:
         return GroupFull(reader.text(2), reader.text(2), reader.number(8), reader.number(8), reader.number(8))
     if kind == _MOVED:
         return Moved()
+    if kind == _CANCELLED:
+        return Cancelled()
     return next((each for each in Obstacle if each.value == kind), None)
 
 
@@ -52,4 +54,6 @@ def of_hint(reason: Reason, hint: str) -> Detail:
         return GroupFull(full[2], full[1] or "", int(full[3]), int(full[5]), int(full[4]))
     if reason in (Reason.ITEM_GONE, Reason.NO_SUCH_QUEUE) and re.fullmatch(_MOVED_HINT, hint):
         return Moved()
+    if reason is Reason.LEASE_LOST and hint.endswith(" is over: the item was cancelled"):
+        return Cancelled()
     return None

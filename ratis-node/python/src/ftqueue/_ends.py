@@ -1,4 +1,4 @@
-"""Waits until an item is done or dead, or a batch is finished. Between its reads, a wait adds nothing to the log."""
+"""Waits until an item is done, dead or cancelled, or a batch is finished. Between its reads, a wait adds nothing to the log."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -24,7 +24,7 @@ class Subject(Generic[T]):
 
 
 def of_item(queue: Queue, item_id: str) -> Subject[QueuedItem]:
-    return Subject(commands.status(queue, item_id), lambda item: item.state in ("done", "dead"))
+    return Subject(commands.status(queue, item_id), lambda item: item.state in ("done", "dead", "cancelled"))
 
 
 def of_batch(name: str) -> Subject[BatchInfo]:

@@ -1,5 +1,6 @@
 """Decides whether a failure that may be the worker's uses up a delivery."""
 
+from . import _checkpoints
 from .items import Item
 
 #: After so many uncounted deliveries of an item, any job that the worker has finished shows that the item is the cause.
@@ -7,8 +8,13 @@ MOST_FOR_AN_ITEM = 10
 _MOST_REMEMBERED = 1000
 
 
+def stops(item: Item) -> int:
+    """Returns how many deliveries ended with a stop after a checkpoint."""
+    return min(_checkpoints.stops(item._saved), item.lease.delivery - item.deliveries)
+
+
 def uncounted_deliveries(item: Item) -> int:
-    return item.lease.delivery - item.deliveries
+    return item.lease.delivery - item.deliveries - stops(item)
 
 
 class Excuses:

@@ -7,17 +7,20 @@ import sys
 import threading
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack, suppress
+from functools import partial
+from itertools import count
 
 from . import _deaths
 from ._calls import call
 from ._failures import DescribedError, describe, portable
 from ._handlers import stop_signals
-from ._pipes import EXIT, REPORTED, Answer, BlockingPipe, Report, Started
+from ._pipes import EXIT, REPORTED, Answer, BlockingPipe, Question, Report, Response, Started
 from ._results import Results
-from ._run import CANCELLABLE
+from ._run import CANCELLABLE, Message, Reply
 from ._work_item import WorkItem
 from ._work_options import WorkOptions
-from .errors import WorkerFaultError
+from .errors import JobInterrupted, WorkerFaultError
+from .items import Lease
 
 
 def flush_output() -> None:
@@ -49,8 +52,11 @@ class HandlerProcess:
 
     def __init__(self, options: WorkOptions, pipes: Sequence[int]) -> None:
         self._options = options
-        self._worker, self._cancellations = (BlockingPipe(socket.socket(fileno=each)) for each in pipes)
-        self._canceller: threading.Thread | None = None
+        self._worker, self._side_pipe = (BlockingPipe(socket.socket(fileno=each)) for each in pipes)
+        #: Acquired for good when the thread for the side pipe starts. A handler that needs none can fork safely.
+        self._listening = threading.Lock()
+        self._replies: dict[int, Reply] = {}
+        self._numbers, self._orphaned = count(), False
         self._item: WorkItem | None = None
         self._failed: WorkItem | None = None
         # A fork that returns from the handler must not answer too.
@@ -58,7 +64,7 @@ class HandlerProcess:
 
     def serve(self) -> None:
         """Returns when the worker says so, or is gone."""
-        with stop_signals(lambda: None), self._worker.socket, self._cancellations.socket:
+        with stop_signals(lambda: None), self._worker.socket, self._side_pipe.socket:
             with ExitStack() as hooks, suppress(EOFError, ConnectionError):
                 self._worker.send(Started(self._start(hooks)))
                 for message in iter(self._worker.receive, EXIT):
@@ -82,7 +88,7 @@ class HandlerProcess:
     def _handle(self, item: WorkItem) -> Answer:
         self._item, self._failed, run = item, None, item._run
         results = item._results = Results()
-        run.tell, run.cluster = self._tell, self._options.cluster
+        run.tell, run.receive, run.cluster = self._tell, partial(self._ask, item.lease), self._options.cluster
         raised = call(self._options.handler, item)
         self._item = run.tell = None
         flush_output()
@@ -98,16 +104,35 @@ class HandlerProcess:
         self._worker.send(REPORTED)
 
     def _tell(self, message: object) -> None:
-        if message == CANCELLABLE and not self._canceller:
-            self._canceller = threading.Thread(target=self._cancel_jobs, name="ftqueue-cancel", daemon=True)
-            self._canceller.start()
+        if message == CANCELLABLE or isinstance(message, Question):
+            self._start_listening()
         self._worker.send(message)
 
-    def _cancel_jobs(self) -> None:
+    def _ask(self, lease: Lease, message: Message, reply: Reply) -> None:
+        self._replies[number := next(self._numbers)] = reply
+        with suppress(OSError):  # The side pipe is closed too.
+            self._tell(Question(number, lease, message))
+        if self._orphaned:
+            self._refuse_questions()
+
+    def _start_listening(self) -> None:
+        if self._listening.acquire(blocking=False):
+            threading.Thread(target=self._listen, name="ftqueue-listen", daemon=True).start()
+
+    def _listen(self) -> None:
         with suppress(EOFError, OSError):
-            for lease in iter(self._cancellations.receive, None):
-                # A cancellation can cross the answer.
-                if (item := self._item) and item.lease == lease:
-                    item._interrupted = True
+            for message in iter(self._side_pipe.receive, None):
+                if isinstance(message, Response):
+                    self._replies.pop(message.number)(message.verdict)
+                # An interrupt can cross the answer.
+                elif (item := self._item) and item.lease == message.lease:
+                    item._run.withdrawn, item._interrupted = message.withdrawn, True
                     if cancel := item._run.cancel:
                         cancel()
+        self._orphaned = True
+        self._refuse_questions()
+
+    def _refuse_questions(self) -> None:
+        for number in list(self._replies):
+            if reply := self._replies.pop(number, None):
+                reply(JobInterrupted("the worker has ended"))

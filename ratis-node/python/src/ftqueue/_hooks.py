@@ -7,7 +7,7 @@ from contextvars import copy_context
 from dataclasses import dataclass
 from typing import Any
 
-from . import _event_loop, _task_bodies
+from . import _django_transactions, _event_loop, _task_bodies
 from ._exits import ExitIsSuccess
 from ._failures import describe, verdict_in
 from ._run import Limits
@@ -70,12 +70,15 @@ class Hooks:
             with ExitStack() as stack:
                 for hook in self._of_job:
                     _enter(stack, hook, RunningJob(call.task, call.args, call.kwargs, item))
+                item._run.in_transaction = bool(self._of_job) and _django_transactions.is_any_open()
                 try:
                     # Inside the hooks, so that the transaction of a hook commits.
                     with ExitIsSuccess(item):
                         value = function()
+                    item._require_finished()
                 finally:
                     context = copy_context()
+                    item._raise_if_over()
         except BaseException as error:
             item._run.failure = error, context or copy_context()
             if verdict := verdict_in(error):

@@ -51,15 +51,16 @@ def items(
 ) -> Command[Page[QueuedItem]]:
     """Iterates over the items of a queue and then its dead letters, and leaves them there. It holds one page at a time.
 
-    Done items are listed only for the state "done". "retrying" lists the delayed items that have a failure. `match` is a text
-    that the body, an attribute, the failure or the holder contains. Each body is cut after `body_bytes`.
+    Done and cancelled items are listed only for their state. "retrying" lists the delayed items that have a failure. `match` is
+    a text that the body, an attribute, the failure or the holder contains. Each body is cut after `body_bytes`.
     With `group`, it lists exactly that group.
     """
     by_code = (None, *_record_replies.ITEM_STATES)
     if state not in (*by_code, "retrying"):
         raise ValueError(f"state must be {', '.join(_record_replies.ITEM_STATES)} or retrying, not {state!r}")
     sizes = struct.pack(">HI", _PAGE_ROWS, commands._within("body_bytes", body_bytes, 0, 1 << 20))
-    code, failed = (by_code.index("delayed"), b"\x01") if state == "retrying" else (by_code.index(state), b"")
+    stored_as = "done" if state == "cancelled" else state
+    code, failed = (by_code.index("delayed"), b"\x01") if state == "retrying" else (by_code.index(stored_as), b"")
     wanted = bytes([code]) + commands._tags((_bounded("match", match, 255), b"", failed, commands._optional(group, "group")))
 
     def query(cursor: bytes) -> Command[Page[QueuedItem]]:
@@ -68,7 +69,8 @@ def items(
     def decode(reply: bytes) -> Page[QueuedItem]:
         reader = Reader(reply)
         following = query(reader.take(_CURSOR_BYTES)) if reader.number(1) else None
-        return Page([_record_replies.read_item(reader) for _ in range(reader.number(2))], following)
+        rows = [_record_replies.read_item(reader) for _ in range(reader.number(2))]
+        return Page([each for each in rows if stored_as != "done" or each.state == state], following)
 
     return query(b"")
 

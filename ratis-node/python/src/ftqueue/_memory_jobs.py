@@ -10,7 +10,7 @@ from ._failures import describe
 from .commands import Duration
 from .errors import Reason, RejectedError
 from .items import Failure, Pushed
-from .records import QueuedItem
+from .records import ItemState, QueuedItem
 
 
 class EnqueuedJob(NamedTuple):
@@ -51,7 +51,10 @@ class MemoryJobs:
         while item := self._next():
             fields = {name: getattr(item, name) for name in ("id", "queue", "attributes", "group", "batch")}
             try:
-                self._items[item.id] = replace(item, state="done", result=self._run(item.body, fields))
+                result = self._run(item.body, fields)
+                with self._lock:
+                    if self._items[item.id].state != "cancelled":
+                        self._items[item.id] = replace(item, state="done", result=result)
             except Exception as error:
                 self._items[item.id] = replace(item, state="dead", failure=Failure(describe(error), None, item.queue, "test"))
                 raise
@@ -81,6 +84,17 @@ class MemoryJobs:
             self.run()
         return self._items[id]
 
+    def cancel(self, queue: str, id: str) -> ItemState | None:
+        """Returns the state that the job had, as `Client.cancel` does."""
+        with self._lock:
+            item = self._items.get(id)
+            if not item or item.state in ("done", "cancelled"):
+                return None
+            if item.state != "dead":
+                self._waiting.pop(id, None)
+                self._items[id] = replace(item, state="cancelled")
+            return item.state
+
     def open_batch(self, name: str, queue: str, body: bytes, group: str | None = None) -> None:
         self._follow_ups[name] = queue, body, group
 
@@ -92,7 +106,7 @@ class MemoryJobs:
             if self._closed and not self._waiting:
                 name = self._closed.pop()
                 states = [item.state for item in self._items.values() if item.batch == name]
-                counts = {"batch": name, "done": str(states.count("done")), "failed": str(states.count("dead"))}
+                counts = {"batch": name, "done": str(states.count("done")), "failed": str(len(states) - states.count("done"))}
                 queue, body, group = self._follow_ups.pop(name)
                 self.push(queue, body, {"attributes": counts, "group": group})
             if not self._waiting:

@@ -3,13 +3,13 @@
     worker                 handler process
                       <-   Started
     WorkItem          ->
-                      <-   any number of messages about the run: Limits, CANCELLABLE
+                      <-   any number of messages about the run: Limits, CANCELLABLE, Question
                       <-   Answer
     Report            ->   only if the answer `holds_failure`
                       <-   REPORTED
     EXIT              ->
 
-A second pipe carries the leases of jobs to cancel, since the process does not read the first while a job runs.
+A second pipe carries each Interrupt and the Response to each Question, since the process does not read the first during a job.
 """
 
 import asyncio
@@ -19,8 +19,10 @@ import threading
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 
+from ._run import Message, Verdict
 from ._wire import sized
 from .commands import Command
+from .items import Lease
 
 EXIT, REPORTED = "exit", "reported"
 _READ_BYTES = 1 << 16
@@ -42,6 +44,26 @@ class Answer(NamedTuple):
     exited: bool
     task_failed: bool
     holds_failure: bool
+
+
+class Question(NamedTuple):
+    """A message of the job with this lease. A thread of an earlier job may still send one."""
+
+    number: int
+    lease: Lease
+    message: Message
+
+
+class Response(NamedTuple):
+    number: int
+    verdict: Verdict
+
+
+class Interrupt(NamedTuple):
+    """Cancels the coroutine of the job with this lease. `withdrawn` is that of its Run."""
+
+    lease: Lease
+    withdrawn: bool
 
 
 class Report(NamedTuple):

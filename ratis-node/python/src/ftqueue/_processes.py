@@ -24,8 +24,9 @@ from . import _green
 from ._deaths import REPORT_SECONDS
 from ._engine import Engine, complete
 from ._failures import DescribedError
-from ._pipes import EXIT, REPORTED, Answer, BlockingPipe, LoopPipe, Report, Started
-from ._run import CANCELLABLE, Limits
+from ._pipes import EXIT, REPORTED, Answer, Interrupt, LoopPipe, Question, Report, Response, Started
+from ._run import CANCELLABLE, Limits, Verdict
+from ._saves import refuse_late
 from ._supervisor import Supervisor, kill
 from .errors import WorkerFaultError
 from .worker import GRACE_SECONDS, Ended, WorkItem, WorkOptions
@@ -68,8 +69,9 @@ class _Process:
         self._reported: asyncio.Future[bool] | None = None
         self._killer: asyncio.TimerHandle | None = None
 
-    def attach(self, pid: int, pipe: socket.socket, cancellations: socket.socket) -> None:
-        self._pid, self._pipe, self._cancellations = pid, LoopPipe(self._loop, pipe, self._receive), BlockingPipe(cancellations)
+    def attach(self, pid: int, pipe: socket.socket, side_pipe: socket.socket) -> None:
+        self._pid = pid
+        self._pipe, self._side_pipe = (LoopPipe(self._loop, each, self._receive) for each in (pipe, side_pipe))
         if self.state is _State.ENDING:
             self.kill()
 
@@ -85,8 +87,7 @@ class _Process:
     def interrupt(self, item: WorkItem) -> None:
         if self._cancellable:
             self._kill_after(_CANCEL_SECONDS)
-            with suppress(OSError):
-                self._cancellations.send(item.lease)
+            self._side_pipe.send(Interrupt(item.lease, item._run.withdrawn))
         else:
             self.kill()
 
@@ -110,7 +111,7 @@ class _Process:
         if self._pid:
             self._pid = 0
             self._pipe.close()
-            self._cancellations.socket.close()
+            self._side_pipe.close()
         self._kill_after(None)
         if self._reported:
             complete(self._reported, False, None)
@@ -126,6 +127,9 @@ class _Process:
             self._answered(self.job, message)
         elif isinstance(message, Limits) and self.job:
             self.job.item._run.limit(message)
+        elif isinstance(message, Question):
+            receive = self.job.item._run.receive if self.job and self.job.item.lease == message.lease else None
+            (receive or refuse_late)(message.message, partial(self._respond, message.number))
         elif message == CANCELLABLE:
             self._cancellable = True
         elif message == REPORTED and self._reported:
@@ -135,6 +139,9 @@ class _Process:
             self.failure, self.has_started = message.failure, not message.failure
             self._go_on()
         self._changed()
+
+    def _respond(self, number: int, verdict: Verdict) -> None:
+        self._side_pipe.send(Response(number, verdict))
 
     def _answered(self, job: _Job, answer: Answer) -> None:
         self.job, item = None, job.item

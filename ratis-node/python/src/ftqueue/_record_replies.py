@@ -1,15 +1,27 @@
 """Decodes the values of `records`. Each function raises one of `_wire.MALFORMED` for other bytes."""
 
+import json
 import struct
 from datetime import timedelta
 from typing import Literal, get_args
 
-from . import _replies
+from . import _checkpoints, _replies
 from ._replies import _item_id, _span, _text, _time
 from ._wire import Reader
-from .records import BatchInfo, BatchState, GroupInfo, Holder, ItemState, QueueDetails, QueuedItem, QueueOutcomes, QueueSettings
+from .records import (
+    BatchInfo,
+    BatchState,
+    GroupInfo,
+    Holder,
+    ItemState,
+    Progress,
+    QueueDetails,
+    QueuedItem,
+    QueueOutcomes,
+    QueueSettings,
+)
 
-#: In the order of their codes, which begin at 1.
+#: In the order of their codes, which begin at 1. The last has no code, but a tag.
 ITEM_STATES: tuple[ItemState, ...] = get_args(ItemState)
 _BATCH_STATES: tuple[BatchState, ...] = get_args(BatchState)
 
@@ -20,8 +32,8 @@ _GROUP_COUNTS = struct.Struct(">3Q3IB")
 _HELD_BY: tuple[Literal["max_leased", "rate"] | None, ...] = (None, "max_leased", "rate")
 # The tags of a queue, of an item, of a batch and of a group.
 _MAX_ITEMS, _MAX_BYTES, _RATE, _MAX_LEASED, _KEEP_DONE, _OUTCOMES = 1, 2, 3, 4, 5, 32
-_FAIR, _GROUP_MAX_LEASED, _GROUP_RATE, _GROUP_MAX_ITEMS, _GROUPS = 6, 7, 8, 9, 33
-_PUSHED_AT, _DUE_AT, _EXPIRES_AT, _HOLDER, _FAILURE, _GROUP, _BATCH, _DONE_AT, _RESULT_BYTES = range(1, 10)
+_FAIR, _GROUP_MAX_LEASED, _GROUP_RATE, _GROUP_MAX_ITEMS, _GROUPS, _CANCELLATIONS = 6, 7, 8, 9, 33, 40
+_PUSHED_AT, _DUE_AT, _EXPIRES_AT, _HOLDER, _FAILURE, _GROUP, _BATCH, _DONE_AT, _RESULT_BYTES, _CANCELLED = range(1, 11)
 _FOLLOW_UP, _WHY_BLOCKED = 1, 2
 _PRIORITY, _GROUP_PAUSED = 3, 4
 
@@ -54,6 +66,7 @@ def read_queue(reader: Reader) -> QueueDetails:
     waiting, pushes, pops, paused, drop_expired = reader.fields(_TRAFFIC_AND_FLAGS)
     tags = reader.tags()
     (rate, per), (group_rate, group_per) = _rate(tags, _RATE), _rate(tags, _GROUP_RATE)
+    outcomes = (*struct.unpack_from(">6Q", tags.get(_OUTCOMES, bytes(48))), _number(tags, _CANCELLATIONS))
     return QueueDetails(
         id=queue_id,
         label=label,
@@ -85,7 +98,7 @@ def read_queue(reader: Reader) -> QueueDetails:
             group_per=group_per,
             group_max_items=_number(tags, _GROUP_MAX_ITEMS),
         ),
-        outcomes=QueueOutcomes(*struct.unpack_from(">6Q", tags[_OUTCOMES])) if _OUTCOMES in tags else QueueOutcomes(),
+        outcomes=QueueOutcomes(*outcomes),
         groups=_number(tags, _GROUPS),
     )
 
@@ -98,10 +111,11 @@ def read_item(reader: Reader) -> QueuedItem:
     result = reader.take(_number(tags, _RESULT_BYTES)) if _RESULT_BYTES in tags else None
     attributes, body = _replies._attributes(Reader(reader.take(attribute_bytes))), reader.take(body_bytes)
     failure, failed_since = _replies._failure(Reader(tags[_FAILURE])) if _FAILURE in tags else (None, None)
+    saved = _checkpoints.decode(tags.get(_replies._CHECKPOINTS, b""))
     return QueuedItem(
         id=item_id,
         queue=queue,
-        state=ITEM_STATES[state - 1],
+        state="cancelled" if _CANCELLED in tags else ITEM_STATES[state - 1],
         deliveries=deliveries,
         body=body,
         length=length,
@@ -116,6 +130,8 @@ def read_item(reader: Reader) -> QueuedItem:
         batch=_text(tags, _BATCH),
         done_at=_time(tags.get(_DONE_AT, b"")),
         result=result,
+        progress=Progress(*json.loads(saved[_checkpoints.PROGRESS])) if _checkpoints.PROGRESS in saved else None,
+        _saved=saved,
     )
 
 

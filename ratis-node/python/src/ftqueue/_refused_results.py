@@ -1,25 +1,30 @@
 """Decides how long results that the cluster has refused wait in the worker, and with which delay their item then goes back."""
 
+from collections.abc import Sequence
+from typing import Any
+
 from ._details import blames_a_group
 from ._excuses import uncounted_deliveries
 from ._work_item import WorkItem
+from .commands import Command
 from .errors import GroupFull, QueueFull, Reason, RejectedError
 
 #: The first and the longest delay in seconds. Oversized results fail in the same way until a limit is raised.
 OVERSIZED_DELAYS, FULL_GROUP_DELAYS = (60, 86_400), (5, 600)
 _SHORTEST_GROUP_WAIT_SECONDS = 1.5
+_SHORTEST_SAVE_WAIT_SECONDS = 30
 #: A long job is expensive to repeat, so its results wait for this share of its run time.
 _SHARE_OF_RUN_TIME = 0.1
 _MOST_REMEMBERED = 1000
 
 
-def can_wait(item: WorkItem, error: RejectedError) -> bool:
+def can_wait(results: Sequence[Command[Any]], error: RejectedError) -> bool:
     """Tells whether the results were refused for lack of space or a right, and would fit into empty queues."""
     if isinstance(full := error.detail, QueueFull):
-        added = sum(each.adds[2] if full.in_bytes else each.adds[1] for each in item._results if each.adds[0] == full.label)
+        added = sum(each.adds[2] if full.in_bytes else each.adds[1] for each in results if each.adds[0] == full.label)
         return max(added, full.added) <= full.limit
     if isinstance(full, GroupFull):
-        added = sum(each.adds[1] for each in item._results if (each.adds[0], each.group) == (full.label, full.group))
+        added = sum(each.adds[1] for each in results if (each.adds[0], each.group) == (full.label, full.group))
         return max(added, full.added) <= full.limit
     return error.reason in (Reason.LIMIT_EXCEEDED, Reason.NO_SPACE, Reason.ACCESS_DENIED)
 
@@ -27,6 +32,11 @@ def can_wait(item: WorkItem, error: RejectedError) -> bool:
 def is_of_one_group(error: RejectedError) -> bool:
     """Tells whether the results of other tenants would be accepted."""
     return isinstance(error.detail, GroupFull) or blames_a_group(error.reason, error.hint)
+
+
+def has_waited_to_save(waited_seconds: float, run_seconds: float) -> bool:
+    """Tells whether the job of a refused checkpoint must go back. The jobs that would free the space may need its place."""
+    return waited_seconds >= max(_SHORTEST_SAVE_WAIT_SECONDS, run_seconds)
 
 
 class FullGroups:

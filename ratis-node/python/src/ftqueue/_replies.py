@@ -4,6 +4,7 @@ import struct
 from collections.abc import Sequence
 from datetime import datetime, timedelta, timezone
 
+from . import _checkpoints
 from ._wire import Reader
 from .items import Failure, Item, Lease, Pushed, Schedule, ScheduleOptions
 
@@ -13,7 +14,7 @@ _LEASE_ID_LABEL = struct.Struct(">IQIIQIB")
 _STATE_DELIVERIES_LENGTH = struct.Struct(">BII")
 _NUMBER = struct.Struct(">q")
 _ATTRIBUTES_BODY = struct.Struct(">HI")
-_PUSHED_AT, _HOLDER, _FAILURE, _GROUP, _BATCH = 1, 4, 5, 6, 7
+_PUSHED_AT, _HOLDER, _FAILURE, _GROUP, _BATCH, _CHECKPOINTS = 1, 4, 5, 6, 7, 82
 
 
 def nothing(reply: bytes) -> None:
@@ -97,6 +98,8 @@ def _taken_item(reader: Reader) -> Item:
     group, batch = _text(tags, _GROUP), _text(tags, _BATCH)
     item = Item(reader.take(body_bytes), lease, item_id, queue, deliveries, attributes, pushed_at, failure, group, batch=batch)
     item._taken_millis = int.from_bytes(tags.get(_HOLDER, b"")[:8], "big")
+    if _CHECKPOINTS in tags:
+        item._saved = _checkpoints.decode(tags[_CHECKPOINTS])
     return item
 
 

@@ -3,18 +3,23 @@
 import asyncio
 import logging
 import os
+import secrets
 import threading
-from collections.abc import Generator, Iterable, Iterator
+from collections.abc import Generator, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import Any
+from typing import Any, NamedTuple
 
 from .commands import Command
 from .errors import WorkerFaultError
 
 log = logging.getLogger("ftqueue")
 
-_diverting = ContextVar("ftqueue diverting", default=False)
+#: The WorkItem of the handler that runs in this thread or task.
+handled: ContextVar[Any] = ContextVar("ftqueue item", default=None)
+#: True during a call of `once`, including the commit hooks of its database.
+inside_once = ContextVar("ftqueue inside once", default=False)
+_innermost: ContextVar["Block | None"] = ContextVar("ftqueue block", default=None)
 
 
 class Added:
@@ -27,27 +32,72 @@ class Added:
         return False
 
 
-class Results(list[Command[Any]]):
-    """The results of one run of a handler. Any thread may add one."""
+class Committed(NamedTuple):
+    """The results of a call of `once`. `identity` is its key and name."""
+
+    identity: tuple[str, str]
+    serial: int
+    commands: Sequence[Command[Any]]
+
+
+class Block(list[Command[Any]]):
+    """The unsent results of a run, of one of its steps, or of the function of `once`."""
+
+    def __init__(self, outer: "Block | None" = None, step: str | None = None) -> None:
+        super().__init__()
+        self.outer, self.step = outer, step
+        #: The result that the acknowledgement carries.
+        self.value: bytes | None = None
+        #: The calls of `once` whose results are among these.
+        self.committed: list[Committed] = []
+
+    def chain(self) -> list["Block"]:
+        """Returns the run, the blocks around this one, and then this one."""
+        return [self] if self.outer is None else [*self.outer.chain(), self]
+
+    def is_within(self, block: "Block") -> bool:
+        return any(each is block for each in self.chain())
+
+
+class Unstarted(NamedTuple):
+    """A call that has returned a coroutine, and where it was made."""
+
+    call: str
+    block: Block
+    task: object
+
+
+def current_task() -> object:
+    """Returns None outside a task."""
+    return asyncio.current_task() if asyncio._get_running_loop() else None
+
+
+class Results(Block):
+    """The results of one run of a handler. Any thread may add one, which goes to the innermost block that it has open."""
 
     def __init__(self, pushes: Iterable[Command[Any]] = (), copied: bool = False) -> None:
-        super().__init__(pushes)
+        super().__init__()
+        self.extend(pushes)
         self._owner = None if copied else os.getpid()
         #: Set when the handler has ended.
         self.closed = False
-        #: The result that the acknowledgement carries.
-        self.value: bytes | None = None
         #: The batches that the pushes name.
         self.batches: set[object] = set()
         #: The handler has returned a str or bytes, which is no result.
         self.returned_text = False
-        #: The key and name of each call of `once` that has added its results.
-        self.once_committed: set[tuple[str, str]] = set()
+        #: The key and name of each call of `once` that has added its results, and whether it may be called again.
+        self.once_committed: dict[tuple[str, str], bool] = {}
         #: Held during a call of `once`.
         self.once_running = threading.Lock()
-        #: The calls of `once` whose coroutines have not started.
-        self.once_unstarted: set[object] = set()
-        self._diverted: Results | None = None
+        #: By a token of each call.
+        self.unstarted: dict[object, Unstarted] = {}
+        #: The blocks that are open, oldest first. The list is replaced, and never changed.
+        self.open: list[Block] = []
+        #: What `once` has committed in steps that then failed. The next checkpoint, step or acknowledgement stores it.
+        self.orphans: list[Committed] = []
+        #: Guards the contents of all blocks.
+        self.lock = threading.RLock()
+        self._serial = 0
 
     def __reduce__(self) -> tuple[Any, ...]:
         return Results, (list(self), True)
@@ -55,34 +105,77 @@ class Results(list[Command[Any]]):
     def add(self, item_id: str, push: Command[Any]) -> Added:
         """Raises WorkerFaultError in a copy, in another process, and after the handler's end."""
         # Checked afterwards, so that a result is never both accepted and too late.
-        if not self.closed:
-            self._target().append(push)
+        if self.is_live():
+            with self.lock:
+                self.current().append(push)
         return self._accepted(item_id)
 
     def set_value(self, item_id: str, value: bytes) -> Added:
-        """Raises like `add`."""
-        if not self.closed:
-            self._target().value = value
+        """Raises like `add`, and RuntimeError inside a step."""
+        if self.is_live():
+            if any(each.step for each in self.current().chain()):
+                raise RuntimeError("a skipped step would lose its result; return the value, and set the result after the step")
+            self.current().value = value
         return self._accepted(item_id)
 
-    @contextmanager
-    def diverted(self) -> Iterator["Results"]:
-        """Collects apart what the block adds, with its tasks. Threads count as the block's, since they inherit no context."""
-        self._diverted, token = Results(), _diverting.set(True)
-        try:
-            yield self._diverted
-        finally:
-            self._diverted = None
-            _diverting.reset(token)
+    def add_committed(self, item_id: str, committed: Committed) -> None:
+        """Raises like `add`."""
+        if self.is_live():
+            with self.lock:
+                self.current().extend(committed.commands)
+                self.current().committed.append(committed)
+        self._accepted(item_id)
 
-    def _target(self) -> "Results":
-        diverted = self._diverted
-        return self if diverted is None or (not _diverting.get() and asyncio._get_running_loop()) else diverted
+    def next_serial(self) -> int:
+        """Returns a number that no other run gives to an outcome of `once`."""
+        self._serial = (self._serial or secrets.randbelow(2**52 - 1)) + 1
+        return self._serial
+
+    @contextmanager
+    def diverted(self, step: str | None = None) -> Iterator[Block]:
+        """Collects apart what a step or the function of `once` adds, with its tasks and threads."""
+        with self.lock:
+            # Steps in the threads of a pool are beside each other.
+            block = Block(self._by_context() if step else self.current(), step)
+            self.open = [*self.open, block]
+        token = _innermost.set(block)
+        try:
+            yield block
+        finally:
+            with self.lock:
+                self.open = [each for each in self.open if each is not block]
+                self.orphans += block.committed
+                self.once_committed |= {each.identity: True for each in block.committed}
+            _innermost.reset(token)
+
+    def current(self) -> Block:
+        """Returns the caller's block. A thread inherits no context, so it gets the innermost one, or a RuntimeError."""
+        blocks = self.open
+        if not blocks:
+            return self
+        if handled.get() or _innermost.get() is not None:
+            return self._by_context()
+        if not all(map(blocks[-1].is_within, blocks)):
+            raise RuntimeError("several steps are running; push from the step's own thread, or use contextvars.copy_context")
+        return blocks[-1]
+
+    def _by_context(self) -> Block:
+        block = _innermost.get()
+        while block is not None and not any(each is block for each in self.open):
+            block = block.outer
+        return self if block is None else block
+
+    def expect_start(self, token: object, call: str) -> None:
+        """Notes a call that does nothing unless it is awaited. It removes its token from `unstarted` when it starts."""
+        self.unstarted[token] = Unstarted(call, self._by_context(), current_task())
 
     def require_once_awaited(self) -> None:
         """Raises WorkerFaultError if the handler, which has returned, has left a call of `once` undone."""
-        if self.once_unstarted or self.once_running.locked():
+        if self.once_running.locked() or (self.unstarted and any(each.call == "once" for each in self.unstarted.values())):
             raise WorkerFaultError("the handler returned before its call of once had ended; with an async connection, await it")
+
+    def is_live(self) -> bool:
+        return not self.closed and self._owner == os.getpid()
 
     def _accepted(self, item_id: str) -> Added:
         if self._owner != os.getpid():

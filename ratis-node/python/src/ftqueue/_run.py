@@ -1,14 +1,15 @@
 """What a handler and its worker tell each other about one run of a job, apart from its results."""
 
 import time
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Sequence
 from concurrent.futures import Future
 from contextvars import Context
 from typing import Any, NamedTuple, Protocol, TypeVar
 
-from . import commands
+from . import _checkpoints, commands
 from .commands import Command, Duration
-from .errors import PermanentFailureError
+from .errors import FtqError, JobInterrupted, PermanentFailureError
+from .records import Progress
 
 T = TypeVar("T")
 
@@ -82,6 +83,41 @@ class FailureHolder(Protocol):
     def release(self) -> None: ...
 
 
+class Save(NamedTuple):
+    """A checkpoint with the results that it stores. `serials` are of the calls of `once` among them."""
+
+    name: str
+    value: bytes
+    results: Sequence[Command[Any]]
+    serials: Sequence[int]
+
+    def values(self, saved: _checkpoints.Saved) -> dict[str, bytes]:
+        """Returns the checkpoints that it sets on an item which has these."""
+        of_once = {_checkpoints.ONCE: _checkpoints.with_serials(saved, self.serials)} if self.serials else {}
+        return {self.name: self.value, **of_once}
+
+
+class StepBegins:
+    """Asks whether the run may go on."""
+
+
+class RunEnds(NamedTuple):
+    """The cause decides how the item is settled, whatever the handler still does."""
+
+    cause: BaseException
+
+
+class TimedOut(JobInterrupted):
+    """The one interrupt that is a failure of the job."""
+
+
+Message = Save | StepBegins | RunEnds | Progress
+#: Whether the worker stops; or what the handler must raise, since its run is over.
+Verdict = bool | BaseException
+#: Is called once for each message, on any thread, and does not block. For a Progress, that is when the next may follow.
+Reply = Callable[[Verdict], None]
+
+
 class Run:
     """A handler process and its worker each have one for a job. On threads and tasks, both share it."""
 
@@ -104,6 +140,18 @@ class Run:
     tell: Callable[[object], None] | None = None
     #: In the worker: the handler process that has `failure`.
     holder: FailureHolder | None = None
+    #: The `Steps` of the handler, from its first checkpoint, step or progress on.
+    steps: Any = None
+    #: Takes the messages of checkpoints, steps and progress: the worker, the pipe to it, or a test.
+    receive: Callable[[Message, Reply], None] | None = None
+    #: Runs an action on the thread of `receive`, if that needs a certain one. Raises FtqError if that thread has ended.
+    post: Callable[[Callable[[], object]], None] | None = None
+    #: A stop, a cancellation or a lost lease has interrupted the handler, so what it raises is no failure of the job.
+    withdrawn = False
+    #: A hook has opened a transaction of Django around the task, which an async task cannot see from its thread.
+    in_transaction = False
+    #: The task of a test that calls a blocking handler.
+    blocking_task: object = None
 
     def __reduce__(self) -> tuple[Any, ...]:
         return Run, ()
@@ -115,6 +163,18 @@ class Run:
             self.restart_timeout(limits.timeout)
         if self.tell and any(limits):
             self.tell(limits)
+
+    def send(self, message: Message, reply: Reply = lambda verdict: None) -> None:
+        """Any thread of the handler may call it. Without a receiver, nothing is stored."""
+        if not (receive := self.receive):
+            reply(False)
+        elif not self.post:
+            receive(message, reply)
+        else:
+            try:
+                self.post(lambda: receive(message, reply))
+            except FtqError as error:
+                reply(JobInterrupted(str(error)))
 
     def restart_timeout(self, seconds: float) -> None:
         self.deadline = time.monotonic() + seconds

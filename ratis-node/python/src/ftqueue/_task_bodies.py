@@ -4,7 +4,6 @@ import hashlib
 import inspect
 import json
 import logging
-import math
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import Future
@@ -13,9 +12,9 @@ from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from . import commands
+from ._json import not_json
 from .errors import PermanentFailureError
 
-_MOST_DEPTH = 100
 _MOST_KEY_BYTES = 255
 _MISFIT = "the arguments do not fit task"
 
@@ -133,27 +132,6 @@ def unique_key(task: str, key: str) -> str:
         raise ValueError("a unique key must not be empty")
     scoped = f"{task}:{key}"
     return scoped if len(scoped.encode()) <= _MOST_KEY_BYTES else hashlib.sha256(scoped.encode()).hexdigest()
-
-
-def not_json(value: object, depth: int = 0) -> str:
-    """Describes the first part that JSON cannot hold, or that it would change beyond making a list of a tuple."""
-    if value is None or isinstance(value, (str, int)):
-        return ""
-    if isinstance(value, float):
-        return "" if math.isfinite(value) else f"the float {value}"
-    if depth == _MOST_DEPTH:
-        return f"more than {_MOST_DEPTH} levels of nesting"
-    if isinstance(value, dict):
-        for key in value:
-            if not isinstance(key, str):
-                return f"a dict key of type {type(key).__name__}"
-        value = list(value.values())
-    if not isinstance(value, (list, tuple)) or hasattr(value, "_fields"):
-        return f"a value of type {type(value).__name__}"
-    for part in value:
-        if found := not_json(part, depth + 1):
-            return found
-    return ""
 
 
 def _utf8(value: object) -> bytes:

@@ -5,7 +5,7 @@ import logging
 import threading
 import time
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import nullcontext
+from contextlib import nullcontext, suppress
 from functools import partial
 from typing import Any
 
@@ -17,7 +17,7 @@ from .client import Client, connect
 from .commands import Duration
 from .errors import OutcomeUnknownError, Reason, RejectedError, UnavailableError
 from .items import Pushed
-from .records import QueuedItem
+from .records import ItemState, QueuedItem
 
 _RETRY_SECONDS = 0.5
 _TICK_SECONDS = 0.1
@@ -56,6 +56,13 @@ class TaskQueues:
 
     def status(self, queue: str, id: str, wait: Duration) -> QueuedItem:
         return self.client.status(queue, id, wait=wait)
+
+    def cancel(self, queue: str, id: str) -> ItemState | None:
+        """Sets `keep_done` if no worker has done so yet, since the job would otherwise leave no record."""
+        with suppress(RejectedError):  # The right `read` is optional.
+            if self._keep_done and not self.client.details(queue).settings.keep_done:
+                self.client.configure(queue, keep_done=self._keep_done)
+        return self.client.cancel(queue, id)[0]
 
     def open_batch(self, name: str, queue: str, body: bytes, group: str | None = None) -> None:
         self._create_if_missing(queue)

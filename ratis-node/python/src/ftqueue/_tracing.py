@@ -5,7 +5,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from . import commands
+from ._pushes import merged
 from .commands import Command
+
+_MOST_STEPS = 1000
 
 
 @dataclass(repr=False)
@@ -27,20 +30,21 @@ def traced(of_item: Mapping[str, str], build: Callable[..., Command[Any]], /, *a
 
 
 def transaction(steps: Sequence[Command[Any]]) -> Command[list[Any]]:
-    """As `commands.transaction`; without inherited trace contexts if it is too large with them."""
+    """As `commands.transaction`; with merged pushes and without inherited trace contexts if it is too large otherwise."""
     try:
-        return commands.transaction(steps)
+        return commands.transaction(merged(steps, _MOST_STEPS))
     except ValueError:
-        return commands.transaction(_untraced(steps))
+        return commands.transaction(merged(_untraced(steps), _MOST_STEPS))
 
 
-def fitting(steps: Sequence[Command[Any]]) -> Sequence[Command[Any]]:
-    """Returns the steps as `transaction` would send them, or raises like it."""
+def fitting(earlier: Sequence[Command[Any]], steps: Sequence[Command[Any]]) -> Sequence[Command[Any]]:
+    """Returns the steps as `transaction` can send them after the earlier ones, or raises like it."""
+    most = _MOST_STEPS - len(earlier)
     try:
-        commands.transaction(steps)
+        commands.transaction(merged([*earlier, *steps], _MOST_STEPS))
     except ValueError:
-        commands.transaction(steps := _untraced(steps))
-    return steps
+        transaction([*earlier, *(steps := _untraced(steps))])
+    return merged(steps, most)
 
 
 def _untraced(steps: Sequence[Command[Any]]) -> list[Command[Any]]:

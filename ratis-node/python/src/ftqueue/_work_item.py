@@ -5,10 +5,11 @@ from contextvars import ContextVar
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec
 
-from . import _tracing, commands
+from . import _results, _tracing, commands
 from ._once.call import KEEP, Key, once
 from ._results import Added, Results
 from ._run import Run
+from ._steps import Steps
 from .commands import Command, Duration
 from .items import Item
 
@@ -17,7 +18,7 @@ P = ParamSpec("P")
 
 def _push(build: Callable[P, Command[Any]]) -> Callable[Concatenate["WorkItem", P], Added]:
     def push(item: "WorkItem", /, *args: P.args, **kwargs: P.kwargs) -> Added:
-        """Pushes like `Client.push`, in the transaction that acknowledges this item. Nothing is pushed if the handler raises."""
+        """Pushes like `Client.push`, together with the enclosing step, the next checkpoint, or else the acknowledgement."""
         kwargs.update(item._inherited(kwargs))
         added = item._results.add(item.id, _tracing.traced(item.attributes, build, *args, **kwargs))
         item._results.batches.add(kwargs.get("batch"))
@@ -28,7 +29,7 @@ def _push(build: Callable[P, Command[Any]]) -> Callable[Concatenate["WorkItem", 
 
 def _open_batch(build: Callable[P, Command[Any]]) -> Callable[Concatenate["WorkItem", P], Added]:
     def open_batch(item: "WorkItem", /, *args: P.args, **kwargs: P.kwargs) -> Added:
-        """Opens a batch like `Batches.open`, in the transaction that acknowledges this item, and in order with its pushes."""
+        """Opens a batch like `Batches.open`, together and in order with the pushes of this item."""
         kwargs.update(item._inherited(kwargs))
         return item._results.add(item.id, build(*args, **kwargs))
 
@@ -59,7 +60,7 @@ class WorkItem(Item):
     open_batch = _open_batch(commands.open_batch)
 
     def close_batch(self, name: str) -> Added:
-        """Closes a batch in the transaction that acknowledges this item, after the members that were pushed so far."""
+        """Closes a batch together with the pushes of this item, after the members that were pushed so far."""
         return self._results.add(self.id, commands.close_batch(name))
 
     def result(self, value: bytes | str) -> Added:
@@ -76,6 +77,51 @@ class WorkItem(Item):
         commit or roll back. Jobs with the same `key` share one effect. The row stays for `keep` after the job has ended.
         """
         return once(self, connection, name, function, key, keep)
+
+    def checkpoint(self, name: str, value: object) -> Any:
+        """Stores a JSON value for later deliveries, together with the pushes so far. In async code, await it.
+
+        Returns None when a majority has both, and restarts the timeout. Raises JobInterrupted if the run must end, TypeError for
+        a value that is not JSON, and RuntimeError inside a transaction of Django or `once`.
+        """
+        return self._steps().checkpoint(name, value)
+
+    def step(self, name: str, function: Callable[[], object]) -> Any:
+        """Calls the function unless an earlier run has stored this step, and returns its value as read from JSON.
+
+        The value is stored as a checkpoint, with the function's own pushes. A run can use each name once. In async code, await
+        the call; the function may be async there. Raises what the function raises, or like `checkpoint`.
+        """
+        return self._steps().step(name, function)
+
+    def progress(self, done: int, total: int | None = None, text: str = "") -> Added:
+        """Reports how far the job is. It neither blocks nor raises; the newest report is sent, at most once a second."""
+        if self._results.is_live():
+            self._steps().progress.add(done, total, text)
+        return Added()
+
+    def _steps(self) -> Steps:
+        if self._run.steps is None:
+            with self._results.lock:
+                self._run.steps = self._run.steps or Steps(self)
+        steps: Steps = self._run.steps
+        return steps
+
+    def _raise_if_over(self) -> None:
+        """Raises what a checkpoint or step has ended the run with, which the handler may have caught or wrapped."""
+        if self._run.steps:
+            self._steps().raise_if_over()
+
+    def _require_finished(self) -> None:
+        """Raises if the handler, which has returned, has left a checkpoint, a step or a call of `once` undone."""
+        self._results.require_once_awaited()
+        if self._run.steps:
+            self._steps().finish()
+
+    def _flush_progress(self) -> None:
+        """Is called for a job that goes back. A done one keeps no progress."""
+        if self._run.steps and self._results.is_live():
+            self._steps().progress.flush()
 
     def _inherited(self, options: Mapping[str, Any]) -> dict[str, Any]:
         return {"group": self.group} if self._same_group and self.group and options.get("group") is None else {}
@@ -96,7 +142,7 @@ if not TYPE_CHECKING:
     WorkItem.interrupted = property(WorkItem._notice_interrupt, WorkItem._set_interrupted)
 
 #: The item of the handler that runs in this thread or task.
-handled: ContextVar[WorkItem | None] = ContextVar("ftqueue item", default=None)
+handled: ContextVar[WorkItem | None] = _results.handled
 
 
 def with_inherited_group(options: Mapping[str, Any]) -> dict[str, Any]:

@@ -217,6 +217,9 @@ class Client(_BaseClient):
     release = _blocking(commands.release)
     extend = _blocking(commands.extend)
     reject = _blocking(commands.reject)
+    checkpoint = _blocking(commands.checkpoint)
+    progress = _blocking(commands.progress)
+    cancel = _blocking(commands.cancel)
     add_schedule = _blocking(commands.add_schedule)
     remove_schedule = _blocking(commands.remove_schedule)
     details = _blocking(commands.details)
@@ -249,7 +252,7 @@ class Client(_BaseClient):
         return self._wait_for(partial(self._start_take, queues, count, lease, name, wait), wait)
 
     def status(self, queue: Queue, id: str, *, wait: Duration = 0) -> QueuedItem:
-        """Returns an item as soon as it is done or dead, or else after `wait`. Rejected like `commands.status`."""
+        """Returns an item as soon as it is done, dead or cancelled, or else after `wait`. Rejected like `commands.status`."""
         return self._read_at_end(_ends.of_item(queue, id), wait)
 
     @property
@@ -350,6 +353,9 @@ class AsyncClient(_BaseClient):
     release = _awaitable(commands.release)
     extend = _awaitable(commands.extend)
     reject = _awaitable(commands.reject)
+    checkpoint = _awaitable(commands.checkpoint)
+    progress = _awaitable(commands.progress)
+    cancel = _awaitable(commands.cancel)
     add_schedule = _awaitable(commands.add_schedule)
     remove_schedule = _awaitable(commands.remove_schedule)
     details = _awaitable(commands.details)
@@ -504,6 +510,7 @@ class _Steps:
     release = _deferred(commands.release)
     extend = _deferred(commands.extend)
     reject = _deferred(commands.reject)
+    checkpoint = _deferred(commands.checkpoint)
 
     def _must_send(self) -> bool:
         committed, self._committed = self._committed, True

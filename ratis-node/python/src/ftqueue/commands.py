@@ -15,7 +15,7 @@ from datetime import datetime, timedelta
 from functools import partial
 from typing import Any, Generic, TypeVar
 
-from . import _record_replies, _replies
+from . import _checkpoints, _record_replies, _replies
 from ._wire import sized
 from .items import Item, Lease, Pushed, Schedule
 from .records import BatchInfo, GroupInfo, ItemState, QueueDetails, QueuedItem
@@ -262,9 +262,17 @@ def resume(queue: Queue) -> Command[bool]:
     return Command(b"\x17" + _reference(queue), _replies.changed)
 
 
-def retry(queue: Queue, *ids: str) -> Command[list[ItemState | None]]:
-    """Makes up to 1,000 dead letters or delayed items ready. Returns the state that each had; None if it was not found."""
-    return Command(b"\x15" + _reference(queue) + _ids(ids), _record_replies.states)
+def retry(queue: Queue, *ids: str, from_start: bool = False) -> Command[list[ItemState | None]]:
+    """Makes up to 1,000 dead letters or delayed items ready. Returns the state that each had; None if it was not found.
+
+    With `from_start`, they lose their checkpoints. That is rejected with LIMIT_EXCEEDED for more than 2 MiB of such items.
+    """
+    return Command((b"\x3d" if from_start else b"\x15") + _reference(queue) + _ids(ids), _record_replies.states)
+
+
+def cancel(queue: Queue, *ids: str) -> Command[list[ItemState | None]]:
+    """Ends up to 1,000 ready, delayed or leased items; dead letters stay. Returns the state that each had, as `delete` does."""
+    return Command(b"\x3c" + _reference(queue) + _ids(ids), _record_replies.states)
 
 
 def delete(queue: Queue, *ids: str) -> Command[list[ItemState | None]]:
@@ -273,7 +281,7 @@ def delete(queue: Queue, *ids: str) -> Command[list[ItemState | None]]:
 
 
 def status(queue: Queue, id: str) -> Command[QueuedItem]:
-    """Returns one item, also if it is dead or done.
+    """Returns one item, also if it is dead, done or cancelled.
 
     Rejected with NO_SUCH_ITEM if the id was never given, and with ITEM_GONE if the item is no longer kept.
     """
@@ -326,6 +334,20 @@ def extend(item: Item | Lease, lease: Duration = 30) -> Command[None]:
 def reject(item: Item | Lease, *, reason: str = "") -> Command[None]:
     """Moves a leased item to the dead-letter queue. `reason` is stored as its failure."""
     return _give_back(item, _REJECT, 0, reason) if reason else Command(b"\x0d" + _lease(item), _replies.nothing)
+
+
+def checkpoint(item: Item | Lease, name: str, value: object) -> Command[None]:
+    """Stores a JSON value with a leased item, for its later deliveries. A handler calls `item.checkpoint` instead."""
+    encoded = _checkpoints.encode(_checkpoints.checked_name(name), value)
+    if excess := _checkpoints.excess({name: encoded}):
+        raise ValueError(excess)
+    return _checkpoint(item, name, encoded)
+
+
+def progress(item: Item | Lease, done: int, total: int | None = None, text: str = "") -> Command[None]:
+    """Sets the progress that `status` shows; `text` is cut after 256 bytes. A handler calls `item.progress` instead."""
+    counts = _within("done", done, 0, 2**63 - 1), None if total is None else _within("total", total, 0, 2**63 - 1)
+    return _checkpoint(item, _checkpoints.PROGRESS, _checkpoints.encode("progress", [*counts, _cut(text, 256).decode()]))
 
 
 def transaction(steps: Sequence[Command[Any]]) -> Command[list[Any]]:
@@ -437,6 +459,10 @@ def qTop(queue: int) -> Command[int]:
 
 def _decode_each(decoders: list[Callable[[bytes], Any]], reply: bytes) -> list[Any]:
     return [decode(each) for decode, each in zip(decoders, _replies.bodies(reply), strict=True)]
+
+
+def _checkpoint(item: Item | Lease, name: str, value: bytes) -> Command[None]:
+    return Command(b"\x3b" + _lease(item) + sized(1, name.encode()) + sized(2, value), _replies.nothing)
 
 
 def _give_back(item: Item | Lease, how: int, delay: Duration, reason: str) -> Command[None]:

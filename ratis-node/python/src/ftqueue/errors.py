@@ -86,7 +86,12 @@ class Moved:
     """The detail of an ITEM_GONE or NO_SUCH_QUEUE for the status of an item that another queue has."""
 
 
-Detail = Obstacle | QueueFull | GroupFull | Moved | None
+@dataclass(frozen=True)
+class Cancelled:
+    """The detail of a LEASE_LOST for an item that was cancelled."""
+
+
+Detail = Obstacle | QueueFull | GroupFull | Moved | Cancelled | None
 
 
 class FtqError(Exception):
@@ -152,3 +157,10 @@ class RetryLaterError(Exception):
 
 class WorkerFaultError(Exception):
     """Raised by a handler: the worker is broken, not the item. The item goes back without using up a delivery."""
+
+
+class JobInterrupted(BaseException):
+    """Raised in a handler by a checkpoint or step: the worker stops, or the job is cancelled, timed out or has lost its lease.
+
+    Let it pass. Like a cancellation of asyncio it is no Exception, and the run is over even if the handler catches it.
+    """

@@ -1,8 +1,12 @@
 """The values that operations return."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from typing import NamedTuple
+from types import MappingProxyType
+from typing import Any, NamedTuple
+
+from . import _checkpoints
 
 
 class Lease(NamedTuple):
@@ -89,6 +93,12 @@ class Item:
     batch: str | None = field(default=None, kw_only=True)
     #: When this delivery began, by the cluster's clock; 0 if unknown.
     _taken_millis: int = field(default=0, kw_only=True, repr=False, compare=False)
+    _saved: dict[str, bytes] = field(default_factory=dict, kw_only=True, repr=False, compare=False)
+
+    @property
+    def checkpoints(self) -> Mapping[str, Any]:
+        """A read-only copy of the values that its checkpoints and steps have stored so far, as read from JSON."""
+        return MappingProxyType(_checkpoints.values(self._saved))
 
     @property
     def text(self) -> str:

@@ -2,13 +2,12 @@
 
 import asyncio
 import json
-from collections.abc import Callable
-from typing import Generic, TypeVar
+from typing import Generic, Protocol, TypeVar
 
 from .commands import Duration
 from .errors import FtqError, Moved, Reason, RejectedError
 from .items import Failure
-from .records import QueuedItem
+from .records import ItemState, QueuedItem
 
 R = TypeVar("R", covariant=True)
 
@@ -24,15 +23,28 @@ class JobFailedError(FtqError):
         return f"job {self.id} is dead: {self.failure.reason if self.failure else 'its failure was not stored'}"
 
 
+class JobCancelledError(JobFailedError):
+    """The job was cancelled. It is no dead letter."""
+
+    def __str__(self) -> str:
+        return f"job {self.id} was cancelled"
+
+
 class ResultNotKeptError(FtqError):
     """The job has left its queue, and the cluster does not have its result."""
+
+
+class _Jobs(Protocol):
+    def status(self, queue: str, id: str, wait: Duration) -> QueuedItem: ...
+
+    def cancel(self, queue: str, id: str) -> ItemState | None: ...
 
 
 class Job(Generic[R]):
     """A job whose task returns an R. Thread-safe. Another process gets it from the id, with `Task.job`."""
 
-    def __init__(self, read: Callable[[str, str, Duration], QueuedItem], queue: str, id: str, stored: bool = True) -> None:
-        self._read, self.queue, self.id = read, queue, id
+    def __init__(self, jobs: _Jobs, queue: str, id: str, stored: bool = True) -> None:
+        self._jobs, self.queue, self.id = jobs, queue, id
         #: False if a job with the same unique key was waiting. This is the handle of that job then.
         self.stored = stored
 
@@ -40,13 +52,22 @@ class Job(Generic[R]):
         return f"<job {self.id} of queue {self.queue!r}>"
 
     def status(self, *, wait: Duration = 0) -> QueuedItem:
-        """Returns the job's item like `Client.status`: as soon as it is done or dead, or else after `wait`."""
-        return self._read(self.queue, self.id, wait)
+        """Returns the job's item like `Client.status`: as soon as it is done, dead or cancelled, or else after `wait`."""
+        return self._jobs.status(self.queue, self.id, wait)
+
+    def cancel(self) -> bool:
+        """Ends the job, also while it runs. Returns False if it was done, dead or cancelled before, or is not in its queue."""
+        return self._jobs.cancel(self.queue, self.id) in ("ready", "delayed", "leased")
+
+    async def cancel_async(self) -> bool:
+        """As `cancel`, on a thread of the event loop's default executor."""
+        return await asyncio.to_thread(self.cancel)
 
     def result(self, *, wait: Duration = 0) -> R:
         """Returns what the task has returned. The queue needs `keep_done`.
 
-        Raises JobFailedError if the job is dead, TimeoutError if it has not ended within `wait`, or ResultNotKeptError.
+        Raises JobFailedError if the job is dead, JobCancelledError, TimeoutError if it has not ended within `wait`, or
+        ResultNotKeptError.
         """
         try:
             item = self.status(wait=wait)
@@ -54,7 +75,9 @@ class Job(Generic[R]):
             if error.reason is not Reason.ITEM_GONE or isinstance(error.detail, Moved):
                 raise
             remedy = "to keep results, give keep_done to Tasks, or a longer one"
-            raise ResultNotKeptError(f"job {self.id} is done or deleted, and no longer kept; {remedy}") from None
+            raise ResultNotKeptError(f"job {self.id} is done, cancelled or deleted, and no longer kept; {remedy}") from None
+        if item.state == "cancelled":
+            raise JobCancelledError(self.id, item.failure)
         if item.state == "dead":
             raise JobFailedError(self.id, item.failure)
         if item.state != "done":

@@ -2,11 +2,12 @@
 
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from typing import Literal
+from typing import Any, Literal
 
+from . import _checkpoints
 from .items import Failure, _idempotency_key
 
-ItemState = Literal["ready", "leased", "delayed", "dead", "done"]
+ItemState = Literal["ready", "leased", "delayed", "dead", "done", "cancelled"]
 BatchState = Literal["open", "closed", "blocked", "finished"]
 
 
@@ -20,10 +21,11 @@ class QueueOutcomes:
     dead_lettered: int = 0
     #: Items that were deleted because they expired, or with a lost chunk.
     dropped: int = 0
-    #: Acknowledged items that are kept now. Only this number can fall.
+    #: Acknowledged and cancelled items that are kept now. Only this number can fall.
     done: int = 0
     #: Acknowledged items that were not kept for their whole time, because space was short.
     done_evicted: int = 0
+    cancelled: int = 0
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -103,6 +105,15 @@ class Holder:
     worker: str
 
 
+@dataclass(frozen=True)
+class Progress:
+    """How far a job is, in a unit of its own. `total` is None if it is unknown."""
+
+    done: int
+    total: int | None = None
+    text: str = ""
+
+
 @dataclass(frozen=True, kw_only=True)
 class QueuedItem:
     """An item in a listing or a status. `body` is cut if it is shorter than `length`."""
@@ -127,8 +138,16 @@ class QueuedItem:
     done_at: datetime | None
     #: None unless it was acknowledged with a result.
     result: bytes | None
+    #: The last report of its handler; None once it is done or cancelled.
+    progress: Progress | None = None
     #: When the attempt of `failure` began.
     _failed_since: datetime | None = field(default=None, repr=False, compare=False)
+    _saved: _checkpoints.Saved = field(default_factory=dict, repr=False, compare=False)
+
+    @property
+    def checkpoints(self) -> dict[str, Any]:
+        """The values of its checkpoints and steps; empty once it is done or cancelled."""
+        return _checkpoints.values(self._saved)
 
     @property
     def text(self) -> str:

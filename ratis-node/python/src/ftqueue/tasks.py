@@ -25,20 +25,17 @@ from .client import AsyncTransaction, Client, Transaction
 from .commands import Duration
 from .errors import FtqError, PermanentFailureError
 from .items import Pushed
-from .jobs import Job
-from .records import QueuedItem
+from .jobs import Job, _Jobs
 
 P = ParamSpec("P")
 R = TypeVar("R")
 H = TypeVar("H", bound=Hook)
 
 
-class _Store(Protocol):
+class _Store(_Jobs, Protocol):
     """Where jobs go: the cluster, or the memory of a test."""
 
     def push(self, queue: str, body: bytes, options: Mapping[str, Any]) -> Pushed: ...
-
-    def status(self, queue: str, id: str, wait: Duration) -> QueuedItem: ...
 
     def open_batch(self, name: str, queue: str, body: bytes, group: str | None = None) -> None: ...
 
@@ -56,7 +53,10 @@ class _Decorator(Protocol):
 def current_item() -> WorkItem:
     """Returns the item of the task or handler that runs in this thread. Raises RuntimeError elsewhere."""
     if (item := handled.get()) is None:
-        raise RuntimeError("no job runs in this thread; in a test, run the task with ftqueue.testing.in_memory")
+        raise RuntimeError(
+            "no job runs in this thread; in a test, run the task with ftqueue.testing.in_memory."
+            " In Django, ftqueue.django.current_item() also works without a worker"
+        )
     return item
 
 
@@ -252,7 +252,7 @@ class Task(Generic[P, R]):
         """Returns when the job is stored, and creates its queue if that is missing. Raises like `body` and `Client.push`."""
         store = self._tasks._store
         pushed = store.push(self.queue, self.body(*args, **kwargs), with_inherited_group(self._options))
-        return Job(store.status, self.queue, pushed.ids[0], pushed.stored)
+        return Job(store, self.queue, pushed.ids[0], pushed.stored)
 
     async def enqueue_async(self, /, *args: P.args, **kwargs: P.kwargs) -> Job[R]:
         """As `enqueue`, on a thread of the event loop's default executor."""
@@ -275,7 +275,7 @@ class Task(Generic[P, R]):
     def job(self, id: str) -> Job[R]:
         """Returns the handle of an earlier job of this task."""
         commands._id(id)
-        return Job(self._tasks._store.status, self.queue, id)
+        return Job(self._tasks._store, self.queue, id)
 
     def _run(self, call: Call, item: WorkItem) -> None:
         call.require_fit(self._signature)

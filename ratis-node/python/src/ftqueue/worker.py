@@ -4,33 +4,34 @@ import asyncio
 import logging
 import math
 import time
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Coroutine, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
 from functools import partial
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
-from . import _deaths, _exits, _task_bodies, _tracing, commands
+from . import _deaths, _exits, _tracing, commands
 from ._engine import Engine, ItemWait, complete
 from ._excuses import Excuses, uncounted_deliveries
 from ._failures import DescribedError, describe, retry_delay, stack_of, with_frames
-from ._refused_results import FULL_GROUP_DELAYS, OVERSIZED_DELAYS, FullGroups, can_wait, doubled, is_of_one_group
+from ._held import Held, is_cancelled, is_lost, name_of
+from ._insisting import insist
+from ._refused_results import (
+    FULL_GROUP_DELAYS,
+    OVERSIZED_DELAYS,
+    FullGroups,
+    can_wait,
+    doubled,
+    has_waited_to_save,
+    is_of_one_group,
+)
+from ._run import Save
+from ._saves import Saves, handover, refuse_late
 from ._task_bodies import NO_VALUE
 from ._work_item import WorkItem as WorkItem
 from ._work_options import WorkOptions as WorkOptions
 from .commands import Command
-from .errors import (
-    FtqError,
-    OutcomeUnknownError,
-    PermanentFailureError,
-    Reason,
-    RejectedError,
-    UnavailableError,
-    WorkerFaultError,
-)
+from .errors import FtqError, JobInterrupted, OutcomeUnknownError, PermanentFailureError, Reason, RejectedError, WorkerFaultError
 from .items import Item
-
-T = TypeVar("T")
 
 #: How long an interrupted handler may go on, and how long a suspect waits for the verdict of other handlers.
 GRACE_SECONDS = 5.0
@@ -76,31 +77,14 @@ class _TakenBackError(WorkerFaultError):
     """Stands for the end of a handler that the worker has not started, or no longer waits for."""
 
 
-@dataclass(eq=False, slots=True)
-class _Held:
-    """An item from its take until it is settled. Times are those of the loop."""
-
-    item: WorkItem
-    extend_at: float
-    deadline: float
-    #: The number of the take that delivered it.
-    take: int = 1
-    running: bool = True
-    overdue: bool = False
-    lost: bool = False
-    #: The last deadline that its run has asked for.
-    restarted: float | None = None
-    started_at: float = 0
-
-
 class Worker:
     """Takes only as many items as handlers are free, since waiting uses up a lease. Confined to the engine's thread."""
 
     def __init__(self, engine: Engine, options: WorkOptions, handlers: Handlers) -> None:
         self._engine, self._options, self._handlers, self._now = engine, options, handlers, engine.loop.time
-        self._held: dict[_Held, None] = {}
+        self._held: dict[Held, None] = {}
         #: Items that only need an acknowledgement, until the end of this turn of the loop.
-        self._done: list[_Held] = []
+        self._done: list[Held] = []
         self._tasks: set[asyncio.Task[None]] = set()
         #: For how many handlers each take in flight is.
         self._takes: list[int] = []
@@ -112,14 +96,15 @@ class Worker:
         #: Handlers that run, and items whose results wait for free space.
         self._busy = 0
         #: Items whose handlers blamed the worker. Each future says whether the item goes back with a delay.
-        self._suspects: dict[_Held, asyncio.Future[bool]] = {}
+        self._suspects: dict[Held, asyncio.Future[bool]] = {}
         #: Items whose handlers ignore their timeout.
-        self._stuck: dict[_Held, None] = {}
+        self._stuck: dict[Held, None] = {}
         self._faults_in_a_row: set[str] = set()
         self._last_fault = WorkerFaultError()
         self._excuses, self._full, self._last_take = Excuses(), FullGroups(), 0
         self._ever_worked = self._told_unkept = self._told_returned = self._told_exit = False
         self._wait = ItemWait(engine, options.queues)
+        self._saves = Saves(engine, self)
         self._changed = asyncio.Event()
         self._stopped_at = self._grace_ends_at = self._hurried_at = math.inf
         self._stop_flag = options.stop
@@ -162,7 +147,7 @@ class Worker:
             if now > self._hurried_at + GRACE_SECONDS + 2 or (now > self._stopped_at + GRACE_SECONDS and not self._held):
                 for held in self._held:
                     log.warning(
-                        "item %s may be delivered again: the worker ends before the cluster has answered", _name(held.item)
+                        "item %s may be delivered again: the worker ends before the cluster has answered", name_of(held.item)
                     )
                 for task in self._tasks:
                     task.cancel()
@@ -199,8 +184,9 @@ class Worker:
         task.add_done_callback(self._tasks.discard)
         return task
 
-    def _interrupt(self, held: _Held) -> None:
+    def _interrupt(self, held: Held) -> None:
         if held.running and not held.item._interrupted:
+            held.item._run.withdrawn |= not held.overdue
             held.item._interrupted = True
             self._handlers.interrupt(held.item)
 
@@ -218,8 +204,12 @@ class Worker:
         for held in self._held:
             if (asked := held.item._run.deadline) and asked != held.restarted and not held.overdue:
                 held.deadline = held.restarted = asked
-            if blocker is not None and blocker is not held.item and not held.overdue:
+            if (held.saving or (blocker is not None and blocker is not held.item)) and not held.overdue:
                 held.deadline += elapsed
+            if now > held.ending_at + GRACE_SECONDS:
+                self._interrupt(held)
+                if self._stopped:
+                    self._ended(held, _TakenBackError("its handler did not finish"))
             if held.running and now > held.deadline:
                 self._time_out(held, now - held.deadline)
             if now >= held.extend_at and not held.lost and not (held.running and (hangs or now > held.deadline + GRACE_SECONDS)):
@@ -230,60 +220,43 @@ class Worker:
         if self._stuck and (self._stopped or not self._left or len(self._stuck) == self._options.parallel):
             self._give_up_stuck_handlers()
 
-    def _timeout(self, held: _Held) -> float:
+    def _timeout(self, held: Held) -> float:
         return held.item._run.limits.timeout or self._options.timeout
 
-    def _time_out(self, held: _Held, late: float) -> None:
+    def _time_out(self, held: Held, late: float) -> None:
         if not held.overdue:
             held.overdue = True
             log.warning(
-                "the handler of item %s has timed out after %g s, and is interrupted", _name(held.item), self._timeout(held)
+                "the handler of item %s has timed out after %g s, and is interrupted", name_of(held.item), self._timeout(held)
             )
             self._interrupt(held)
         elif late > (GRACE_SECONDS if self._stopped else _STUCK_SECONDS) and held not in self._stuck:
             self._stuck[held] = None
-            log.error("the handler of item %s is stuck: it still runs %.0f s after its timeout", _name(held.item), late)
+            log.error("the handler of item %s is stuck: it still runs %.0f s after its timeout", name_of(held.item), late)
             self._note_change()
 
     def _give_up_stuck_handlers(self) -> None:
         """Ends a worker that would otherwise wait for them for ever."""
         for held in list(self._stuck):
             remedy = "restart the program; work(processes=N) kills such handlers"
-            self._fail(WorkerFaultError(f"the handler of item {_name(held.item)} ignores its timeout; {remedy}"))
+            self._fail(WorkerFaultError(f"the handler of item {name_of(held.item)} ignores its timeout; {remedy}"))
             self._ended(held, DescribedError("its handler did not finish"))
 
-    def _extended(self, held: _Held, extension: "asyncio.Future[None]") -> None:
+    def _extended(self, held: Held, extension: "asyncio.Future[None]") -> None:
         error = extension.exception()
-        if isinstance(error, RejectedError) and error.reason is Reason.LEASE_LOST:
-            if held.running and not held.lost:
-                log.warning("the handler of item %s is interrupted, and its results are dropped: %s", _name(held.item), error)
-            held.lost = True
-            self._interrupt(held)
+        if error and is_lost(error):
+            self._lose(held, error)
         elif isinstance(error, RejectedError) and error.reason is Reason.ACCESS_DENIED:
             self._fail(error)
             self.stop_now()
 
-    async def _insist(self, command: Command[T], *settled: WorkItem) -> T:
-        """Executes a command however long the cluster is away. Raises its final rejection."""
-        request_id, dispatcher = None, self._engine.dispatcher
-        lease_from = min((item._run.lease_from for item in settled), default=None)
-        while True:
-            replacements = dispatcher.replacements
-            try:
-                return await self._engine.execute(command, request_id, lease_from=lease_from)
-            except FtqError as error:
-                if dispatcher.closed:
-                    raise
-                if isinstance(error, OutcomeUnknownError):
-                    # Where the session cannot tell any more, a second settlement is harmless: its lease is used up.
-                    knowable = error.reason in (None, Reason.NO_SPACE, Reason.BUSY, Reason.NO_LEADER, Reason.STOPPING)
-                    request_id = error.request_id if knowable else None
-                elif not isinstance(error, UnavailableError) and not (isinstance(error, RejectedError) and _is_passing(error)):
-                    raise
-                log.warning("%s; the worker tries again", error)
-            await asyncio.sleep(_TICK_SECONDS)
-            if dispatcher.replacements != replacements:
-                request_id = None
+    def _lose(self, held: Held, error: BaseException) -> None:
+        if held.running and not held.lost:
+            if not is_cancelled(error):
+                log.warning("the handler of item %s is interrupted, and its results are dropped: %s", name_of(held.item), error)
+            held.end(error, self._now())
+            self._interrupt(held)
+        held.lost = True
 
     async def _take_items(self) -> None:
         """Starts takes, and returns when the last item is settled."""
@@ -328,7 +301,7 @@ class Worker:
         async def attempt() -> list[Item]:
             nonlocal sent_at
             sent_at = self._now()
-            return await self._engine.take(take, queues[0], self._insist)
+            return await self._engine.take(take, queues[0], partial(insist, self._engine))
 
         items = await wait.retry(attempt, math.inf if alone else 0)
         self._left -= len(items)
@@ -341,7 +314,7 @@ class Worker:
         extend_at, deadline = sent_at + options.lease / 3, self._now() + options.timeout
         self._last_take += 1
         for item in items:
-            self._begin(_Held(WorkItem(**vars(item)), extend_at, deadline, self._last_take))
+            self._begin(Held(WorkItem(**vars(item)), extend_at, deadline, self._last_take))
         if decisive and not items and not wait.throttled:
             if wait.stall and options.until_empty:
                 raise wait.stall
@@ -364,7 +337,7 @@ class Worker:
         if self._must_not_wait():
             self._wait.cancel()
 
-    def _begin(self, held: _Held) -> None:
+    def _begin(self, held: Held) -> None:
         self._busy += 1
         self._held[held] = None
         held.started_at, held.item._run.cluster = self._now(), self._options.cluster
@@ -373,24 +346,26 @@ class Worker:
         if self._stopped:
             self._ended(held, _TakenBackError("the worker stops"))
         else:
+            held.item._run.receive, held.item._run.post = partial(self._saves.receive, held), self._engine._post_if_open
             self._handlers.start(held.item, partial(self._ended, held))
 
-    def _ended(self, held: _Held, raised: BaseException | None) -> None:
+    def _ended(self, held: Held, raised: BaseException | None) -> None:
         if not held.running:
             return
         held.running, held.item._results.closed = False, True
+        held.item._run.receive = refuse_late
         self._stuck.pop(held, None)
         self._busy -= 1
         self._changed.set()
         if held.item._results.returned_text and held.item._results.value is None and not self._told_returned:
             self._told_returned = True
             line = "what the handler returned for item %s is dropped; to keep it, call item.result(value). This is logged once"
-            log.warning(line, _name(held.item))
+            log.warning(line, name_of(held.item))
         if held.item._run.exited and not self._told_exit:
             self._told_exit = True
             line = "item %s is done by an exit with code 0, which rolls back any open transaction; %s. This is logged once"
-            log.warning(line, _name(held.item), _exits.REMEDY)
-        if raised is not None or held.item._results or held.lost:
+            log.warning(line, name_of(held.item), _exits.REMEDY)
+        if raised is not None or held.item._results or held.lost or held.ending or held.saving:
             self._spawn(self._settle(held, raised))
         else:
             if not self._done or len(self._done) == _MOST_ACKNOWLEDGEMENTS_AT_ONCE:
@@ -398,7 +373,7 @@ class Worker:
                 self._spawn(self._acknowledge_together(self._done))
             self._done.append(held)
 
-    async def _acknowledge_together(self, done: list[_Held]) -> None:
+    async def _acknowledge_together(self, done: list[Held]) -> None:
         """Settles the items with one transaction. If that is rejected or too large, each item gets an outcome of its own."""
         if done is self._done:
             self._done = []
@@ -407,7 +382,7 @@ class Worker:
             return
         try:
             items = [held.item for held in done]
-            replies = await self._insist(commands.transaction([item._ack() for item in items]), *items)
+            replies = await insist(self._engine, commands.transaction([item._ack() for item in items]), *items)
         except (FtqError, ValueError):
             await asyncio.gather(*(self._settle(held, None) for held in done))
         else:
@@ -419,75 +394,105 @@ class Worker:
                 del self._held[held]
             self._note_change()
 
-    async def _settle(self, held: _Held, raised: BaseException | None) -> None:
+    async def _settle(self, held: Held, raised: BaseException | None) -> None:
         try:
-            await (self._succeeded(held) if raised is None else self._failed(held, raised))
+            if held.saving:
+                await asyncio.wait([held.saving])
+            if held.ending:
+                await self._cut_short(held, held.ending)
+            else:
+                await (self._succeeded(held) if raised is None else self._failed(held, raised))
         except FtqError as error:
-            log.warning("item %s may be delivered again, and its results are dropped: %s", _name(held.item), error)
-            if held.overdue and isinstance(error, RejectedError) and error.reason is Reason.LEASE_LOST:
+            if is_cancelled(error):
+                log.info("item %s was cancelled", name_of(held.item))
+                return
+            log.warning("item %s may be delivered again, and its results are dropped: %s", name_of(held.item), error)
+            if held.overdue and is_lost(error):
                 await self._report_if_expired(held, raised or DescribedError("its handler returned after the lease had expired"))
         finally:
             held.item._run.settled()
             del self._held[held]
             self._note_change()
 
-    async def _succeeded(self, held: _Held) -> None:
+    async def _cut_short(self, held: Held, ending: BaseException) -> None:
+        if isinstance(ending, RejectedError):
+            await self._refused(held, ending, held.refused)
+        elif isinstance(ending, JobInterrupted):
+            await self._hand_over(held)
+            log.info("item %s is stopped, and goes on from its checkpoints in its next delivery", name_of(held.item))
+        elif isinstance(ending, OutcomeUnknownError):
+            log.warning("item %s goes back uncounted, to read whether its checkpoint is stored: %s", name_of(held.item), ending)
+            await self._return_uncounted(held.item, None, delayed=False)
+        else:
+            await self._failed(held, ending)
+
+    async def _succeeded(self, held: Held) -> None:
         item = held.item
         try:
-            done = _tracing.transaction([item._ack(), *item._results]) if item._results else item._ack()
-            await self._acknowledge(item, done, self._now() - held.started_at)
+            reply = await self._store(held, _tracing.transaction([item._ack(), *item._results]) if item._results else item._ack())
         except ValueError as too_large:
             await self._failed(held, too_large)
         except RejectedError as error:
-            if error.reason is Reason.LEASE_LOST:
-                raise
             if error.reason in (Reason.NOT_YET, Reason.MALFORMED) and item._results.value is not None:
                 item._results.value = None
                 self._note_result(item, False, "results need a cluster at level 4")
                 await self._succeeded(held)
-            elif error.reason in _FAULTS_OF_THE_ITEM:
-                await self._failed(held, error)
-            elif error.reason is Reason.LIMIT_EXCEEDED and not can_wait(item, error):
-                await self._postpone_or_count(held, error, doubled(item, OVERSIZED_DELAYS))
-            elif is_of_one_group(error):
-                await self._return_uncounted(item, error, delayed=True, shortest=doubled(item, FULL_GROUP_DELAYS))
-            elif can_wait(item, error):
-                await self._return_uncounted(item, error, delayed=False)
             else:
-                await self._postpone_or_count(held, error)
+                await self._refused(held, error, item._results)
         else:
+            self._note_result(item, reply[0] if item._results else reply)
             self._excuses.succeeded(item, held.take)
             self._full.succeeded(item.group)
             self._worked()
 
-    async def _acknowledge(self, item: WorkItem, done: Command[Any], run_seconds: float) -> None:
-        """While results are refused for lack of space or a right, keeps them and a handler's place, and tries again."""
-        pause = waited = 0.0
+    async def _refused(self, held: Held, error: RejectedError, results: Sequence[Command[Any]]) -> None:
+        """Settles an item whose acknowledgement or checkpoint, with these results, was rejected."""
+        item = held.item
+        if is_lost(error):
+            raise error
+        if error.reason in _FAULTS_OF_THE_ITEM:
+            await self._failed(held, error)
+        elif error.reason is Reason.LIMIT_EXCEEDED and not can_wait(results, error):
+            await self._postpone_or_count(held, error, doubled(item, OVERSIZED_DELAYS))
+        elif is_of_one_group(error) or (held.ending and can_wait(results, error) and not self._stopped):
+            await self._return_uncounted(item, error, delayed=True, shortest=doubled(item, FULL_GROUP_DELAYS))
+        elif can_wait(results, error):
+            await self._return_uncounted(item, error, delayed=False)
+        else:
+            await self._postpone_or_count(held, error)
+
+    async def _store(self, held: Held, command: Command[Any], save: Save | None = None) -> Any:
+        """Sends an acknowledgement or a save. While it lacks space or a right, keeps a handler's place and tries again."""
+        item, run_seconds = held.item, self._now() - held.started_at
+        results, pause, waited, has_place = save.results if save else item._results, 0.0, 0.0, False
         try:
             while True:
                 try:
-                    reply = await self._insist(done, item)
-                    self._note_result(item, reply[0] if item._results else reply)
-                    return
+                    # A checkpoint does not use up its lease, so a second one would push again.
+                    return await insist(self._engine, command, item, repeatable=not (save and results))
                 except RejectedError as error:
                     leaves = self._now() > min(self._hurried_at, self._stopped_at + GRACE_SECONDS)
-                    if leaves or not can_wait(item, error) or self._full.ends_the_wait(item.group, error, waited, run_seconds):
+                    leaves |= bool(save) and has_waited_to_save(waited, run_seconds)
+                    if leaves or not can_wait(results, error) or self._full.ends_the_wait(item.group, error, waited, run_seconds):
                         raise
-                    self._busy += not pause
+                    if not held.running and not has_place:
+                        self._busy, has_place = self._busy + 1, True
                     pause = min(2 * pause or 0.1, 3.2)
                     waited += pause
-                    if pause == 1.6:
-                        log.warning("the results of item %s cannot be pushed yet: %s", _name(item), error)
+                    if pause == 1.6 and save:
+                        log.warning("checkpoint %r of item %s cannot be stored yet: %s", save.name, name_of(item), error)
+                    elif pause == 1.6:
+                        log.warning("the results of item %s cannot be pushed yet: %s", name_of(item), error)
                 await asyncio.sleep(pause)
         finally:
-            self._busy -= bool(pause)
+            self._busy -= has_place
 
     def _note_result(self, item: WorkItem, kept: bool | None, why: str = "its queue has no keep_done, or space is short") -> None:
         if kept is False and item._results.value != NO_VALUE and not self._told_unkept:
             self._told_unkept = True
-            log.warning("the result of item %s was not kept: %s. This is logged once", _name(item), why)
+            log.warning("the result of item %s was not kept: %s. This is logged once", name_of(item), why)
 
-    async def _failed(self, held: _Held, raised: BaseException) -> None:
+    async def _failed(self, held: Held, raised: BaseException) -> None:
         item, reason = held.item, self._reason(held, raised)
         if isinstance(raised, PermanentFailureError) or retry_delay(raised) is not None:
             self._worked()
@@ -495,9 +500,11 @@ class Worker:
         elif self._stopped and (not held.overdue or isinstance(raised, WorkerFaultError)):
             # It may have failed because of the stop: a signal reached it, or what it uses was closed.
             stored = isinstance(raised, (WorkerFaultError, ImportError)) and not isinstance(raised, _TakenBackError)
-            if not stored:
-                log.warning("item %s goes back uncounted: %s", _name(item), reason)
-            await self._return_uncounted(item, raised if stored else None, delayed=False)
+            if stored:
+                await self._return_uncounted(item, raised, delayed=False)
+            else:
+                log.warning("item %s goes back uncounted: %s", name_of(item), reason)
+                await self._hand_over(held)
         elif isinstance(raised, WorkerFaultError):
             if self._excuses.excuse(item, self._last_take):
                 await self._return_uncounted(item, raised, await self._suspect(held, raised))
@@ -509,17 +516,17 @@ class Worker:
             self._worked()
             await self._count(held, raised)
 
-    def _reason(self, held: _Held, raised: BaseException) -> str:
+    def _reason(self, held: Held, raised: BaseException) -> str:
         return (f"timeout after {self._timeout(held):g} s: " if held.overdue else "") + describe(raised)
 
-    async def _postpone_or_count(self, held: _Held, raised: BaseException, shortest: float = 0) -> None:
+    async def _postpone_or_count(self, held: Held, raised: BaseException, shortest: float = 0) -> None:
         """Gives the item back with a backoff. The worker goes on, since other items may not meet this fault."""
         if self._excuses.excuse(held.item, self._last_take):
             await self._return_uncounted(held.item, raised, delayed=True, shortest=shortest)
         else:
             await self._count(held, raised, shortest)
 
-    async def _count(self, held: _Held, raised: BaseException, shortest: float = 0) -> None:
+    async def _count(self, held: Held, raised: BaseException, shortest: float = 0) -> None:
         item, reason = held.item, self._reason(held, raised)
         told = f"{reason}\n{stack_of(raised)}".rstrip()
         settle, dead = partial(commands.reject, item), False
@@ -534,28 +541,28 @@ class Worker:
             dead = await self._give_back(item, settle, with_frames(reason, raised))
         finally:
             if not dead:
-                log.warning("item %s failed in delivery %d: %s", _name(item), item.deliveries, told)
+                log.warning("item %s failed in delivery %d: %s", name_of(item), item.deliveries, told)
         if dead:
             await self._report_death(held, raised)
 
-    async def _report_death(self, held: _Held, raised: BaseException) -> None:
+    async def _report_death(self, held: Held, raised: BaseException) -> None:
         """Takes the place of a handler meanwhile, so that a slow log slows the worker instead of filling its memory."""
         item, held.lost = held.item, True
-        line = f"item {_name(item)} is a dead letter after delivery {item.deliveries}: {self._reason(held, raised)}"
+        line = f"item {name_of(item)} is a dead letter after delivery {item.deliveries}: {self._reason(held, raised)}"
         self._busy += 1
         try:
             await _deaths.report(self._options.application.report_death, item, line, raised)
         finally:
             self._busy -= 1
 
-    async def _report_if_expired(self, held: _Held, raised: BaseException) -> None:
+    async def _report_if_expired(self, held: Held, raised: BaseException) -> None:
         """The cluster makes the dead letter itself if a handler outlasts its timeout and then its last lease."""
         with suppress(FtqError):
             stored = await self._engine.execute(commands.status(held.item.queue, held.item.id))
             if (stored.state, stored.deliveries) == ("dead", held.item.deliveries):
                 await self._report_death(held, raised)
 
-    async def _suspect(self, held: _Held, fault: WorkerFaultError) -> bool:
+    async def _suspect(self, held: Held, fault: WorkerFaultError) -> bool:
         """Keeps the item while others are tried, since it may be the item that is odd. Returns whether it gets a delay."""
         verdict = self._suspects[held] = self._engine.loop.create_future()
         self._faults_in_a_row.add(held.item.id)
@@ -576,12 +583,23 @@ class Worker:
         while self._suspects:
             complete(self._suspects.popitem()[1], True, None)
 
+    async def _hand_over(self, held: Held) -> None:
+        """Gives the item of a stopping worker back."""
+        if held.has_saved:
+            try:
+                await insist(self._engine, handover(held.item), held.item)
+                return
+            except RejectedError as error:
+                if is_lost(error):
+                    raise
+        await self._return_uncounted(held.item, None, delayed=False)
+
     async def _return_uncounted(self, item: WorkItem, cause: BaseException | None, delayed: bool, shortest: float = 0) -> None:
         # No limit on deliveries ends these returns, so a delay is at least a second.
-        delay = max(self._options.delay_after(item.lease.delivery), shortest, 1) if delayed else 0
+        delay = max(self._options.delay_after(item.deliveries + uncounted_deliveries(item)), shortest, 1) if delayed else 0
         reason = describe(cause) if cause else ""
         if reason:
-            log.warning("item %s goes back uncounted: %s", _name(item), reason)
+            log.warning("item %s goes back uncounted: %s", name_of(item), reason)
         release = partial(commands.release, item, delay=delay, uncounted=self._engine.has_records)
         await self._give_back(item, release, with_frames(reason, cause))
 
@@ -589,22 +607,12 @@ class Worker:
         """Settles the item as asked, or in the nearest way that the cluster accepts. Returns whether it is known to be dead."""
         records = self._engine.has_records
         try:
-            return await self._insist(commands._telling_death(build(reason=reason if records else "")), item)
+            return await insist(self._engine, commands._telling_death(build(reason=reason if records else "")), item)
         except RejectedError as error:
             if error.reason is Reason.NO_SPACE:
-                return await self._insist(commands._telling_death(build()), item)
+                return await insist(self._engine, commands._telling_death(build()), item)
             if error.reason is not Reason.ACCESS_DENIED:
                 raise
-            log.warning("item %s goes back uncounted: %s", _name(item), error)
-            await self._insist(commands.release(item, uncounted=records), item)
+            log.warning("item %s goes back uncounted: %s", name_of(item), error)
+            await insist(self._engine, commands.release(item, uncounted=records), item)
             return False
-
-
-def _name(item: Item) -> str:
-    """Returns what follows the word 'item' in a log line."""
-    task = _task_bodies.task_of(item.body)
-    return f"{item.id} of queue {item.queue!r}" + (f" (task {task[:200]!r})" if task else "")
-
-
-def _is_passing(error: RejectedError) -> bool:
-    return error.reason.retryable or error.reason is Reason.OUT_OF_ORDER

@@ -10,7 +10,7 @@ from fastapi import FastAPI
 from sqlalchemy import Column, Integer, MetaData, Table, create_engine, literal, select
 from sqlalchemy.ext.asyncio import async_sessionmaker, create_async_engine
 
-from ftqueue import Tasks
+from ftqueue import Tasks, current_item
 
 QUEUE, RECEIVER, DATABASE = (os.environ[name] for name in ("QUEUE", "RECEIVER", "DATABASE"))
 
@@ -64,3 +64,16 @@ async def hangs():
 @tasks.task(queue=QUEUE, name="crashes", max_deliveries=1)
 def crashes():
     os.kill(os.getpid(), signal.SIGKILL)
+
+
+@tasks.task(queue=QUEUE, name="cancelled")
+async def cancelled():
+    await current_item().step("a", cancelled.job(current_item().id).cancel_async)
+
+
+@tasks.task(queue=QUEUE, name="stopped")
+def stopped():
+    holder = stopped.job(current_item().id).status().holder
+    os.kill(int(holder.worker.rpartition(":")[2]), signal.SIGTERM)
+    while True:
+        current_item().checkpoint("a", 1)

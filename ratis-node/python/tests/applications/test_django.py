@@ -9,8 +9,8 @@ from importlib import import_module
 
 import django
 
-from ftqueue import ResultNotKeptError, Tasks
-from ftqueue.django import _values
+from ftqueue import JobCancelledError, Progress, ResultNotKeptError, Tasks
+from ftqueue.django import _values, using
 from tests.applications.project import WithProject
 
 SHOP = "tests.applications.django_shop.tasks"
@@ -109,6 +109,31 @@ class DjangoTest(WithProject):
                 [each.errors[0].exception_class for each in (missing, hangs)], [shop.Order.DoesNotExist, TimeoutError]
             )
             self.assertIn("has rolled back a database transaction", exits.errors[0].traceback)
+
+    def test_a_job_passes_its_group_on_only_with_same_group(self):
+        for flag in ("--same-group", ""):
+            self.enqueue(using(shop.passes_on, group="acme"), f"{self.queue}-next")
+            self.work(f"--count 1 {flag}")
+        self.assertEqual([each.group for each in self.client.items(f"{self.queue}-next")], ["acme", None])
+
+    def test_a_cancellation_or_a_stop_sends_no_failure(self):
+        backend = shop.saves.get_backend()
+        for mode in self.in_modes("", "--processes 1"):
+            tasks = (shop.saves, shop.cancels_itself, shop.cancels_itself_async, shop.saves, shop.stops_its_worker)
+            *cancelled, done, stopped = map(self.enqueue, tasks)
+            self.assertEqual([backend.cancel(cancelled[0].id) for _ in range(2)], [True, False])
+            self.assertNotRegex(self.work(mode), "FAILED|WARNING|ERROR|Traceback")
+            ends = [(each.status, each.errors[0].exception_class) for each in cancelled]
+            self.assertEqual((ends, done.return_value), ([("FAILED", JobCancelledError)] * 3, [7]))
+            self.assertEqual((stopped.status, stopped.errors, backend.get_progress(stopped.id)), ("READY", [], Progress(1, 2)))
+
+    def test_nothing_is_saved_inside_the_transaction_of_a_hook(self):
+        self.client.configure(self.queue, max_deliveries=1)
+        results = self.enqueue(shop.saves), self.enqueue(shop.saves_async)
+        self.work(AROUND_JOB=[f"{SHOP}.in_transaction"])
+        for each in results:
+            self.assertIn("inside a database transaction", each.errors[0].traceback)
+            self.assertEqual(self.status(each.id).checkpoints, {})
 
     def test_periodic_tasks_are_declared_in_the_settings(self):
         self.addCleanup(self.client.remove_schedule, self.queue)

@@ -57,6 +57,13 @@ class FastApiTest(WithProject):
     def test_in_processes(self):
         self.run_the_shop("--processes 2", crashes=1)
 
+    def test_a_cancellation_or_a_stop_makes_no_event(self):
+        self.client.configure(self.queue, max_deliveries=1)
+        ids = self.push("raises", None), self.push("cancelled"), self.push("stopped")
+        self.work("")
+        self.assertEqual([self.status(id).state for id in ids], ["dead", "cancelled", "ready"])
+        self.assertEqual([each["extra"].get("ftqueue_item") for each in self.receiver.events], [ids[0]])
+
     def test_the_async_example_of_the_manual(self):
         page = (REPOSITORY / "ratis-node/docs/clients/tasks.md").read_text(encoding="utf-8")
         example = page.split("```py\n")[4].partition("```")[0].replace("localhost:8000", self.variables["RECEIVER"])

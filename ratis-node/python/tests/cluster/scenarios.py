@@ -4,10 +4,13 @@ import asyncio
 import contextlib
 import io
 import logging
+import multiprocessing
 import os
 import signal
 import sys
 import time
+
+from long_handlers import LongHandlers, finished
 
 import ftqueue
 
@@ -17,10 +20,13 @@ WAITING = ("hangs", "swallows", "outlasts")
 
 def work(mode, address, does):
     count, does, worker = 2 if does.startswith("good+") else 1, does.removeprefix("good+"), os.getpid()
+    long, stop = vars(LongHandlers).get(does), multiprocessing.Event() if does == "yields" else None
 
     def handle(item):
         if item.body == b"good":
             return
+        if long:
+            finished(long(LongHandlers(item, stop)))
         if does == "outlasts" and mode != "tasks":
             os.kill(worker, signal.SIGTERM)
         while does in WAITING and not item.interrupted:
@@ -31,6 +37,9 @@ def work(mode, address, does):
             item.push("results", result)
 
     async def handle_async(item):
+        if long:
+            await long(LongHandlers(item, stop))
+            return
         if does == "outlasts":
             os.kill(worker, signal.SIGTERM)
         with contextlib.suppress(*[] if does == "hangs" else [asyncio.CancelledError]):
@@ -42,9 +51,9 @@ def work(mode, address, does):
         async with ftqueue.connect_async(address) as client:
             await client.work("jobs", handle_async, **options)
 
-    timeout = 0.1 if does in ("hangs", "swallows") else 3600
+    timeout = 0.1 if does in ("hangs", "swallows") else 1 if does == "lasts" else 3600
     options = {"count": count, "until_empty": does != "waits", "backoff": (2, 600), "timeout": timeout, "grace": 0.1}
-    options["same_group"] = does == "inherits"
+    options |= {"same_group": does == "inherits"} | ({"stop": stop, "grace": None} if stop else {})
     if mode == "tasks":
         asyncio.run(work_async())
     else:
@@ -55,7 +64,7 @@ def work(mode, address, does):
 if __name__ == "__main__":
     for line in sys.stdin:
         told, end = io.StringIO(), "returns"
-        logging.basicConfig(stream=told, force=True)
+        logging.basicConfig(stream=told, level=logging.INFO, force=True)
         try:
             work(sys.argv[1], *line.split())
         except (ftqueue.FtqError, ftqueue.WorkerFaultError):

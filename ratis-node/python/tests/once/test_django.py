@@ -21,7 +21,8 @@ from django.tasks import task
 
 import ftqueue
 from ftqueue import testing
-from ftqueue.django import _once, once
+from ftqueue.django import _once, current_item, once
+from tests import REPOSITORY
 from tests.django_tasks.settings import DATABASES, TASKS
 from tests.once.cases import BOOK, PORTS, Cases, PostgresCases, blocking
 from tests.once.links import MYSQL, OnMySql
@@ -68,6 +69,17 @@ def credit(backend):
 @task
 async def credit_async():
     await sync_to_async(credit.func)("default")
+
+
+@task
+def in_parts():
+    item = current_item()
+    once("start", lambda: notify("start"))
+    for row in range(item.checkpoints.get("row", 0), 2):
+        once(f"row {row}", partial(notify, row))
+        item.checkpoint("row", row + 1)
+        item.progress(row + 1, 2)
+    return item.step("end", lambda: (once("end", lambda: notify("end")),))
 
 
 class Link:
@@ -205,6 +217,27 @@ class UsersTest(django.test.TestCase):
         calls = []
         pushed = testing.call(lambda _: once("a", lambda: calls.append(receipt.enqueue("x"))), "", twice=True)
         self.assertEqual((len(calls), [each.queue for each in pushed]), (1, ["urgent"]))
+
+    def test_a_long_task_is_interrupted_there_and_enqueues_each_task_once(self):
+        call_command("migrate", verbosity=0)
+        pushed = testing.call(lambda _: in_parts.call(), "", interrupt_after=True)
+        self.assertEqual(([json.loads(each.body)["args"][0] for each in pushed], pushed.runs), (["start", 0, 1, "end"], 4))
+
+    def test_the_import_of_the_manual_enqueues_a_task_for_each_row(self):
+        call_command("migrate", verbosity=0)
+        page = (REPOSITORY / "ratis-node/docs/reference/python-long-jobs.md").read_text("utf-8")
+        model = type("Customer", (SimpleNamespace,), {"objects": SimpleNamespace(bulk_create=list)})
+        names = {"task": task, "Customer": model, "welcome": receipt, "read_rows": lambda _: [{"pk": n} for n in range(1100)]}
+        exec(page.split("```py\n")[1].partition("```")[0], names)
+        pushed = testing.call(lambda _: names["import_customers"].call("file"), "", interrupt_after=True)
+        self.assertEqual([json.loads(each.body)["args"][0] for each in pushed], list(range(1100)))
+
+    def test_a_long_task_runs_on_the_immediate_backend(self):
+        self.assertEqual(in_parts.using(backend="immediate").enqueue().return_value, [None])
+
+    def test_a_checkpoint_in_a_further_atomic_block_raises(self):
+        for save in (lambda item: item.checkpoint("a", 1), lambda item: item.step("a", self.fail)):
+            self.assertRaisesRegex(RuntimeError, "inside a database transaction", testing.call, transaction.atomic(save), "")
 
 
 class UrlTest(TestCase):

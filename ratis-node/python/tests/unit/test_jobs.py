@@ -55,7 +55,7 @@ class JobBytesTest(unittest.TestCase):
             ("give both", lambda: commands.configure("q", max_deliveries=1)),
             ("its own parent", lambda: commands.open_batch("b", "q", "", parent="b")),
             ("0 to 16,384", lambda: commands.open_batch("b", "q", bytes(16_385))),
-            ("done or retrying, not 'failed'", lambda: _listings.items("q", state="failed")),
+            ("cancelled or retrying, not 'failed'", lambda: _listings.items("q", state="failed")),
             ("0 to 255", lambda: _listings.items("q", match="x" * 256)),
         ):
             self.assertRaisesRegex((ValueError, TypeError), message, call)

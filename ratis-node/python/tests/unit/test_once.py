@@ -87,10 +87,11 @@ class OnceTest(unittest.TestCase):
                 commands.close_batch("inner"),
             ]
 
-        stored = outcome.Outcome(b"7", b"", steps("old")).encode("old")
+        stored = outcome.Outcome(b"7", b"", steps("old"), 9).encode("old")
         for batch in ("old", "new", None):
-            self.assertEqual(outcome.decode(stored, batch), (b"7", b"", steps(batch)))
-        for damaged in (stored + b"x", *(stored[:end] for end in range(len(stored)))):
+            self.assertEqual(outcome.decode(stored, batch), (b"7", b"", steps(batch), 9))
+        self.assertEqual(outcome.decode(stored[:-8], None).serial, 0)
+        for damaged in (stored + b"x", *(stored[:end] for end in range(len(stored)) if end != len(stored) - 8)):
             self.assertIsNone(outcome.decode(damaged, None))
 
     def test_the_table_is_that_of_ftq(self):

@@ -11,6 +11,7 @@ from unittest import mock
 
 import ftqueue
 from ftqueue import OutcomeUnknownError, Reason, WorkerFaultError, _dispatcher, _engine, _replies, commands, worker
+from ftqueue._insisting import insist
 from ftqueue._wire import sized
 from tests import LIMIT, eventually
 from tests.unit.fake import DROP, EXECUTE_AND_DROP, EXECUTE_AND_SAY_UNKNOWN, SAY_NOTHING, WithFakeNodes
@@ -66,7 +67,7 @@ class WorkerTest(WithEndlessQueue):
         engine = mock.Mock(**{"loop.time.return_value": 0})
         watched = worker.Worker(engine, worker.WorkOptions("q", print, timeout=100), handlers)
         item = worker.WorkItem(b"", ftqueue.Lease(1, 1, 1), "1-1", "q", 1, {}, None, None)
-        watched._begin(worker._Held(item, extend_at=10, deadline=100))
+        watched._begin(worker.Held(item, extend_at=10, deadline=100))
         for second in range(1000):
             watched._watch(second)
         self.assertEqual((engine.execute.call_count, item.interrupted), (10, False))
@@ -140,7 +141,7 @@ class WorkerTest(WithEndlessQueue):
                 raise OutcomeUnknownError("late", "5-0.2", command, None)
 
         engine.execute = execute
-        asyncio.run(worker.Worker(engine, worker.WorkOptions("q", print), mock.Mock())._insist(commands.pop("q")))
+        asyncio.run(insist(engine, commands.pop("q")))
         self.assertEqual(ids, [None, "5-0.2", None])
 
     def test_an_odd_first_item_of_a_paced_queue_does_not_end_the_worker(self):

@@ -11,8 +11,8 @@ from datetime import timedelta
 from typing import Any, Protocol
 from urllib.parse import quote_plus
 
-from .. import _tracing, commands
-from .._results import Results
+from .. import _checkpoints, _tracing, commands
+from .._results import Committed, Results, inside_once
 from .._run import Run, note_rollback
 from ..commands import Duration
 from ..errors import PermanentFailureError, WorkerFaultError
@@ -44,6 +44,7 @@ class Job(Protocol):
     _interrupted: bool
     _interrupt_pending: bool
     _may_repeat: bool
+    _saved: dict[str, bytes]
     _results: Results
     _run: Run
 
@@ -57,7 +58,7 @@ def once(item: Job | None, source: Any, name: str, function: Callable[..., objec
     if drivers.is_engine(source) and not call.takes_connection:
         raise TypeError("with an engine, the function must take the connection of the transaction as its argument")
     if item:
-        item._results.once_unstarted.add(call)
+        item._results.expect_start(call, "once")
     return drivers.finish(source, call.run(item, source) if item else call.without_row(source))
 
 
@@ -77,25 +78,26 @@ class _Call:
 
     async def run(self, item: Job, source: Any) -> Any:
         results, identity = item._results, (self._key or item.idempotency_key, self._name)
-        results.once_unstarted.discard(self)
+        del results.unstarted[self]
         results._accepted(item.id)
         if self._key is None and item._run.cluster and not item._taken_millis:
             raise WorkerFaultError("once needs a Raft cluster at level 3 or above, or a key of your own")
         if not results.once_running.acquire(blocking=False):
             raise RuntimeError(f"once {self._name!r} was called inside or beside another; call them one after the other")
+        token = inside_once.set(True)
         try:
-            if identity in results.once_committed and self._key is None:
+            if not results.once_committed.get(identity, True) and self._key is None:
                 raise RuntimeError(f"once {self._name!r} was called twice in one run; give each effect a name of its own")
             async with drivers.opened(source) as database:
                 found = await self._commit(item, database, identity[0])
         finally:
             results.once_running.release()
-        if identity not in results.once_committed:
-            results.once_committed.add(identity)
-            for step in found.steps:
-                results.add(item.id, step)
-            if found.result is not None:
-                results.set_value(item.id, found.result)
+            inside_once.reset(token)
+        is_new, results.once_committed[identity] = identity not in results.once_committed, False
+        unsent = found.steps if is_new and not _checkpoints.has_serial(item._saved, found.serial) else ()
+        results.add_committed(item.id, Committed(identity, found.serial, unsent))
+        if is_new and found.result is not None:
+            results.set_value(item.id, found.result)
         return json.loads(found.value)
 
     async def without_row(self, database: Database) -> Any:
@@ -175,9 +177,11 @@ class _Call:
         # A coroutine hears of an interrupt by its cancellation, which it may have swallowed.
         if item._interrupt_pending or (database.is_async and item._interrupted):
             raise InterruptedError(f"once {self._name!r} is rolled back: its function was interrupted, so it may not be done")
-        earlier = [commands.ack(item.lease, result=item._results.value if added.value is None else added.value), *item._results]
-        # Raises if no acknowledgement could ever carry these steps.
-        return Outcome(value, added.value, _tracing.fitting([*earlier, *added])[len(earlier) :])
+        ack = commands.ack(item.lease, result=item._results.value if added.value is None else added.value)
+        serials = commands._checkpoint(item.lease, _checkpoints.ONCE, b"[]")
+        # Raises if no acknowledgement or checkpoint could ever carry these steps.
+        steps = _tracing.fitting([ack, serials, *item._results.current()], list(added))
+        return Outcome(value, added.value, steps, item._results.next_serial() if steps else 0)
 
     async def _call(self, database: Database) -> bytes:
         self._called = True

@@ -109,7 +109,7 @@ class Cleanup:
                 raise
             return error.reason in _GONE and not isinstance(error.detail, Moved)
         # A new cluster gives the same ids to other jobs.
-        return item.state == "done" or item.idempotency_key != job.partition(" ")[0]
+        return item.state in ("done", "cancelled") or item.idempotency_key != job.partition(" ")[0]
 
     def _warn(self, cause: str) -> None:
         if time.monotonic() > self._warned_at + _WARNING_SECONDS:

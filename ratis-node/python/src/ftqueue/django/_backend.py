@@ -18,11 +18,12 @@ from django.tasks.signals import task_enqueued
 from django.utils import timezone
 
 from .. import commands
-from .._task_bodies import Call
+from .._task_bodies import Call, task_of
 from .._work_item import with_inherited_group
 from ..client import Client
 from ..errors import Moved, PermanentFailureError, Reason, RejectedError
-from ..records import QueuedItem
+from ..jobs import Job
+from ..records import Progress, QueuedItem
 from . import _once, _outbox, _registry, _results, _values
 from ._options import Options
 from ._push_options import push_options
@@ -107,7 +108,8 @@ class Backend(BaseTaskBackend):
         """Raises TaskResultDoesNotExist with the cause, or NotImplementedError with the option OUTBOX."""
         if self.settings.outbox:
             raise NotImplementedError("results cannot be read with the option OUTBOX; have the task save its outcome in a model")
-        item = self._status(result_id)
+        if not (item := self._status(result_id)):
+            raise TaskResultDoesNotExist(f"job {result_id} is no longer kept; set the option KEEP_DONE, or a longer one")
         try:
             call = _values.call_of(item.body)
         except PermanentFailureError:
@@ -122,7 +124,30 @@ class Backend(BaseTaskBackend):
             raise TaskResultDoesNotExist(f"job {item.id} is done, but space was too short to keep its result")
         return _results.of_item(replace(task, backend=self.alias, queue_name=queue), self.alias, call, item)
 
-    def _status(self, id: str) -> QueuedItem:
+    def cancel(self, result_id: str) -> bool:
+        """Ends a job, also while it runs. Returns False if it has ended before. Raises like `get_progress`."""
+        item = self._unless_ended(result_id)
+        return item is not None and Job[object](self.settings.cluster, item.queue, item.id).cancel()
+
+    def get_progress(self, result_id: str) -> Progress | None:
+        """Returns the last report of a job that has not ended, or None. Raises TaskResultDoesNotExist for a wrong id."""
+        item = self._unless_ended(result_id)
+        return item.progress if item else None
+
+    def _unless_ended(self, id: str) -> QueuedItem | None:
+        """Returns None for a job that has ended. An id can be guessed, so it must name a task of ours."""
+        if self.settings.outbox and "-" not in str(id):
+            raise TaskResultDoesNotExist(
+                "with the option OUTBOX, enqueue gives no job's id; have the task save current_item().id"
+            )
+        if not (item := self._status(id)) or item.state in ("done", "cancelled", "dead"):
+            return None
+        if not task_of(item.body) or (self.queues and item.queue not in self.queues):
+            raise TaskResultDoesNotExist(f"item {item.id} is not a task of backend {self.alias!r}")
+        return item
+
+    def _status(self, id: str) -> QueuedItem | None:
+        """Returns None for a job that has ended and is no longer kept."""
         if str(id).startswith(_UNCOMMITTED):
             raise TaskResultDoesNotExist(f"this id was read before the commit, and never names a job; {_READ_LATER}")
         try:
@@ -136,7 +161,7 @@ class Backend(BaseTaskBackend):
             if isinstance(error.detail, Moved):
                 raise TaskResultDoesNotExist(f"job {id} was moved to another queue, where it can still run") from None
             if error.reason is Reason.ITEM_GONE:
-                raise TaskResultDoesNotExist(f"job {id} is no longer kept; set the option KEEP_DONE, or a longer one") from None
+                return None
             if error.reason in (Reason.NO_SUCH_ITEM, Reason.NO_SUCH_QUEUE):
                 raise TaskResultDoesNotExist(f"there is no job {id}") from None
             raise

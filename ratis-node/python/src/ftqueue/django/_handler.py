@@ -104,8 +104,9 @@ class Handler:
         try:
             self._store(self._hooks.run(call, limits_of(result.task), item, partial(_invoke, result)), result, item)
         except BaseException as error:
-            item._run.task_failed = True
-            self._finish(result, error)
+            if not item._run.withdrawn:
+                item._run.task_failed = True
+                self._finish(result, error)
             raise
         self._finish(result, None)
 

@@ -59,7 +59,9 @@ def records(backend: Options, queue: str, body: bytes, options: Mapping[str, Any
     if isinstance(worker := database.item._run.cluster, Client):
         if set(worker._settings.addresses).isdisjoint(backend.cluster.client._settings.addresses):
             raise RuntimeError("a task for another cluster cannot be stored by once; enqueue it after once, or use the outbox")
-        backend.cluster._create_if_missing(queue)
+        if queue not in database.queues:
+            backend.cluster._create_if_missing(queue)
+            database.queues.add(queue)
     hooks = [_Hook(each) for each in connections.all(initialized_only=True) if each.in_atomic_block]
     database.enqueued.append((partial(database.item.push, queue, body, **options), hooks))
     return True
@@ -87,6 +89,8 @@ class _Django(Database):
         self.has_run = False
         #: The push of each task that `records` has taken, with a hook in each block that was open.
         self.enqueued: list[tuple[Callable[[], object], list[_Hook]]] = []
+        #: The queues of these tasks, which exist.
+        self.queues: set[str] = set()
         self._block = ExitStack()
         self._earlier_hooks = len(connection.run_on_commit)
 

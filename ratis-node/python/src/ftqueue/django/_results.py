@@ -9,11 +9,16 @@ from django.tasks import Task, TaskResult, TaskResultStatus
 from django.utils import timezone
 
 from .._task_bodies import Call
-from ..jobs import ResultNotKeptError
+from ..jobs import JobCancelledError, ResultNotKeptError
 from ..records import QueuedItem
 from . import _errors, _values
 
-_STATUS = {"leased": TaskResultStatus.RUNNING, "dead": TaskResultStatus.FAILED, "done": TaskResultStatus.SUCCESSFUL}
+_STATUS = {
+    "leased": TaskResultStatus.RUNNING,
+    "dead": TaskResultStatus.FAILED,
+    "cancelled": TaskResultStatus.FAILED,
+    "done": TaskResultStatus.SUCCESSFUL,
+}
 _TIMES = ("enqueued_at", "started_at", "last_attempted_at", "finished_at")
 
 
@@ -74,7 +79,9 @@ def of_item(task: Task, backend: str, call: Call, item: QueuedItem) -> TaskResul
         started_at=since,
         last_attempted_at=since,
         finished_at=finished,
-        errors=_errors.of_failure(item.failure),
+        errors=[_errors.of_exception(JobCancelledError(item.id, None))]
+        if item.state == "cancelled"
+        else _errors.of_failure(item.failure),
         worker_ids=worker_ids(item.deliveries, worker),
         _return_value=value,
     )

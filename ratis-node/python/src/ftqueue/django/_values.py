@@ -10,6 +10,7 @@ from datetime import timedelta
 from typing import Any, NamedTuple
 
 from .. import _task_bodies, commands
+from .._json import not_json
 from .._task_bodies import Call
 from ..errors import PermanentFailureError
 
@@ -28,7 +29,7 @@ class Dropped(NamedTuple):
 def for_body(call: Call) -> Call:
     """Returns a call whose arguments JSON can hold. If that changes them, it also has their exact form."""
     given = [call.args, call.kwargs]
-    if not _task_bodies.not_json(given):
+    if not not_json(given):
         return call
     args, kwargs = json.loads(json.dumps(given), parse_constant=str)
     return call._replace(args=args, kwargs=kwargs, more={**call.more, "exact": _exact(given)})
@@ -50,7 +51,7 @@ def encode_result(task: str, value: object, took: timedelta | None) -> bytes:
     """`value` has been through `normalize_json`. If it is too large, that is logged and stored in its place."""
     ambiguous = isinstance(value, dict) and (_EXACT in value or _DROPPED in value)
     try:
-        result = _task_bodies.encode_result(task, {_EXACT: _exact(value)} if ambiguous or _task_bodies.not_json(value) else value)
+        result = _task_bodies.encode_result(task, {_EXACT: _exact(value)} if ambiguous or not_json(value) else value)
     except PermanentFailureError as error:
         result = dropped(task, error)
     millis = b"" if took is None else f"{max(took // timedelta(milliseconds=1), 0):b}".encode().translate(_AS_BLANKS)

@@ -3,6 +3,7 @@
 import asyncio
 import functools
 import os
+import signal
 import sys
 import time
 from typing import TYPE_CHECKING
@@ -11,11 +12,11 @@ from asgiref.sync import async_to_sync, sync_to_async
 from django.core.cache import caches
 from django.db import connection, models, transaction
 from django.dispatch import receiver
-from django.tasks import task
+from django.tasks import default_task_backend, task
 from django.tasks.signals import task_finished
 from django.utils import timezone
 
-from ftqueue.django import limits
+from ftqueue.django import current_item, limits
 
 if TYPE_CHECKING:
     from decimal import Decimal
@@ -110,3 +111,44 @@ def crashes():
 def exits():
     with transaction.atomic():
         sys.exit(0)
+
+
+@task
+def passes_on(queue):
+    echo.using(queue_name=queue).enqueue(1)
+
+
+@task
+def saves():
+    return current_item().step("a", lambda: (7,))
+
+
+@task
+async def saves_async():
+    await current_item().checkpoint("a", 1)
+
+
+@task
+def cancels_itself():
+    current_item().step("a", lambda: default_task_backend.cancel(current_item().id))
+
+
+@task
+async def cancels_itself_async():
+    default_task_backend.cancel(current_item().id)
+    current_item().progress(1)
+    await asyncio.sleep(1000)
+
+
+@task(takes_context=True)
+async def stops_its_worker(context):
+    async def save_until_stopped():
+        while True:
+            await item.checkpoint("a", 1)
+
+    item = current_item()
+    item.progress(1, 2)
+    await sync_to_async(item.step)("blocking", list)
+    os.kill(int(context.task_result.worker_ids[-1].rpartition(":")[2]), signal.SIGTERM)
+    async with asyncio.TaskGroup() as group:
+        group.create_task(save_until_stopped())

@@ -55,6 +55,7 @@ class PythonClientIT {
                                 NodeAddress.join(SharedCluster.take().addresses())),
                 "tests.cluster.test_operations",
                 "tests.cluster.test_jobs",
+                "tests.cluster.test_long_jobs",
                 "tests.cluster.test_tasks",
                 "tests.cluster.test_groups",
                 "tests.cluster.test_worker",

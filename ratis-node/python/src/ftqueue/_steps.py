@@ -1,0 +1,227 @@
+"""The handler's side of checkpoints and steps. It is the same on threads, in tasks, in processes and in tests.
+
+Each call is a coroutine. In a task the handler awaits it; elsewhere it blocks, and so ends without ever suspending.
+"""
+
+import asyncio
+import inspect
+import json
+from collections.abc import Callable, Coroutine, Iterable, Sequence
+from concurrent.futures import Future
+from typing import Any, NoReturn, Protocol
+
+from . import _checkpoints, _django_transactions, _task_bodies, _tracing, commands
+from ._progress import ProgressReports
+from ._results import Added, Block, Results, current_task, inside_once
+from ._run import Message, Run, RunEnds, Save, StepBegins, TimedOut, Verdict
+from .errors import JobInterrupted, PermanentFailureError
+from .items import Lease
+
+
+class Job(Protocol):
+    """The part of a WorkItem that its steps use."""
+
+    id: str
+    lease: Lease
+    _saved: dict[str, bytes]
+    _interrupt_pending: bool
+    _results: Results
+    _run: Run
+
+
+class Steps:
+    """The checkpoints, steps and progress of one run. Thread-safe."""
+
+    def __init__(self, item: Job) -> None:
+        self._item, self._results, self._run = item, item._results, item._run
+        self.progress = ProgressReports(item._run)
+        #: Whether each name of this run is that of a step.
+        self._names: dict[str, bool] = {}
+        #: What each further call raises, since the run is over.
+        self._ending: BaseException | None = None
+
+    def checkpoint(self, name: str, value: object) -> Any:
+        name = self._checked(name)
+        call, encoded = f"checkpoint {name!r}", _checkpoints.encode(name, value)
+        _refuse_unfinished(each.call for each in self._results.unstarted.copy().values() if each.call == call)
+        self._claim(name, is_step=False)
+        return self._start(call, lambda: self._checkpoint(name, encoded))
+
+    def step(self, name: str, function: Callable[[], object]) -> Any:
+        if not callable(function):
+            _discard(function)
+            raise TypeError(f"a step needs a function, not {type(function).__name__}; write 'lambda:' before the call")
+        name = self._checked(name)
+        self._claim(name, is_step=True)
+        return self._start(f"step {name!r}", lambda: self._step(name, function))
+
+    def raise_if_over(self) -> None:
+        if self._ending:
+            self._run.withdrawn |= type(self._ending) is JobInterrupted
+            raise self._ending
+
+    def finish(self) -> None:
+        """For a handler that has returned: raises unless it is done, and leaves all unsent results to the acknowledgement."""
+        self.raise_if_over()
+        self._require_finished_within(self._results)
+        self._results += [command for each in self._results.orphans for command in each.commands]
+        self._results.orphans.clear()
+
+    def _checked(self, name: str) -> str:
+        self.raise_if_over()
+        self._results._accepted(self._item.id)
+        name = _checkpoints.checked_name(name)
+        # A stand-in stores nothing, so nothing can be ahead of a transaction.
+        if inside_once.get() or (self._run.receive and (self._run.in_transaction or _django_transactions.is_any_open())):
+            raise _in_transaction(name)
+        return name
+
+    def _claim(self, name: str, is_step: bool) -> None:
+        with self._results.lock:
+            if name in self._names and (is_step or self._names[name]):
+                raise RuntimeError(f"the name of step {name!r} was used twice in one run; in a loop, add the row's id to it")
+            self._names[name] = is_step
+
+    def _is_async(self) -> bool:
+        return current_task() not in (None, self._run.blocking_task)
+
+    def _start(self, call: str, work: Callable[[], Coroutine[Any, Any, Any]]) -> Any:
+        async def checkpoint_or_step() -> Any:
+            del self._results.unstarted[work]
+            return await work()
+
+        self._results.expect_start(work, call)
+        if self._is_async():
+            return checkpoint_or_step()
+        try:
+            checkpoint_or_step().send(None)
+        except StopIteration as end:
+            return end.value
+        raise AssertionError("a blocking call has suspended")
+
+    async def _checkpoint(self, name: str, value: bytes) -> None:
+        if self._results.unstarted and self._is_async():
+            # Calls that were given to tasks start now. Any other is work that this checkpoint would skip for good.
+            await asyncio.sleep(0)
+            _refuse_unfinished(each.call for each in self._results.unstarted.copy().values() if each.task is current_task())
+        block = self._results.current()
+        if not all(each.step for each in block.chain()[1:]):
+            raise _in_transaction(name)
+        self._stop_if(await self._await(self._save(name, value, block.chain())), block)
+
+    async def _step(self, name: str, function: Callable[[], object]) -> Any:
+        if name not in self._item._saved:
+            with self._results.diverted(name) as block:
+                try:
+                    self._stop_if(await self._await(self._ask(StepBegins())), block)
+                    value = await self._call(name, function)
+                    self._require_finished_within(block)
+                    stored = self._save(self._checked(name), _value_of_step(name, value), [block])
+                except BaseException:
+                    del self._names[name]
+                    raise
+                stops = await self._await(stored)
+            # A task of the step may have pushed while the step was being stored.
+            for late in block:
+                if not any(late is each for committed in block.committed for each in committed.commands):
+                    self._results.add(self._item.id, late)
+            self._stop_if(stops, block)
+        return json.loads(self._item._saved[name])
+
+    async def _call(self, name: str, function: Callable[[], object]) -> object:
+        value = function()
+        while self._is_async() and inspect.isawaitable(value):
+            value = await value
+        if isinstance(value, Added):
+            return None
+        if _task_bodies.is_undone(value):
+            _discard(value)
+            remedy = "do the work in the function; an async one needs 'await item.step' in an async handler"
+            raise TypeError(f"the function of step {name!r} has only returned a {type(value).__name__}; {remedy}")
+        return value
+
+    def _require_finished_within(self, block: Block) -> None:
+        _refuse_unfinished(each.call for each in self._results.unstarted.copy().values() if each.block.is_within(block))
+        inner = [each for each in self._results.open if each is not block and each.is_within(block)]
+        _refuse_unfinished(f"step {each.step!r}" if each.step else "once" for each in inner)
+
+    def _save(self, name: str, value: bytes, blocks: Sequence[Block]) -> Future[Verdict]:
+        """Hands the results of the blocks to the worker. From then on they are stored, or else the run is over."""
+        if excess := _checkpoints.excess({name: value}):
+            self._end(PermanentFailureError(excess))
+        with self._results.lock:
+            orphans = self._results.orphans
+            results = [command for each in (*(each.commands for each in orphans), *blocks) for command in each]
+            committed = [*orphans, *(each for block in blocks for each in block.committed)]
+            save = Save(name, value, results, [each.serial for each in committed if each.serial and each.commands])
+            checkpoints = [commands._checkpoint(self._item.lease, *each) for each in save.values(self._item._saved).items()]
+            try:
+                save = save._replace(results=_tracing.fitting(checkpoints, results))
+            except ValueError as error:
+                raise ValueError(f"{name!r} has too many pushes: {error}; save more often") from None
+            stored = self._ask(save)
+            orphans.clear()
+            for block in blocks:
+                block.clear()
+                block.committed.clear()
+            return stored
+
+    def _ask(self, message: Message) -> Future[Verdict]:
+        self.raise_if_over()
+        self._results._accepted(self._item.id)
+        if self._item._interrupt_pending:
+            why = "the handler went on with its interrupt pending, so it may not be done"
+            self._end(InterruptedError(why), (JobInterrupted if self._run.withdrawn else TimedOut)(why))
+        answer: Future[Verdict] = Future()
+        answer.set_running_or_notify_cancel()
+
+        def reply(verdict: Verdict) -> None:
+            if isinstance(verdict, BaseException):
+                self._ending = self._ending or verdict
+            elif isinstance(message, Save):
+                self._item._saved.update(message.values(self._item._saved))
+            answer.set_result(verdict)
+
+        self._run.send(message, reply)
+        return answer
+
+    async def _await(self, answer: Future[Verdict]) -> bool:
+        """Returns whether the worker stops."""
+        verdict = await asyncio.wrap_future(answer) if self._is_async() else answer.result()
+        self.raise_if_over()
+        return verdict is True
+
+    def _stop_if(self, stops: bool, own: Block) -> None:
+        """Steps in other threads and tasks finish first, since their work would be lost. The last of them stops."""
+        if stops and all(map(own.is_within, self._results.open)):
+            self._end(JobInterrupted("the worker stops"))
+
+    def _end(self, cause: BaseException, raised: BaseException | None = None) -> NoReturn:
+        self.raise_if_over()
+        self._run.send(RunEnds(cause))
+        self._ending = raised or cause
+        self._run.withdrawn |= type(self._ending) is JobInterrupted
+        raise self._ending
+
+
+def _value_of_step(name: str, value: object) -> bytes:
+    """A retry would only repeat the effects of the step."""
+    try:
+        return _checkpoints.encode(name, value)
+    except TypeError as error:
+        raise PermanentFailureError(f"a step has run, but {error}") from None
+
+
+def _in_transaction(name: str) -> RuntimeError:
+    remedy = "call checkpoint and step outside atomic() and once, and put those inside the step"
+    return RuntimeError(f"{name!r} cannot be stored inside a database transaction, which could still roll back; {remedy}")
+
+
+def _refuse_unfinished(calls: Iterable[str]) -> None:
+    for call in calls:
+        raise RuntimeError(f"{call} has not finished; in async code, await it, and wait for the threads and tasks that run steps")
+
+
+def _discard(value: object) -> None:
+    if inspect.iscoroutine(value):
+        value.close()

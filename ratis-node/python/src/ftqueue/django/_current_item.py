@@ -1,0 +1,22 @@
+"""Gives a task its item, also where Django runs it without our worker."""
+
+from typing import Any, NoReturn
+from uuid import uuid4
+
+from .._results import Results
+from .._work_item import WorkItem, handled
+from ..commands import Command
+from ..items import Lease
+
+
+class _NoResults(Results):
+    def add(self, item_id: str, push: Command[Any]) -> NoReturn:
+        raise RuntimeError("item.push needs a worker; enqueue a task instead, or run this one with ftqueue.testing.call")
+
+
+def current_item() -> WorkItem:
+    """Returns the item of the running job, for its checkpoints, steps and progress.
+
+    Outside a worker, as with ImmediateBackend, each call returns a new stand-in: it runs every step, and stores nothing.
+    """
+    return handled.get() or WorkItem(b"", Lease(0, 0, 1), uuid4().hex, "", 1, {}, None, None, _results=_NoResults())
