@@ -45,6 +45,8 @@ final class UnreliableCluster implements EventThread {
     private final Random chance;
     private final EventQueue events = new EventQueue();
     private final Replica replica = new Replica(Runnable::run, events::nowNanos);
+    private final HandlerThreads handlers = new HandlerThreads();
+    private SessionId lastSession;
     private long index;
     private long outageEndsNanos;
     private boolean reliable;
@@ -108,8 +110,21 @@ final class UnreliableCluster implements EventThread {
         boolean[] over = {false};
         events.after(TimeUnit.MILLISECONDS.toNanos(millis), () -> over[0] = true);
         while (!over[0]) {
-            events.next();
+            handlers.awaitBlocked();
+            synchronized (this) {
+                events.next();
+            }
         }
+    }
+
+    /** Returns the threads for handlers that block. Time passes only while they wait. */
+    HandlerThreads handlers() {
+        return handlers;
+    }
+
+    /** Forgets the session of the last command that a client has sent. */
+    void closeLastSession() {
+        order(Envelope.close(lastSession));
     }
 
     /** Lets time pass until it is there. */
@@ -215,17 +230,17 @@ final class UnreliableCluster implements EventThread {
     // ---- the client's thread
 
     @Override
-    public void execute(Runnable task) {
+    public synchronized void execute(Runnable task) {
         events.after(0, task);
     }
 
     @Override
     public boolean isCurrent() {
-        return true;
+        return !handlers.hasCurrent();
     }
 
     @Override
-    public Timer schedule(long delayMillis, Runnable task) {
+    public synchronized Timer schedule(long delayMillis, Runnable task) {
         boolean[] cancelled = {false};
         events.after(TimeUnit.MILLISECONDS.toNanos(delayMillis), () -> {
             if (!cancelled[0]) {
@@ -303,6 +318,9 @@ final class UnreliableCluster implements EventThread {
         private void submit(ClientFrame.Submit submit) {
             long connection = serial;
             submitted++;
+            lastSession = submit.envelope().kind() == Envelope.Kind.COMMAND
+                    ? submit.envelope().session()
+                    : lastSession;
             if (happens(0.02)) {
                 events.after(nanos(ROUND_TRIP_MILLIS), () -> lose(connection));
             }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Envelope;
@@ -104,12 +105,21 @@ abstract class WorkerFixture {
     }
 
     WorkLoop work(FtqClient worker, WorkOptions options, long handlerMillis, WorkHandler handler) {
+        return start(worker, options, task -> cluster.schedule(handlerMillis, task), handler);
+    }
+
+    /** For handlers that block. */
+    WorkLoop workOnThreads(WorkOptions options, WorkHandler handler) {
+        return start(client, options, cluster.handlers(), handler);
+    }
+
+    private WorkLoop start(FtqClient worker, WorkOptions options, Executor handlers, WorkHandler handler) {
         WorkLoop loop = new WorkLoop(
                 new Requests(worker.dispatcher()),
                 options,
                 handler,
                 new Heard(),
-                task -> cluster.schedule(handlerMillis, task),
+                handlers,
                 Runnable::run,
                 Randomness.seeded(1));
         cluster.execute(loop::start);
@@ -150,6 +160,21 @@ abstract class WorkerFixture {
         @Override
         public void resultNotKept(WorkItem item, String why) {
             heard.add("not kept " + item.text() + ": " + why);
+        }
+
+        @Override
+        public void checkpointBlocked(WorkItem item, String name, Throwable why) {
+            heard.add("blocked " + item.text() + " at " + name);
+        }
+
+        @Override
+        public void stopped(WorkItem item) {
+            heard.add("stopped " + item.text());
+        }
+
+        @Override
+        public void cancelled(WorkItem item) {
+            heard.add("cancelled " + item.text());
         }
 
         @Override

@@ -4,6 +4,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.OutcomeUnknownException;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.api.UnavailableException;
 
 /** Turns answers into values and exceptions. Thread-safe. */
@@ -27,6 +28,12 @@ final class Answers {
         return rejected.reason() == Reason.NO_LEADER
                 ? new UnavailableException(rejected.hint())
                 : new RejectedException(rejected.reason(), rejected.hint());
+    }
+
+    /** Returns whether the outcome is the refusal of a lease whose item was cancelled. */
+    static boolean isCancelled(Outcome outcome) {
+        return outcome instanceof Outcome.Rejected refusal
+                && refusal.detail().orElse(null) instanceof RejectionDetail.Cancelled;
     }
 
     /** Returns whether the outcome is a refusal with this reason. */

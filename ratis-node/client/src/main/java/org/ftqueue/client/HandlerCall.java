@@ -43,8 +43,9 @@ final class HandlerCall implements Runnable {
             try {
                 handler.handle(item);
             } finally {
-                item.handled();
+                item.output().close();
             }
+            item.steps().requireFinished();
             acknowledgement = acknowledgement();
         } catch (Exception | Error thrown) {
             failure = thrown;
@@ -71,6 +72,7 @@ final class HandlerCall implements Runnable {
     private synchronized void begin() {
         thread = Thread.currentThread();
         HANDLED.set(item);
+        item.output().begin();
         if (interrupted) {
             thread.interrupt();
         }

@@ -26,13 +26,7 @@ final class HeldItem {
     /** A lease is extended so many times within its length, so that a failed attempt or two end none. */
     private static final int EXTENSIONS = 3;
 
-    /** Results that the cluster refused are offered again after a pause that doubles, from the first to the longest. */
-    private static final long FIRST_PAUSE_MILLIS = 100;
-
-    private static final long LONGEST_PAUSE_MILLIS = 3_200;
-
-    /** The listener hears of refused results when the pause has grown to this: a queue that is full for a moment is no news. */
-    private static final long TOLD_PAUSE_MILLIS = 1_600;
+    private static final JobInterruptedError STOP = new JobInterruptedError("the worker stops");
 
     /** No limit on deliveries ends the returns of an item that goes back uncounted, so its delay is never shorter. */
     private static final Duration SHORTEST_UNCOUNTED_DELAY = Duration.ofSeconds(1);
@@ -48,6 +42,8 @@ final class HeldItem {
     private enum State {
         /** The handler decides. */
         RUNNING,
+        /** The run has ended at a checkpoint. The give-back waits for the handler, so that the next delivery does not run beside it. */
+        ENDING,
         /** An acknowledgement or a give-back is in flight. */
         SETTLING,
         /** The work is done, and its results wait for their next attempt. */
@@ -69,10 +65,11 @@ final class HeldItem {
     private final int cluster;
 
     private final HandlerCall call;
+    private final ItemSaves saves;
     private State state = State.RUNNING;
     private EventThread.Timer extension = () -> {};
 
-    /** The limit of the handler, or the next attempt at its results. */
+    /** The limit of the handler, or the next attempt at its results or its checkpoint. */
     private EventThread.Timer timer = () -> {};
 
     private boolean handled;
@@ -85,11 +82,14 @@ final class HeldItem {
     /** Why the item is blocked or a suspect. */
     private Optional<RuntimeException> obstacle = Optional.empty();
 
+    /** The give-back of an {@link State#ENDING} run. */
+    private Runnable pendingGiveBack = () -> {};
+
+    /** When the handler began, or stored its last checkpoint. */
     private long startedNanos;
+
     private long runMillis;
-    private long pauseMillis;
-    private long pausedMillis;
-    private long pausedSinceStopMillis;
+    private RefusalPauses pauses = new RefusalPauses();
 
     HeldItem(WorkLoop loop, EventThread thread, WorkItem item, long take) {
         this.loop = loop;
@@ -98,6 +98,7 @@ final class HeldItem {
         this.take = take;
         this.cluster = loop.client().dispatcher().session().cluster();
         this.call = new HandlerCall(loop.handler(), item);
+        this.saves = new ItemSaves(loop, this, cluster);
     }
 
     WorkItem item() {
@@ -108,9 +109,9 @@ final class HeldItem {
         if (loop.options().sameGroup()) {
             item.passGroupOn();
         }
-        startedNanos = loop.client().dispatcher().nowNanos();
+        item.steps().heldBy(saves);
         extendLater();
-        timer = thread.schedule(loop.options().limit().toMillis(), this::takesTooLong);
+        restartTimeout();
         call.ended().whenCompleteAsync(this::handled, thread);
         handlers.execute(call);
     }
@@ -129,9 +130,8 @@ final class HeldItem {
     }
 
     private void extended(Answer answer) {
-        if (state == State.RUNNING && isRefused(answer.outcome(), Reason.LEASE_LOST)) {
-            tell(listener -> listener.lost(item));
-            call.interrupt();
+        if (isRefused(answer.outcome(), Reason.LEASE_LOST)) {
+            leaseLost(answer.outcome());
         } else if (isRefused(answer.outcome(), Reason.ACCESS_DENIED) && denied.isEmpty()) {
             denied = Optional.of(Answers.failure(answer));
             loop.fail(denied.get());
@@ -140,7 +140,47 @@ final class HeldItem {
         }
     }
 
+    /** Ends a run whose extension, checkpoint or progress has got this refusal. */
+    void leaseLost(Outcome refusal) {
+        if (state == State.RUNNING) {
+            boolean cancelled = Answers.isCancelled(refusal);
+            tell(cancelled ? listener -> listener.cancelled(item) : listener -> listener.lost(item));
+            call.interrupt();
+            saves.end(new JobInterruptedError(cancelled ? "the job was cancelled" : "the job's lease was lost"));
+        }
+    }
+
     // ---- while the handler runs
+
+    void restartTimeout() {
+        startedNanos = loop.client().dispatcher().nowNanos();
+        timer = thread.schedule(loop.options().limit().toMillis(), this::takesTooLong);
+    }
+
+    /** Suspends the timeout for a checkpoint. If that has passed, ends the run and returns false. */
+    boolean beginSave() {
+        if (overdue) {
+            failed(new JobInterruptedError("the handler was interrupted"));
+        } else {
+            beginWait();
+        }
+        return !overdue;
+    }
+
+    private void beginWait() {
+        timer.cancel();
+        runMillis = TimeUnit.NANOSECONDS.toMillis(loop.client().dispatcher().nowNanos() - startedNanos);
+        pauses = new RefusalPauses();
+    }
+
+    /** Ends the run at a checkpoint or step. */
+    void handOver() {
+        if (overdue || denied.isPresent()) {
+            failed(STOP);
+        } else {
+            returnUncounted(STOP);
+        }
+    }
 
     /** The lease is kept for a moment, so that the next delivery does not run beside a handler that is ending. */
     private void takesTooLong() {
@@ -160,14 +200,15 @@ final class HeldItem {
         call.interrupt();
         if (state == State.BLOCKED) {
             returnUncounted(obstacle.orElseThrow());
+        } else if (saves.isWaiting()) {
+            handOver();
         }
     }
 
     /** Settles the item if its handler is what ends the JVM. As an ordinary stop, that would repeat the job without limit. */
     void failIfExiting() {
         if (!handled && call.isExiting()) {
-            handled = true;
-            timer.cancel();
+            leaveHandler();
             if (state == State.RUNNING) {
                 postponeOrCount(new WorkerFaultException("the handler called System.exit"));
             }
@@ -178,8 +219,7 @@ final class HeldItem {
     /** Gives the item back without its handler, which does not end. */
     void takeBack() {
         if (!handled) {
-            handled = true;
-            timer.cancel();
+            leaveHandler();
             if (state == State.RUNNING) {
                 returnUncounted(
                         denied.isPresent() ? denied.get() : new InterruptedException("its handler did not finish"));
@@ -192,11 +232,10 @@ final class HeldItem {
         if (handled) {
             return;
         }
-        handled = true;
+        leaveHandler();
         extension.cancel();
-        timer.cancel();
         if (state == State.RUNNING && thrown == null) {
-            runMillis = TimeUnit.NANOSECONDS.toMillis(loop.client().dispatcher().nowNanos() - startedNanos);
+            beginWait();
             state = State.SETTLING;
             loop.acknowledge(acknowledgement, cluster, outcome -> acknowledged(acknowledgement, outcome));
         } else if (state == State.RUNNING) {
@@ -205,10 +244,19 @@ final class HeldItem {
         loop.handled(this, state == State.TOLD);
     }
 
+    private void leaveHandler() {
+        handled = true;
+        timer.cancel();
+        saves.end();
+        if (state == State.ENDING) {
+            pendingGiveBack.run();
+        }
+    }
+
     // ---- after a failure
 
     /** What fails while the worker stops may have failed because of that: a signal reached it, or what it uses was closed. */
-    private void failed(Throwable thrown) {
+    void failed(Throwable thrown) {
         if (denied.isPresent()) {
             returnUncounted(denied.get());
         } else if (thrown instanceof WorkerFaultException fault) {
@@ -235,7 +283,7 @@ final class HeldItem {
         giveBack(new GiveBack(lease(), how, delayMillis, FailureText.of(timeout, why)), why);
     }
 
-    private void returnUncounted(Throwable why) {
+    void returnUncounted(Throwable why) {
         giveBack(WorkRequests.untouched(lease()), why);
     }
 
@@ -266,7 +314,7 @@ final class HeldItem {
     }
 
     /** Gives the item back with a backoff. The worker goes on, since other items may not meet this fault. */
-    private void postponeOrCount(Throwable why) {
+    void postponeOrCount(Throwable why) {
         postponeOrCount(why, SHORTEST_UNCOUNTED_DELAY);
     }
 
@@ -279,29 +327,53 @@ final class HeldItem {
     }
 
     private void postpone(Throwable why, Duration shortest) {
-        long delayMillis = Math.max(loop.delayAfter(lease().delivery()).toMillis(), shortest.toMillis());
+        long delayMillis =
+                Math.max(loop.delayAfter(lease().delivery() - item.handovers()).toMillis(), shortest.toMillis());
         giveBack(new GiveBack(lease(), How.UNCOUNTED, delayMillis, FailureText.of(why)), why);
     }
 
     private void giveBack(GiveBack back, Throwable why) {
+        timer.cancel();
+        if (handled) {
+            sendGiveBack(back, why);
+            return;
+        }
+        state = State.ENDING;
+        pendingGiveBack = () -> sendGiveBack(back, why);
+        timer = thread.schedule(WorkLoop.GRACE_MILLIS, () -> {
+            call.interrupt();
+            pendingGiveBack.run();
+        });
+        saves.end(why);
+    }
+
+    private void sendGiveBack(GiveBack back, Throwable why) {
         state = State.SETTLING;
         extension.cancel();
-        timer.cancel();
-        loop.requests()
-                .giveBack(back, cluster)
+        saves.progress().flush();
+        boolean stopped = why.equals(STOP);
+        boolean handsOver =
+                saves.hasAdvanced() && (stopped || loop.isStopped()) && back.equals(WorkRequests.untouched(lease()));
+        (handsOver ? loop.requests().handOver(item, cluster) : loop.requests().giveBack(back, cluster))
                 .thenAccept(returned -> returned.how()
                         .ifPresentOrElse(
                                 how -> tell(listener -> {
                                     switch (how) {
                                         case RELEASE -> listener.failed(item, why, returned.delay());
-                                        case UNCOUNTED -> listener.returned(item, why, returned.delay());
+                                        case UNCOUNTED -> {
+                                            if (stopped) {
+                                                listener.stopped(item);
+                                            } else {
+                                                listener.returned(item, why, returned.delay());
+                                            }
+                                        }
                                         case REJECT -> listener.dead(item, why, returned.deadLetters());
                                     }
                                     if (returned.refused()) {
                                         listener.unsettled(item);
                                     }
                                 }),
-                                () -> tooLate(why)))
+                                () -> tooLate(why, returned.cancelled())))
                 .exceptionally(loop::broken);
     }
 
@@ -318,26 +390,34 @@ final class HeldItem {
             loop.fullGroups().succeeded(item.group());
             loop.worked();
             tell(listener -> listener.done(item));
-            return;
+        } else {
+            refused(acknowledgement, outcome);
         }
+    }
+
+    /** Handles any outcome of an acknowledgement or a checkpoint but its success. */
+    void refused(QueueCommand request, Outcome outcome) {
         RuntimeException why = FailureText.withoutFrames(Answers.failure(new Answer(Optional.empty(), outcome)));
         if (!(outcome instanceof Outcome.Rejected refusal)) {
             returnUncounted(why);
             return;
         }
         switch (refusal.reason()) {
-            case LEASE_LOST -> tooLate(new TimeoutException("its handler returned after the lease had expired"));
+            case LEASE_LOST ->
+                tooLate(
+                        new TimeoutException("its handler returned after the lease had expired"),
+                        Answers.isCancelled(refusal));
             case LIMIT_EXCEEDED -> {
-                if (OversizedResults.neverFit(acknowledgement, refusal)) {
+                if (OversizedResults.neverFit(request, refusal)) {
                     postponeOrCount(why, oversizedDelay());
                 } else {
-                    blockOrPostpone(acknowledgement, refusal, why);
+                    blockOrPostpone(request, refusal, why);
                 }
             }
-            case NO_SPACE, ACCESS_DENIED -> blockOrPostpone(acknowledgement, refusal, why);
+            case NO_SPACE, ACCESS_DENIED -> blockOrPostpone(request, refusal, why);
             case TOO_LARGE, NO_SUCH_BATCH, BATCH_CLOSED, BATCH_CONFLICT -> count(How.RELEASE, why);
             case NOT_YET, MALFORMED ->
-                KeptResults.withoutResult(acknowledgement)
+                KeptResults.withoutResult(request)
                         .ifPresentOrElse(this::acknowledgeWithoutResult, () -> postponeOrCount(why));
             default -> postponeOrCount(why);
         }
@@ -349,35 +429,46 @@ final class HeldItem {
         return doubled.compareTo(LONGEST_OVERSIZED_DELAY) < 0 ? doubled : LONGEST_OVERSIZED_DELAY;
     }
 
-    private void blockOrPostpone(QueueCommand acknowledgement, Outcome.Rejected refusal, RuntimeException why) {
-        if (loop.fullGroups().endsTheWait(item.group(), refusal, pausedMillis, runMillis)) {
+    private void blockOrPostpone(QueueCommand request, Outcome.Rejected refusal, RuntimeException why) {
+        // In the test kit, nothing can free space while a handler waits.
+        boolean cannotWait = !handled
+                && (pauses.endTheWaitOfAHandler(runMillis)
+                        || item.run().testKit().isPresent());
+        if (cannotWait || loop.fullGroups().endsTheWait(item.group(), refusal, pauses.totalMillis(), runMillis)) {
             postpone(why, FullGroups.delayOf(item));
         } else {
-            block(acknowledgement, why);
+            block(request, why);
         }
     }
 
     /** Keeps the lease and the results, so that the work is not done twice. A worker that stops waits only a moment longer. */
-    private void block(QueueCommand acknowledgement, RuntimeException why) {
-        if (denied.isPresent() || loop.isLeaving() || pausedSinceStopMillis >= WorkLoop.GRACE_MILLIS) {
+    private void block(QueueCommand request, RuntimeException why) {
+        if (denied.isPresent() || loop.isLeaving() || pauses.holdUpTheStop()) {
             returnUncounted(denied.orElse(why));
             return;
         }
-        if (pauseMillis == 0) {
+        boolean first = pauses.totalMillis() == 0;
+        long pauseMillis = pauses.next(loop.isStopped());
+        if (pauses.isTimeToTell()) {
+            String name = saves.name();
+            loop.tell(
+                    handled
+                            ? listener -> listener.blocked(item, why)
+                            : listener -> listener.checkpointBlocked(item, name, why));
+        }
+        if (!handled) {
+            timer = thread.schedule(pauseMillis, () -> saves.send(request));
+            return;
+        }
+        if (first) {
             loop.blocked(this);
             extend();
         }
         state = State.BLOCKED;
         obstacle = Optional.of(why);
-        pauseMillis = Math.min(Math.max(2 * pauseMillis, FIRST_PAUSE_MILLIS), LONGEST_PAUSE_MILLIS);
-        pausedMillis += pauseMillis;
-        pausedSinceStopMillis += loop.isStopped() ? pauseMillis : 0;
-        if (pauseMillis == TOLD_PAUSE_MILLIS) {
-            loop.tell(listener -> listener.blocked(item, why));
-        }
         timer = thread.schedule(pauseMillis, () -> {
             state = State.SETTLING;
-            acknowledgeAgain(acknowledgement);
+            acknowledgeAgain(request);
         });
     }
 
@@ -392,7 +483,11 @@ final class HeldItem {
     }
 
     /** The cluster makes the dead letter itself if a handler outlasts its timeout and then its last lease. */
-    private void tooLate(Throwable why) {
+    private void tooLate(Throwable why, boolean cancelled) {
+        if (cancelled) {
+            tell(listener -> listener.cancelled(item));
+            return;
+        }
         if (!overdue) {
             tell(listener -> listener.lost(item));
             return;
@@ -412,13 +507,16 @@ final class HeldItem {
     private Optional<Label> deadLettersOfThisDelivery(Outcome status) {
         return status instanceof Outcome.Applied applied
                 ? Optional.of(JobOps.STATUS.decodeReply(applied.reply()))
-                        .filter(stored -> stored.state() == ItemState.DEAD && stored.deliveries() == item.deliveries())
+                        .filter(stored -> stored.state() == ItemState.DEAD
+                                && !stored.cancelled()
+                                && stored.deliveries() == item.deliveries())
                         .map(QueuedItem::queue)
                 : Optional.empty();
     }
 
     private void tell(Consumer<WorkListener> end) {
         state = State.TOLD;
+        saves.progress().close();
         extension.cancel();
         loop.tell(end);
         if (handled) {

@@ -1,12 +1,13 @@
 package org.ftqueue.client;
 
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import org.ftqueue.api.Envelope;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.env.Randomness;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,16 +15,25 @@ import org.jspecify.annotations.Nullable;
  * applications. Thread-safe.
  */
 public final class JobRun {
+    /** Serials stay exact in the JSON of every language. */
+    private static final int SERIAL_BITS = 52;
+
     private final WorkItem item;
     private final JobStates states;
-    private final Set<Object> keptParts = new HashSet<>();
+    private final Map<Object, PendingOutput.Scope> keptParts = new HashMap<>();
     private volatile Optional<String> testKit = Optional.empty();
     private volatile @Nullable Part open;
+    private volatile BooleanSupplier inFrameworkTransaction = () -> false;
 
-    /** What a handler adds to its acknowledgement: pushes and the commands of batches, in their order, and a result. */
-    public record Output(List<QueueCommand> commands, Optional<byte[]> result) {
-        static final Output NONE = new Output(List.of(), Optional.empty());
-    }
+    /** 0 until the run needs one. */
+    private long lastSerial;
+
+    /**
+     * What a handler adds to its acknowledgement: pushes and the commands of batches, in their order, and a result.
+     *
+     * @param serial by which the item remembers that a checkpoint has stored these commands; 0 without commands
+     */
+    public record Output(List<QueueCommand> commands, Optional<byte[]> result, long serial) {}
 
     JobRun(WorkItem item, Requests client) {
         this.item = item;
@@ -51,10 +61,28 @@ public final class JobRun {
     }
 
     /** Forgets all output, so that a test kit can call the handler again. */
-    synchronized void beginIn(String kit) {
+    synchronized void beginIn(String kit, Predicate<String> interruptsAfter) {
         testKit = Optional.of(kit);
         keptParts.clear();
-        item.setOutput(Output.NONE);
+        item.output().begin();
+        item.steps().beginInKit(interruptsAfter);
+    }
+
+    /** Makes checkpoints and steps throw while this test finds a database transaction on the caller's thread. */
+    public void refuseCheckpointsWhile(BooleanSupplier inTransaction) {
+        inFrameworkTransaction = inTransaction;
+    }
+
+    boolean isInTransaction() {
+        return open != null || inFrameworkTransaction.getAsBoolean();
+    }
+
+    /** Runs may overlap, and jobs may share an output, so each run begins at a random number. */
+    private synchronized long nextSerial() {
+        if (lastSerial == 0) {
+            lastSerial = Randomness.system().bits64() >>> (Long.SIZE - SERIAL_BITS);
+        }
+        return ++lastSerial;
     }
 
     /**
@@ -67,7 +95,8 @@ public final class JobRun {
         if (open != null) {
             return Optional.empty();
         }
-        Part part = new Part(identity, gated, keptParts.contains(identity), item.output());
+        Part part =
+                new Part(identity, gated, keptParts.get(identity), item.output().mark());
         open = part;
         return Optional.of(part);
     }
@@ -81,44 +110,50 @@ public final class JobRun {
     public final class Part implements AutoCloseable {
         private final Object identity;
         private final boolean gated;
-        private final boolean repeated;
-        private final Output before;
+        private final PendingOutput.@Nullable Scope keptIn;
+        private final PendingOutput.Mark before;
+        private volatile long serial;
         private boolean ended;
 
-        private Part(Object identity, boolean gated, boolean repeated, Output before) {
+        private Part(Object identity, boolean gated, PendingOutput.@Nullable Scope keptIn, PendingOutput.Mark before) {
             this.identity = identity;
             this.gated = gated;
-            this.repeated = repeated;
+            this.keptIn = keptIn;
             this.before = before;
         }
 
         /** Returns whether this run has kept a part with the same identity before. */
         public boolean isRepeated() {
-            return repeated;
+            return keptIn != null;
+        }
+
+        /** Returns whether that part was in a step that has thrown, and may therefore run again. */
+        public boolean isRetried() {
+            return keptIn != null && keptIn.hasFailed();
         }
 
         /** Returns what was added so far. Throws {@link IllegalArgumentException} if no acknowledgement can carry it. */
         public Output output() {
-            int bytes = QueueOps.encode(item.acknowledgement()).length;
-            if (bytes > Envelope.MAX_COMMAND_BYTES) {
-                throw new IllegalArgumentException("the pushes of one job have at most 1 MiB, not " + bytes + " bytes");
-            }
-            Output all = item.output();
-            return new Output(
-                    all.commands()
-                            .subList(before.commands().size(), all.commands().size()),
-                    all.result().equals(before.result()) ? Optional.empty() : all.result());
+            MergedPushes.forCheckpoint(item.output().commands());
+            MergedPushes.requireSendable(item.acknowledgement());
+            List<QueueCommand> commands = MergedPushes.of(item.output().commandsSince(before));
+            Optional<byte[]> result = item.output().result();
+            serial = commands.isEmpty() ? 0 : nextSerial();
+            return new Output(commands, result.equals(before.result()) ? Optional.empty() : result, serial);
         }
 
-        /** Adds the output of an earlier run. */
+        /** Adds the output of an earlier run, without the commands if a checkpoint has stored them. */
         public void replay(Output stored) {
-            item.addOutput(stored);
+            serial = stored.serial();
+            item.addOutput(
+                    item.steps().sentSerials().contains(serial) ? List.of() : stored.commands(), stored.result());
         }
 
         /** Ends the recording, and leaves its output with the item. */
         public void keep() {
             synchronized (JobRun.this) {
-                keptParts.add(identity);
+                keptParts.put(identity, before.scope());
+                item.output().bind(before, serial);
                 end();
             }
         }
@@ -127,7 +162,7 @@ public final class JobRun {
         public void close() {
             synchronized (JobRun.this) {
                 if (!ended) {
-                    item.setOutput(before);
+                    item.output().reset(before);
                     end();
                 }
             }

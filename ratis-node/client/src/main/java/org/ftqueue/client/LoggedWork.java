@@ -36,6 +36,24 @@ final class LoggedWork implements WorkListener {
     }
 
     @Override
+    public void checkpointBlocked(WorkItem item, String name, Throwable why) {
+        LOG.log(
+                Level.WARNING,
+                "checkpoint '" + OneLine.of(name) + "' of " + name(item) + " cannot be stored yet: "
+                        + why.getMessage());
+    }
+
+    @Override
+    public void stopped(WorkItem item) {
+        LOG.log(Level.INFO, name(item) + " has stopped with its worker, and goes on from its checkpoints");
+    }
+
+    @Override
+    public void cancelled(WorkItem item) {
+        LOG.log(Level.INFO, name(item) + " was cancelled");
+    }
+
+    @Override
     public void resultNotKept(WorkItem item, String why) {
         LOG.log(Level.WARNING, "the result of " + name(item) + " was not kept: " + why);
     }

@@ -21,6 +21,7 @@ final class PersistentRequest {
     private final int cluster;
     private final Consumer<Optional<String>> trouble;
     private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    private boolean repeatable = true;
 
     /** @param trouble hears after each attempt why there is no outcome yet; empty if there is one */
     PersistentRequest(Requests client, QueueCommand command, int cluster, Consumer<Optional<String>> trouble) {
@@ -36,6 +37,12 @@ final class PersistentRequest {
         return outcome;
     }
 
+    /** The same for a command that does not use up its lease. The outcome is also unknown where the cluster cannot tell any more. */
+    CompletableFuture<Outcome> sendAtMostOnce() {
+        repeatable = false;
+        return send();
+    }
+
     /** The same for a command that was sent before, and had this answer. */
     CompletableFuture<Outcome> goOn(Answer answer) {
         answered(answer);
@@ -49,11 +56,25 @@ final class PersistentRequest {
 
     private void ask(RequestId id) {
         client.ask(id, command)
-                .thenAcceptAsync(this::answered, client.dispatcher().thread());
+                .thenAcceptAsync(
+                        answer -> asked(id, answer), client.dispatcher().thread());
+    }
+
+    private void asked(RequestId id, Answer answer) {
+        if (repeatable
+                || !(answer.outcome() instanceof Outcome.Rejected refusal)
+                || refusal.reason() == Reason.LEASE_LOST) {
+            answered(answer);
+        } else if (refusal.reason().passing()) {
+            again(refusal.hint(), () -> ask(id), answer);
+        } else {
+            answered(new Answer(Optional.empty(), new Outcome.Unknown(refusal.hint())));
+        }
     }
 
     private void answered(Answer answer) {
-        if (answer.outcome() instanceof Outcome.Unknown unknown) {
+        if (answer.outcome() instanceof Outcome.Unknown unknown
+                && (repeatable || answer.request().isPresent())) {
             again(
                     unknown.cause(),
                     answer.request().<Runnable>map(id -> () -> ask(id)).orElse(this::submit),

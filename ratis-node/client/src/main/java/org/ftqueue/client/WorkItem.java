@@ -2,23 +2,27 @@ package org.ftqueue.client;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.Progress;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.TakenItem;
+import org.jspecify.annotations.Nullable;
 
 /** An item that a {@link WorkHandler} has, and what comes of it. */
 public final class WorkItem {
@@ -29,14 +33,8 @@ public final class WorkItem {
     /** Empty below level 3. */
     private final Optional<QueuedItem> record;
 
-    /** Guarded by itself. */
-    private final List<QueueCommand> results = new ArrayList<>();
-
-    /** Guarded by {@link #results}. */
-    private boolean handled;
-
-    /** Guarded by {@link #results}. */
-    private Optional<byte[]> result = Optional.empty();
+    private final PendingOutput output = new PendingOutput();
+    private final JobSteps steps;
 
     private volatile Executor resultGate = Runnable::run;
     private volatile boolean interrupted;
@@ -49,6 +47,7 @@ public final class WorkItem {
         this.leased = leased;
         this.queue = queue;
         this.record = Optional.empty();
+        this.steps = new JobSteps(this, output, Checkpoints.NONE);
     }
 
     WorkItem(TakenItem taken, Requests client) {
@@ -56,6 +55,7 @@ public final class WorkItem {
         this.leased = new LeasedItem(taken.lease(), taken.item().body());
         this.queue = QueueRef.of(taken.item().queue());
         this.record = Optional.of(taken.item());
+        this.steps = new JobSteps(this, output, taken.item().saved());
     }
 
     /**
@@ -104,8 +104,14 @@ public final class WorkItem {
         return record.map(QueuedItem::deliveries).orElse(lease().delivery());
     }
 
+    /** Leaves out the {@link #handovers}. */
     int uncountedDeliveries() {
-        return lease().delivery() - deliveries();
+        return lease().delivery() - deliveries() - handovers();
+    }
+
+    int handovers() {
+        return record.map(item -> Handover.countIn(item.saved(), lease().delivery() - deliveries()))
+                .orElse(0);
     }
 
     /** Returns when this delivery began, by the cluster's clock; empty below level 3, and in a sequencer group. */
@@ -144,6 +150,8 @@ public final class WorkItem {
      * handler throws or the lease is lost. What is pushed for one item has at most 1 MiB. Results without a {@code traceparent}
      * attribute inherit the trace context of this item, if it fits.
      *
+     * <p>A {@link #checkpoint} or {@link #step} stores pushes and the commands of batches earlier, up to 1 MiB each time.
+     *
      * @throws IllegalStateException if the handler has ended
      */
     public void push(QueueCommand.Push push) {
@@ -152,7 +160,7 @@ public final class WorkItem {
                 .map(group -> new QueueCommand.Push(
                         push.queue(), push.items(), push.options().inGroup(group)))
                 .orElse(push);
-        whileHandling("pushed", () -> results.add(grouped));
+        whileHandling("pushed", () -> output.add(grouped));
     }
 
     /**
@@ -176,7 +184,7 @@ public final class WorkItem {
     public void openBatch(BatchDefinition batch) {
         BatchDefinition grouped =
                 batch.group().or(() -> inherited).map(batch::inGroup).orElse(batch);
-        whileHandling("stored", () -> results.add(new QueueCommand.OpenBatch(grouped)));
+        whileHandling("stored", () -> output.add(new QueueCommand.OpenBatch(grouped)));
     }
 
     /**
@@ -185,17 +193,15 @@ public final class WorkItem {
      * @throws IllegalStateException if the handler has ended
      */
     public void closeBatch(Label name) {
-        whileHandling("stored", () -> results.add(new QueueCommand.CloseBatch(name)));
+        whileHandling("stored", () -> output.add(new QueueCommand.CloseBatch(name)));
     }
 
     /** Returns whether the acknowledgement adds members to this batch, and would be rejected if the batch were closed before. */
     boolean needsOpenBatch(Label name) {
-        synchronized (results) {
-            return !batch().equals(Optional.of(name))
-                    && results.stream()
-                            .anyMatch(step -> step instanceof QueueCommand.Push push
-                                    && push.options().batch().equals(Optional.of(name)));
-        }
+        return !batch().equals(Optional.of(name))
+                && output.commands().stream()
+                        .anyMatch(step -> step instanceof QueueCommand.Push push
+                                && push.options().batch().equals(Optional.of(name)));
     }
 
     /**
@@ -203,15 +209,70 @@ public final class WorkItem {
      * more than 64 KiB the attempt fails. From level 4 on.
      *
      * @param bytes not copied
-     * @throws IllegalStateException if the handler has ended
+     * @throws IllegalStateException if the handler has ended, or inside a {@link #step}
      */
     public void result(byte[] bytes) {
-        whileHandling("kept", () -> result = Optional.of(bytes));
+        output.requireNoStep();
+        whileHandling("kept", () -> output.setResult(bytes));
     }
 
     /** As {@link #result(byte[])}, in UTF-8. */
     public void result(String text) {
         result(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the JSON text of each checkpoint and step by its name, with those of this run so far. Immutable. */
+    public Map<String, String> checkpoints() {
+        return steps.stored().values();
+    }
+
+    /**
+     * Stores a value for later deliveries, together with the pushes so far, and restarts the handler's timeout. Blocks until a majority has
+     * both, also while space is short. From level 6 on.
+     *
+     * @param name 1 to 255 bytes that do not begin with {@code ftq.}; a later call replaces its value
+     * @param json JSON text; null stands for {@code "null"}
+     * @throws JobInterruptedError if the run ends here, such as when the worker stops
+     * @throws PermanentFailureException if the item's checkpoints exceed 60 KiB; it becomes a dead letter even if this is caught
+     * @throws org.ftqueue.api.RejectedException if the cluster refuses it; the item goes back even if this is caught
+     * @throws IllegalArgumentException if the name or the JSON is invalid, or the pushes do not fit one request
+     * @throws IllegalStateException inside a transaction of Spring or of once, or if a step of this run has the name
+     */
+    public void checkpoint(String name, @Nullable String json) {
+        steps.checkpoint(name, json);
+    }
+
+    /**
+     * Calls the work on this thread, unless a delivery has stored this step. Then stores its value and its own pushes, and throws as
+     * {@link #checkpoint} does. Work that throws stores nothing. Steps may nest, and run on several threads.
+     *
+     * @param work returns JSON text; null stands for {@code "null"}
+     * @return the stored JSON text
+     * @throws IllegalStateException if this run has used the name before
+     * @throws PermanentFailureException if the work has returned no JSON
+     * @throws Exception what the work throws
+     */
+    public String step(String name, Callable<@Nullable String> work) throws Exception {
+        return steps.step(name, work);
+    }
+
+    /**
+     * Reports how far the job is. Never blocks or throws; the newest value is sent at most once a second. Any thread.
+     *
+     * @param total negative if it is unknown
+     * @param text cut to 256 bytes; null for none
+     */
+    public void progress(long done, long total, @Nullable String text) {
+        steps.holder()
+                .report(new Progress(
+                        Math.max(0, done),
+                        total < 0 ? OptionalLong.empty() : OptionalLong.of(total),
+                        text == null ? "" : text));
+    }
+
+    /** As {@link #progress(long, long, String)}, without a text. */
+    public void progress(long done, long total) {
+        progress(done, total, "");
     }
 
     /**
@@ -222,7 +283,7 @@ public final class WorkItem {
         resultGate = gate;
     }
 
-    /** Returns whether the worker has interrupted the handler: at a shutdown, at its timeout, or because the lease is lost. Any thread. */
+    /** Returns whether the worker has interrupted the handler: at a shutdown, at its timeout, at a cancellation, or because the lease is lost. Any thread. */
     public boolean wasInterrupted() {
         return interrupted;
     }
@@ -244,8 +305,8 @@ public final class WorkItem {
     }
 
     private void changeNow(String verb, Runnable change) {
-        synchronized (results) {
-            if (!handled) {
+        synchronized (output) {
+            if (!output.isClosed()) {
                 change.run();
                 return;
             }
@@ -261,47 +322,34 @@ public final class WorkItem {
         return run;
     }
 
-    JobRun.Output output() {
-        synchronized (results) {
-            return new JobRun.Output(List.copyOf(results), result);
-        }
+    JobSteps steps() {
+        return steps;
     }
 
-    void addOutput(JobRun.Output output) {
+    PendingOutput output() {
+        return output;
+    }
+
+    void addOutput(List<QueueCommand> commands, Optional<byte[]> result) {
         changeNow("pushed", () -> {
-            results.addAll(output.commands());
-            result = output.result().or(() -> result);
+            commands.forEach(output::add);
+            result.ifPresent(output::setResult);
         });
-    }
-
-    void setOutput(JobRun.Output output) {
-        synchronized (results) {
-            results.clear();
-            results.addAll(output.commands());
-            result = output.result();
-        }
-    }
-
-    /** Refuses further results. */
-    void handled() {
-        synchronized (results) {
-            handled = true;
-        }
     }
 
     /** @throws IllegalArgumentException if there are more results than a transaction carries, or the result is too large */
     QueueCommand acknowledgement() {
-        synchronized (results) {
-            QueueCommand acknowledge = result.isPresent()
-                    ? new QueueCommand.AcknowledgeWith(lease(), result.get())
-                    : new QueueCommand.Acknowledge(lease());
-            return results.isEmpty()
-                    ? acknowledge
-                    : TraceContext.passOn(
-                            attributes(),
-                            new QueueCommand.Transaction(Stream.concat(Stream.of(acknowledge), results.stream())
-                                    .toList()));
-        }
+        Optional<byte[]> result = output.result();
+        List<QueueCommand> results = MergedPushes.of(output.commands());
+        QueueCommand acknowledge = result.isPresent()
+                ? new QueueCommand.AcknowledgeWith(lease(), result.get())
+                : new QueueCommand.Acknowledge(lease());
+        return results.isEmpty()
+                ? acknowledge
+                : TraceContext.passOn(
+                        attributes(),
+                        new QueueCommand.Transaction(Stream.concat(Stream.of(acknowledge), results.stream())
+                                .toList()));
     }
 
     /** {@code 3-1042-1}, the lease. */

@@ -6,7 +6,7 @@ import org.ftqueue.api.Label;
 
 /**
  * Hears what becomes of the items of a {@link Worker}. Each ends with one of {@link #done}, {@link #failed}, {@link #dead},
- * {@link #returned}, {@link #lost} and {@link #unsettled}.
+ * {@link #returned}, {@link #stopped}, {@link #cancelled}, {@link #lost} and {@link #unsettled}.
  * Called on a thread of the worker, one call at a time, so it may block; the work
  * goes on meanwhile. A failure whose method is not overridden is logged.
  */
@@ -66,8 +66,26 @@ public interface WorkListener {
     }
 
     /**
+     * The cluster has refused a checkpoint or step for more than a second. The handler waits, and the worker keeps the lease and tries
+     * again. Called at most once for each such wait.
+     */
+    default void checkpointBlocked(WorkItem item, String name, Throwable why) {
+        new LoggedWork().checkpointBlocked(item, name, why);
+    }
+
+    /** The worker stops, and has given the item back at a checkpoint or step. That uses up no delivery, and is no failure. */
+    default void stopped(WorkItem item) {
+        new LoggedWork().stopped(item);
+    }
+
+    /** The item was cancelled, and its handler interrupted. By default this calls {@link #lost}. */
+    default void cancelled(WorkItem item) {
+        lost(item);
+    }
+
+    /**
      * The work does not count: the item was delivered to another worker, deleted, purged or dead-lettered. No result of this handler
-     * was pushed.
+     * was pushed, except with its checkpoints.
      */
     default void lost(WorkItem item) {
         new LoggedWork().lost(item);

@@ -75,13 +75,14 @@ final class WorkLoop {
     /** Takes nothing any more, for whatever reason. */
     private boolean stopping;
 
-    /** Because it was told to, or cannot go on. */
-    private boolean stopped;
+    /** Because it was told to, or cannot go on. Handlers read it too. */
+    private volatile boolean stopped;
 
     private boolean leaving;
     private String lastStall = "";
     private boolean disconnected;
     private boolean toldResultNotKept;
+    private boolean toldProgressNotKept;
     private Optional<RuntimeException> failure = Optional.empty();
 
     /**
@@ -374,6 +375,15 @@ final class WorkLoop {
         if (!toldResultNotKept) {
             toldResultNotKept = true;
             tell(hearing -> hearing.resultNotKept(item, why));
+        }
+    }
+
+    /** Logs the first progress that a cluster below level 6 has refused. */
+    void progressNotKept() {
+        if (!toldProgressNotKept) {
+            toldProgressNotKept = true;
+            events.execute(
+                    () -> ClientLog.warn("progress is dropped, since it needs level 6; run 'ftq cluster upgrade'"));
         }
     }
 

@@ -47,8 +47,10 @@ final class WorkRequests {
      * @param how         what the cluster did, which may differ from what was asked; empty if the lease was lost
      * @param deadLetters where the item is now; empty if it stays in its queue, or the cluster is below level 3
      * @param refused     the item is still leased, and is released when the lease expires
+     * @param cancelled   the lease was lost because the item was cancelled
      */
-    record Returned(Optional<How> how, Optional<Label> deadLetters, Duration delay, boolean refused) {}
+    record Returned(
+            Optional<How> how, Optional<Label> deadLetters, Duration delay, boolean refused, boolean cancelled) {}
 
     /** @param trouble as for {@link PersistentRequest} */
     WorkRequests(Requests client, WorkOptions options, Consumer<Optional<String>> trouble) {
@@ -61,6 +63,11 @@ final class WorkRequests {
     /** Sends a command with a lease of this {@link Session#cluster} until its outcome is known. */
     CompletableFuture<Outcome> send(QueueCommand command, int cluster) {
         return new PersistentRequest(client, command, cluster, trouble).send();
+    }
+
+    /** As {@link PersistentRequest#sendAtMostOnce}. */
+    CompletableFuture<Outcome> sendAtMostOnce(QueueCommand command, int cluster) {
+        return new PersistentRequest(client, command, cluster, trouble).sendAtMostOnce();
     }
 
     /** Returns whether an item can go back without using up a delivery. */
@@ -178,6 +185,14 @@ final class WorkRequests {
                 .thenCompose(asked -> fallback.isBelow() ? withoutRecord(back, cluster) : withRecord(back, cluster));
     }
 
+    /** Gives an item back as a {@link Handover}, or {@link #untouched} if the cluster refuses that. */
+    CompletableFuture<Returned> handOver(WorkItem item, int cluster) {
+        return send(Handover.of(item), cluster)
+                .thenCompose(outcome -> outcome instanceof Outcome.Applied || isRefused(outcome, Reason.LEASE_LOST)
+                        ? CompletableFuture.completedFuture(returned(outcome, How.UNCOUNTED, 0))
+                        : giveBack(untouched(item.lease()), cluster));
+    }
+
     private CompletableFuture<Returned> withoutRecord(GiveBack back, int cluster) {
         boolean rejects = back.how() == How.REJECT;
         return send(fallback.formOf(back), cluster)
@@ -193,7 +208,7 @@ final class WorkRequests {
                         ? How.UNCOUNTED
                         : given.deadLetters().isPresent() ? How.REJECT : How.RELEASE;
                 return CompletableFuture.completedFuture(new Returned(
-                        Optional.of(how), given.deadLetters(), Duration.ofMillis(given.delayMillis()), false));
+                        Optional.of(how), given.deadLetters(), Duration.ofMillis(given.delayMillis()), false, false));
             }
             GiveBack plainer = plainer(back, outcome);
             return plainer.equals(back)
@@ -224,6 +239,7 @@ final class WorkRequests {
                         : Optional.of(outcome instanceof Outcome.Applied ? how : How.RELEASE),
                 Optional.empty(),
                 Duration.ofMillis(delayMillis),
-                !(outcome instanceof Outcome.Applied));
+                !(outcome instanceof Outcome.Applied),
+                Answers.isCancelled(outcome));
     }
 }

@@ -57,7 +57,8 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * Takes no further items; the handlers that run finish their work. If one fails now, that uses up no delivery. Returns at once.
+     * Takes no further items; the handlers that run finish their work, or end at their next checkpoint or step. If one fails
+     * now, that uses up no delivery. Returns at once.
      */
     public void stop() {
         thread.execute(loop::stop);

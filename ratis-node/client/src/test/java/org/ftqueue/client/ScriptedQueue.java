@@ -2,11 +2,12 @@ package org.ftqueue.client;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.api.Envelope;
@@ -14,7 +15,9 @@ import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -27,6 +30,7 @@ import org.ftqueue.api.RejectionHints;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.CheckpointField;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -34,6 +38,7 @@ import org.ftqueue.wire.queue.QueueReplies;
 /** A node that answers a worker as an exchange of {@code worker-scenarios.txt} says, and writes down what took place. Thread-safe. */
 public final class ScriptedQueue implements AutoCloseable {
     private static final Position AT = new Position(9, 0);
+    private static final Lease LEASE = new Lease(1, 1, 1);
     private static final Outcome ONE = new Outcome.Applied(AT, QueueReplies.number(1));
 
     private final Level level;
@@ -103,8 +108,20 @@ public final class ScriptedQueue implements AutoCloseable {
         String[] words = step[1].split("[ +]", -1);
         return switch (words[0]) {
             case "item" ->
-                new Outcome.Applied(AT, item(1, "a", Integer.parseInt(words[1]), Integer.parseInt(words[2])));
-            case "good" -> new Outcome.Applied(AT, item(2, "good", 1, 0));
+                new Outcome.Applied(
+                        AT,
+                        item(
+                                1,
+                                "a",
+                                Integer.parseInt(words[1]),
+                                Integer.parseInt(words[2]),
+                                words.length > 3 ? words[3] : ""));
+            case "good" -> new Outcome.Applied(AT, item(2, "good", 1, 0, ""));
+            case "slow" ->
+                CompletableFuture.supplyAsync(
+                                () -> ONE, CompletableFuture.delayedExecutor(1_200, TimeUnit.MILLISECONDS))
+                        .join();
+            case "cancelled" -> Outcome.rejected(AT, Reason.LEASE_LOST, RejectionHints.cancelled(LEASE));
             case "full" -> full(3);
             case "group" ->
                 Outcome.rejected(
@@ -145,8 +162,16 @@ public final class ScriptedQueue implements AutoCloseable {
             return "bare reject";
         } else if (command instanceof QueueCommand.Acknowledge) {
             return "ack";
-        } else if (command instanceof QueueCommand.Transaction all
-                && all.operations().get(0) instanceof QueueCommand.Acknowledge) {
+        } else if (command instanceof Checkpoint one) {
+            return one.isProgress()
+                    ? "progress " + one.json().split("[\\[,]", -1)[1]
+                    : "save " + one.name() + "=" + one.json();
+        } else if (command instanceof QueueCommand.Transaction all) {
+            String first = describe(all.operations().get(0), "");
+            if (all.operations().size() == 2
+                    && describe(all.operations().get(1), "0").equals("bare uncounted 0")) {
+                return first.replace("save ftq.stops=", "handover ");
+            }
             int pushed = all.operations().stream()
                     .mapToInt(step -> step instanceof QueueCommand.Push push
                             ? push.items().size()
@@ -158,7 +183,8 @@ public final class ScriptedQueue implements AutoCloseable {
                     .distinct()
                     .map(group -> " of " + group)
                     .collect(Collectors.joining());
-            return (pushed == 3 ? "results" : pushed + " results") + groups;
+            String results = pushed == 3 ? "results" : pushed + " results";
+            return (first.equals("ack") ? results : first + " +" + pushed) + groups;
         }
         return command instanceof QueueCommand.TakeItems ? "take" : command.toString();
     }
@@ -179,13 +205,16 @@ public final class ScriptedQueue implements AutoCloseable {
                     back.how() == GiveBack.How.REJECT ? Optional.of(Label.of("jobs.dead")) : Optional.empty(),
                     back.delayMillis()));
         }
-        return command instanceof QueueCommand.Transaction all
-                ? QueueReplies.replies(Collections.nCopies(all.operations().size(), QueueReplies.number(1)))
-                : new byte[0];
+        if (command instanceof QueueCommand.Transaction all) {
+            return QueueReplies.replies(all.operations().stream()
+                    .map(each -> each instanceof GiveBack ? success(each) : QueueReplies.number(1))
+                    .toList());
+        }
+        return command instanceof Checkpoint ? QueueReplies.number(1) : new byte[0];
     }
 
     /** Each request comes a second after the one before; an earlier failure was before all of them. */
-    private byte[] item(int number, String body, int counted, int uncounted) {
+    private byte[] item(int number, String body, int counted, int uncounted, String checkpoint) {
         Label queue = Label.of("jobs");
         byte[] failure = counted + uncounted == 1
                 ? new byte[0]
@@ -194,6 +223,10 @@ public final class ScriptedQueue implements AutoCloseable {
         WireWriter reply = new WireWriter().u16(1);
         reply.u32(1).u64(number).u32(counted + uncounted); // lease
         byte[] holder = ItemCodec.holder(1_000L * (1 + seen.size()), "", "this");
+        String[] pair = checkpoint.replace("stops", "ftq.stops").split("=", -1);
+        CheckpointField saved = checkpoint.isEmpty()
+                ? CheckpointField.NONE
+                : CheckpointField.NONE.with(new Checkpoint(LEASE, pair[0], pair[1]));
         return new ItemCodec.Head(
                         new ItemId(1, number, 0),
                         queue,
@@ -207,7 +240,7 @@ public final class ScriptedQueue implements AutoCloseable {
                         Optional.of(Label.of("ann")),
                         0,
                         body.length())
-                .writeTo(reply, body.length())
+                .writeWith(reply, body.length(), null, saved)
                 .raw(Item.of(body))
                 .toByteArray();
     }

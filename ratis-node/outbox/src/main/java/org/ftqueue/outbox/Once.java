@@ -99,7 +99,7 @@ public final class Once {
         try (JobRun.Part part = run.record(row, transactions.gatesResults())
                 .orElseThrow(() -> new IllegalStateException("once '" + name
                         + "' is called inside or beside another once of its job; call one after the other"))) {
-            if (part.isRepeated() && key == null) {
+            if (part.isRepeated() && !part.isRetried() && key == null) {
                 throw new IllegalStateException(
                         "once '" + name + "' is called twice in one run; give each effect its own name");
             }

@@ -103,7 +103,9 @@ record OnceCleanup(DataSource database, JobStates states, Consumer<String> probl
     private State stateOf(RowJobs.Job job, Outcome outcome) {
         if (outcome instanceof Outcome.Applied applied) {
             QueuedItem item = JobOps.STATUS.decodeReply(applied.reply());
-            return item.state() != ItemState.DONE && item.idempotencyKey().equals(job.idempotencyKey())
+            return item.state() != ItemState.DONE
+                            && !item.cancelled()
+                            && item.idempotencyKey().equals(job.idempotencyKey())
                     ? State.MAY_RUN
                     : State.ENDED;
         } else if (outcome instanceof Outcome.Rejected refusal) {

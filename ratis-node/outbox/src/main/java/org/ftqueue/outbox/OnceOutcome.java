@@ -46,6 +46,9 @@ record OnceOutcome(String value, Optional<Label> batch, JobRun.Output output) {
         output.result().ifPresent(out::bytes32);
         out.u16(output.commands().size());
         output.commands().forEach(command -> out.bytes32(QueueOps.encode(command)));
+        if (output.serial() != 0) {
+            out.u64(output.serial());
+        }
         return out.toByteArray();
     }
 
@@ -63,8 +66,9 @@ record OnceOutcome(String value, Optional<Label> batch, JobRun.Output output) {
                 in.flag("result") ? Optional.of(in.bytes32("result", bytes.length)) : Optional.empty();
         List<QueueCommand> commands =
                 in.list(in.u16("commands"), each -> command(each.bytes32("command", bytes.length)));
+        long serial = commands.isEmpty() || in.remaining() == 0 ? 0 : in.i64("serial");
         in.expectEnd("outcome");
-        return new OnceOutcome(value, batch, new JobRun.Output(commands, result));
+        return new OnceOutcome(value, batch, new JobRun.Output(commands, result, serial));
     }
 
     /** A row must not make the worker use its right to take items. */
@@ -88,7 +92,8 @@ record OnceOutcome(String value, Optional<Label> batch, JobRun.Output output) {
                         output.commands().stream()
                                 .map(command -> inBatch(command, now))
                                 .toList(),
-                        output.result());
+                        output.result(),
+                        output.serial());
     }
 
     private QueueCommand inBatch(QueueCommand command, Optional<Label> now) {

@@ -1,6 +1,7 @@
 package org.ftqueue.client;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,6 +24,8 @@ public final class SteppedWorkers {
     private final FtqClient client;
     private final String kit = Long.toHexString(Randomness.system().bits64());
     private volatile boolean twice;
+    private Optional<String> lastStep = Optional.empty();
+    private volatile boolean interruptsEach;
 
     /**
      * Wraps a client.
@@ -42,7 +45,7 @@ public final class SteppedWorkers {
     private WorkLoop newLoop(Requests owner, WorkOptions options, WorkHandler given, WorkListener listener) {
         WorkHandler handler = item -> {
             for (int runs = twice ? 2 : 1; runs > 0; runs--) {
-                item.run().beginIn(kit);
+                item.run().beginIn(kit, this::interruptsAfter);
                 given.handle(item);
             }
         };
@@ -59,6 +62,27 @@ public final class SteppedWorkers {
     /** Sets whether a handler that returns is called again, as if its worker had died before the acknowledgement. */
     public void setTwice(boolean again) {
         twice = again;
+    }
+
+    /** Sets the checkpoint after which a run ends and all workers pause. Returns whether the previous one was not reached. */
+    public synchronized boolean interruptAfter(Optional<String> name) {
+        boolean missed = lastStep.isPresent();
+        lastStep = name;
+        return missed;
+    }
+
+    private synchronized boolean interruptsAfter(String name) {
+        if (!lastStep.equals(Optional.of(name))) {
+            return interruptsEach;
+        }
+        lastStep = Optional.empty();
+        setPaused(true);
+        return true;
+    }
+
+    /** Sets whether runs end after each checkpoint and step that they store. */
+    public void setInterruptsEach(boolean each) {
+        interruptsEach = each;
     }
 
     /** Stops or resumes the takes of all workers. Returns at once. */

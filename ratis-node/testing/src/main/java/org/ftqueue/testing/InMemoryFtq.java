@@ -144,7 +144,7 @@ public final class InMemoryFtq implements AutoCloseable {
 
     /**
      * As {@link #runDueJobs}, but each handler that returns is called again with its item, as if the worker had died before the
-     * acknowledgement. The pushes and the result of the first call are dropped.
+     * acknowledgement. The pushes and the result of the first call are dropped, except those that its checkpoints have stored.
      *
      * @return the number of deliveries
      */
@@ -154,6 +154,39 @@ public final class InMemoryFtq implements AutoCloseable {
             return runDueJobs();
         } finally {
             workers.setTwice(false);
+        }
+    }
+
+    /**
+     * As {@link #runDueJobs}, but each run ends after the first step or checkpoint that it stores, as at a deployment. Its job goes on in
+     * a new run.
+     *
+     * @return the number of runs
+     */
+    public int runDueJobsInterrupted() {
+        workers.setInterruptsEach(true);
+        try {
+            return runDueJobs();
+        } finally {
+            workers.setInterruptsEach(false);
+        }
+    }
+
+    /**
+     * Runs jobs until one has stored this step or checkpoint, and ends its run there, as at a deployment. The job is then ready again.
+     *
+     * @throws IllegalStateException if no due job stores it
+     */
+    public void runDueJobsUntil(String step) {
+        workers.interruptAfter(Optional.of(step));
+        boolean missed;
+        try {
+            runDueJobs();
+        } finally {
+            missed = workers.interruptAfter(Optional.empty());
+        }
+        if (missed) {
+            throw new IllegalStateException("no job has stored the step or checkpoint '" + step + "'");
         }
     }
 
@@ -199,6 +232,15 @@ public final class InMemoryFtq implements AutoCloseable {
 
     /** Returns the acknowledged items that a queue keeps, with their results. Throws {@link IllegalStateException} without {@link #keepDone}. */
     public List<QueuedItem> done(String queue) {
+        return kept(queue).stream().filter(item -> !item.cancelled()).toList();
+    }
+
+    /** As {@link #done}, for the cancelled items. */
+    public List<QueuedItem> cancelled(String queue) {
+        return kept(queue).stream().filter(QueuedItem::cancelled).toList();
+    }
+
+    private List<QueuedItem> kept(String queue) {
         if (client().details(QueueRef.of(Label.of(queue))).join().settings().keepDoneMillis() == 0) {
             throw new IllegalStateException(
                     "queue '" + queue + "' keeps no done items; call keepDone before its jobs run");

@@ -1,0 +1,158 @@
+package org.ftqueue.client;
+
+import static org.ftqueue.client.Answers.isRefused;
+
+import java.util.concurrent.CompletableFuture;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Progress;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
+import org.ftqueue.env.EventThread;
+
+/** Sends the checkpoints and the progress of a {@link HeldItem}. Confined to the client's thread, but for the methods of the holder. */
+final class ItemSaves implements JobSteps.Holder {
+    private final WorkLoop loop;
+    private final HeldItem held;
+    private final EventThread thread;
+    private final int cluster;
+    private final ProgressReports progress;
+
+    /** The handler waits for it unless it is done. */
+    private CompletableFuture<Void> waiting = CompletableFuture.completedFuture(null);
+
+    private String name = "";
+    private boolean advanced;
+    private boolean ended;
+
+    ItemSaves(WorkLoop loop, HeldItem held, int cluster) {
+        this.loop = loop;
+        this.held = held;
+        this.thread = loop.client().dispatcher().thread();
+        this.cluster = cluster;
+        this.progress = new ProgressReports(loop.client(), held.item().lease(), cluster, this::reported);
+    }
+
+    @Override
+    public CompletableFuture<Void> save(String checkpoint, QueueCommand request) {
+        return unlessEnded(() -> {
+            if (held.beginSave()) {
+                name = checkpoint;
+                waiting = new CompletableFuture<>();
+                send(request);
+            }
+        });
+    }
+
+    @Override
+    public CompletableFuture<Void> fail(Throwable why) {
+        return unlessEnded(() -> held.failed(why));
+    }
+
+    @Override
+    public CompletableFuture<Void> handOver() {
+        return unlessEnded(held::handOver);
+    }
+
+    @Override
+    public boolean isStopping() {
+        return loop.isStopped();
+    }
+
+    @Override
+    public void report(Progress newest) {
+        progress.report(newest);
+    }
+
+    private CompletableFuture<Void> unlessEnded(Runnable action) {
+        if (thread.isCurrent()) {
+            JobInterruptedError why =
+                    new JobInterruptedError("a checkpoint blocks, so a callback of the client must not store one");
+            if (!ended) {
+                held.failed(why);
+            }
+            throw why;
+        }
+        return CompletableFuture.completedFuture(action)
+                .thenComposeAsync(
+                        onClientThread -> {
+                            if (!ended) {
+                                onClientThread.run();
+                            }
+                            return waiting;
+                        },
+                        thread);
+    }
+
+    boolean isWaiting() {
+        return !waiting.isDone();
+    }
+
+    /** Returns the name of the last checkpoint. */
+    String name() {
+        return name;
+    }
+
+    /** Returns whether this run has stored a checkpoint. */
+    boolean hasAdvanced() {
+        return advanced;
+    }
+
+    ProgressReports progress() {
+        return progress;
+    }
+
+    /** Makes the checkpoint that waits, and all later ones, throw this unchecked exception or error. */
+    void end(Throwable why) {
+        ended = true;
+        held.item().steps().end(why);
+        waiting.complete(null);
+    }
+
+    void end() {
+        end(new JobInterruptedError("this delivery of the job has ended"));
+    }
+
+    /** Sends the waiting checkpoint, also after a refusal. Its lease stays valid, so a second execution would repeat its pushes. */
+    void send(QueueCommand request) {
+        if (!ended) {
+            var unused = (request instanceof QueueCommand.Transaction
+                            ? loop.requests().sendAtMostOnce(request, cluster)
+                            : loop.requests().send(request, cluster))
+                    .thenAccept(outcome -> answered(request, outcome))
+                    .exceptionally(loop::broken);
+        }
+    }
+
+    private void answered(QueueCommand request, Outcome outcome) {
+        if (ended) {
+            return;
+        }
+        if (outcome instanceof Outcome.Applied) {
+            advanced = true;
+            held.restartTimeout();
+            waiting.complete(null);
+        } else if (!(outcome instanceof Outcome.Rejected refusal)) {
+            held.returnUncounted(new JobInterruptedError(
+                    "it is unknown whether checkpoint '" + name + "' is stored; the next delivery will know"));
+        } else if (refusal.reason() == Reason.LEASE_LOST) {
+            held.leaseLost(refusal);
+        } else if (refusal.reason() == Reason.TOO_LARGE) {
+            held.failed(new PermanentFailureException(refusal.hint()));
+        } else if (Fallback.isTooNew(refusal)) {
+            held.postponeOrCount(FailureText.withoutFrames(
+                    new RejectedException(Reason.NOT_YET, "checkpoints need level 6; run 'ftq cluster upgrade'")));
+        } else {
+            held.refused(request, refusal);
+        }
+    }
+
+    private void reported(Outcome outcome) {
+        if (isRefused(outcome, Reason.LEASE_LOST)) {
+            held.leaseLost(outcome);
+        } else if (Fallback.isTooNew(outcome)) {
+            progress.close();
+            loop.progressNotKept();
+        }
+    }
+}

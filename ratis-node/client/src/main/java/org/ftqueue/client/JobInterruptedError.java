@@ -1,0 +1,14 @@
+package org.ftqueue.client;
+
+/**
+ * Ends a handler at a {@link WorkItem#checkpoint} or {@link WorkItem#step}: its worker stops, its timeout has passed, or its job is
+ * cancelled or no longer leased to it. It is an {@link Error} so that {@code catch (Exception e)} lets it pass. A handler that catches it
+ * is not acknowledged.
+ */
+public final class JobInterruptedError extends Error {
+    private static final long serialVersionUID = 1L;
+
+    JobInterruptedError(String why) {
+        super(why, null, false, false);
+    }
+}

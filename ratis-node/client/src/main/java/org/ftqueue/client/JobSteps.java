@@ -1,0 +1,251 @@
+package org.ftqueue.client;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import org.ftqueue.api.Checkpoints;
+import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.Progress;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.client.PendingOutput.Entry;
+import org.ftqueue.client.PendingOutput.Scope;
+import org.jspecify.annotations.Nullable;
+
+/** The checkpoints and steps of one run, on the threads of its handler. Thread-safe. */
+final class JobSteps {
+    /** The worker's side. Its methods are for any thread and do not block; its futures complete also if the run has {@link #end ended}. */
+    interface Holder {
+        /** Sends a request that sets this checkpoint, until it is stored or the run ends. One at a time. */
+        CompletableFuture<Void> save(String name, QueueCommand request);
+
+        /** Ends the run as if the handler had thrown this. */
+        CompletableFuture<Void> fail(Throwable why);
+
+        /** Ends the run, for another worker to continue it. */
+        CompletableFuture<Void> handOver();
+
+        boolean isStopping();
+
+        void report(Progress progress);
+    }
+
+    private final WorkItem item;
+    private final PendingOutput output;
+
+    /** With the reserved names. Guarded by itself. */
+    private final Map<String, String> stored;
+
+    private final Set<String> stepNames = ConcurrentHashMap.newKeySet();
+    private final Set<String> checkpointNames = ConcurrentHashMap.newKeySet();
+    private final ReentrantLock saving = new ReentrantLock();
+    private final AtomicReference<@Nullable Throwable> end = new AtomicReference<>();
+    private volatile @Nullable Holder holder;
+    private volatile Predicate<String> stopsAfter = name -> false;
+
+    JobSteps(WorkItem item, PendingOutput output, Checkpoints delivered) {
+        this.item = item;
+        this.output = output;
+        this.stored = new LinkedHashMap<>(delivered.all());
+    }
+
+    /** To be called before the handler starts. */
+    void heldBy(Holder worker) {
+        holder = worker;
+    }
+
+    Holder holder() {
+        return Objects.requireNonNull(holder);
+    }
+
+    /** Lets a test kit use the names again, and end the run after the checkpoints that it chooses. */
+    void beginInKit(Predicate<String> interruptsAfter) {
+        stepNames.clear();
+        checkpointNames.clear();
+        stopsAfter = interruptsAfter;
+    }
+
+    /** Makes each further checkpoint and step throw this unchecked exception or error, unless the run has ended before. */
+    void end(Throwable why) {
+        end.compareAndSet(null, why);
+    }
+
+    Checkpoints stored() {
+        synchronized (stored) {
+            return new Checkpoints(stored);
+        }
+    }
+
+    SentSerials sentSerials() {
+        return new SentSerials(Objects.requireNonNullElse(storedValue(SentSerials.NAME), "[]"));
+    }
+
+    private @Nullable String storedValue(String name) {
+        synchronized (stored) {
+            return stored.get(name);
+        }
+    }
+
+    void checkpoint(String name, @Nullable String json) {
+        requireAllowed(name);
+        if (stepNames.contains(name)) {
+            throw usedTwice(name);
+        }
+        Scope scope = output.scope();
+        save(checked(name, json), entry -> scope.isWithin(entry.owner()));
+        checkpointNames.add(name);
+        stopIf(stopsAfter.test(name));
+    }
+
+    String step(String name, Callable<@Nullable String> work) throws Exception {
+        requireAllowed(name);
+        if (checkpointNames.contains(name) || !stepNames.add(name)) {
+            throw usedTwice(name);
+        }
+        String value = storedValue(name);
+        if (value != null) {
+            return value;
+        }
+        stopIf(false);
+        failIf(item.wasInterrupted());
+        Scope step = output.beginStep();
+        try {
+            String json = work.call();
+            requireAllowed(name);
+            value = save(checkedStep(name, json), entry -> entry.owner().equals(step));
+        } finally {
+            output.endStep(step, value != null);
+            if (value == null) {
+                stepNames.remove(name);
+            }
+        }
+        stopIf(stopsAfter.test(name));
+        return value;
+    }
+
+    /** Throws {@link IllegalStateException} if an acknowledgement would overtake a step or a checkpoint. On the handler's thread. */
+    void requireFinished() {
+        if (saving.isLocked() || output.hasStepOnAnotherThread()) {
+            throw new IllegalStateException(
+                    "the handler returned before its steps and checkpoints; a handler must wait for its tasks");
+        }
+    }
+
+    private void requireAllowed(String name) {
+        if (output.isClosed()) {
+            throw new IllegalStateException("checkpoint '" + name
+                    + "' is not stored, since its handler has ended; a handler must wait for its tasks");
+        }
+        throwIfEnded();
+        Checkpoints.requireUserName(name);
+        if (item.run().isInTransaction()) {
+            throw new IllegalStateException(
+                    "checkpoint or step '" + name + "' is inside a database transaction or a once, which could"
+                            + " still roll back; put the transaction inside the step, or before the checkpoint");
+        }
+    }
+
+    private static IllegalStateException usedTwice(String name) {
+        return new IllegalStateException("the name of step '" + name
+                + "' is used twice in one run; give each step its own name, such as one with the number of its page");
+    }
+
+    /** Returns the value when it is stored with these commands. */
+    private String save(Checkpoint checkpoint, Predicate<Entry> which) {
+        List<Checkpoint> values = new ArrayList<>(List.of(checkpoint));
+        saving.lock();
+        try {
+            await(holder().save(
+                            checkpoint.name(),
+                            takeRequest(values, which.or(entry -> entry.owner().hasFailed()))));
+            synchronized (stored) {
+                values.forEach(value -> stored.put(value.name(), value.json()));
+            }
+            return checkpoint.json();
+        } finally {
+            saving.unlock();
+        }
+    }
+
+    /** Removes the commands from the output, unless they do not fit. Adds their serials to {@code values}. */
+    private QueueCommand takeRequest(List<Checkpoint> values, Predicate<Entry> which) {
+        synchronized (output) {
+            List<Entry> entries = output.entries(which);
+            if (entries.isEmpty()) {
+                return values.get(0);
+            }
+            List<Long> serials = entries.stream()
+                    .map(Entry::serial)
+                    .filter(serial -> serial != 0)
+                    .toList();
+            if (!serials.isEmpty()) {
+                SentSerials sent = sentSerials();
+                serials.forEach(sent::add);
+                values.add(new Checkpoint(item.lease(), SentSerials.NAME, sent.toJson()));
+            }
+            List<QueueCommand> operations = new ArrayList<>(values);
+            operations.addAll(MergedPushes.forCheckpoint(
+                    entries.stream().map(Entry::command).toList()));
+            QueueCommand request = TraceContext.passOn(item.attributes(), new QueueCommand.Transaction(operations));
+            MergedPushes.requireSendable(request);
+            output.remove(which);
+            return request;
+        }
+    }
+
+    /** Each retry would repeat the step's work, and fail in the same way. */
+    private Checkpoint checkedStep(String name, @Nullable String json) {
+        try {
+            return checked(name, json);
+        } catch (IllegalArgumentException notJson) {
+            throw new PermanentFailureException("step '" + name + "' has run, but " + notJson.getMessage(), notJson);
+        }
+    }
+
+    private Checkpoint checked(String name, @Nullable String json) {
+        // The work before it may have been cut short.
+        failIf(item.wasInterrupted() && Thread.currentThread().isInterrupted());
+        try {
+            return Checkpoint.of(item.lease(), name, Objects.requireNonNullElse(json, "null"));
+        } catch (Checkpoints.TooLargeException tooLarge) {
+            await(holder().fail(new PermanentFailureException(String.valueOf(tooLarge.getMessage()))));
+            throw tooLarge;
+        }
+    }
+
+    private void failIf(boolean interrupted) {
+        if (interrupted) {
+            await(holder().fail(new JobInterruptedError("the handler was interrupted")));
+        }
+    }
+
+    /** A step that runs beside this thread would not be stored any more, so the last one to finish stops the run. */
+    private void stopIf(boolean kitInterrupts) {
+        if (kitInterrupts || (holder().isStopping() && !output.hasStepOnAnotherThread())) {
+            await(holder().handOver());
+        }
+    }
+
+    /** Ignores interrupts: whenever the worker interrupts a handler that waits here, it also ends the run. */
+    private void await(CompletableFuture<Void> answer) {
+        answer.join();
+        throwIfEnded();
+    }
+
+    private void throwIfEnded() {
+        Throwable why = end.get();
+        if (why instanceof Error error) {
+            throw error;
+        } else if (why != null) {
+            throw (RuntimeException) why;
+        }
+    }
+}

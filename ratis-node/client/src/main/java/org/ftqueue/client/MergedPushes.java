@@ -1,0 +1,64 @@
+package org.ftqueue.client;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Push;
+import org.ftqueue.api.QueueCommand.Transaction;
+import org.ftqueue.wire.queue.QueueOps;
+
+/** Fits the commands of a handler into one transaction. Thread-safe. */
+final class MergedPushes {
+    /** A checkpoint and its {@link SentSerials} take the other two operations. */
+    static final int MOST_COMMANDS = Transaction.MAX_OPERATIONS - 2;
+
+    private MergedPushes() {}
+
+    /** Returns the commands, with neighbouring pushes of the same queue and options merged if there are too many otherwise. */
+    static List<QueueCommand> of(List<QueueCommand> commands) {
+        if (commands.size() <= MOST_COMMANDS) {
+            return commands;
+        }
+        List<QueueCommand> merged = new ArrayList<>();
+        int next = 0;
+        while (next < commands.size()) {
+            QueueCommand command = commands.get(next++);
+            if (command instanceof Push first
+                    && first.options().key().isEmpty()
+                    && first.options().unique().isEmpty()) {
+                List<byte[]> items = new ArrayList<>(first.items());
+                while (next < commands.size()
+                        && commands.get(next) instanceof Push more
+                        && more.queue().equals(first.queue())
+                        && more.options().equals(first.options())
+                        && items.size() + more.items().size() <= QueueCommand.MAX_BATCH) {
+                    items.addAll(more.items());
+                    next++;
+                }
+                command = new Push(first.queue(), items, first.options());
+            }
+            merged.add(command);
+        }
+        return merged;
+    }
+
+    /** As {@link #of}; throws {@link IllegalArgumentException} if they are still too many for a checkpoint. */
+    static List<QueueCommand> forCheckpoint(List<QueueCommand> commands) {
+        List<QueueCommand> merged = of(commands);
+        if (merged.size() > MOST_COMMANDS) {
+            throw new IllegalArgumentException("a job stores at most " + MOST_COMMANDS
+                    + " pushes with different queues or options at once, not " + merged.size() + "; save more often");
+        }
+        return merged;
+    }
+
+    /** Throws {@link IllegalArgumentException} if the request is too large to be sent. */
+    static void requireSendable(QueueCommand request) {
+        int bytes = QueueOps.encode(request).length;
+        if (bytes > Envelope.MAX_COMMAND_BYTES) {
+            throw new IllegalArgumentException("the pushes of one job have at most 1 MiB, not " + bytes
+                    + " bytes; use checkpoints, or save more often");
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package org.ftqueue.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.outbox.OnceScenario.balance;
+import static org.ftqueue.outbox.OnceScenario.book;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.ftqueue.client.JobRun;
+import org.ftqueue.client.WorkItem;
+import org.ftqueue.testing.InMemoryFtq;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The pushes of an effect go once, whichever checkpoint or acknowledgement carries them. */
+class OnceWithCheckpointsTest {
+    private final InMemoryFtq ftq = new InMemoryFtq();
+    private final JdbcDataSource database = new JdbcDataSource();
+
+    @BeforeEach
+    void prepare() throws SQLException {
+        database.setURL("jdbc:h2:mem:checkpoints;DB_CLOSE_DELAY=-1");
+        OnceScenario.prepare(database);
+        ftq.push("jobs", "a");
+        ftq.create("next");
+    }
+
+    @AfterEach
+    void close() {
+        ftq.close();
+    }
+
+    private String once(WorkItem item, String name) throws Exception {
+        return Once.run(database, item, name, connection -> {
+            item.push("next", name);
+            return book(connection, 1);
+        });
+    }
+
+    private static void failInDelivery(int delivery, WorkItem item) throws SQLException {
+        if (item.deliveries() == delivery) {
+            throw new SQLException("after the commit");
+        }
+    }
+
+    @Test
+    void runsDieBetweenCommitAndCheckpoint() throws SQLException {
+        ftq.client().work("jobs", item -> {
+            once(item, "before");
+            failInDelivery(1, item);
+            item.step("step", () -> {
+                String value = once(item, "inside");
+                failInDelivery(2, item);
+                return value;
+            });
+            failInDelivery(3, item);
+            item.checkpoint("cursor", "1");
+            once(item, "after");
+            failInDelivery(4, item);
+        });
+        for (int delivery = 1; delivery <= 5; delivery++) {
+            assertThat(ftq.runDueJobs()).isOne();
+            ftq.advance(Duration.ofHours(1));
+        }
+        assertThat(ftq.texts("next")).containsExactly("inside", "before", "after");
+        assertThat(balance(database)).isEqualTo(3);
+    }
+
+    @Test
+    void aThousandEffectsTakeAFewBytes() throws SQLException {
+        ftq.client().work("jobs", item -> {
+            for (int page = 0; page < 1_000; page++) {
+                once(item, "page-" + page);
+                if (page % 10 == 0) {
+                    item.checkpoint("page", "" + page);
+                }
+            }
+            failInDelivery(1, item);
+        });
+        ftq.runDueJobs();
+        assertThat(ftq.items("jobs").get(0).saved().all().toString()).hasSizeLessThan(60);
+        ftq.advance(Duration.ofHours(1));
+        ftq.runDueJobs();
+        assertThat(ftq.texts("next")).hasSize(1_000).doesNotHaveDuplicates();
+        assertThat(balance(database)).isEqualTo(1_000);
+    }
+
+    @Test
+    void aCommittedEffectKeepsItsPushesWhenItsStepThrows() {
+        ftq.client().work("jobs", item -> {
+            try {
+                item.step("step", () -> {
+                    item.push("next", "dropped");
+                    throw new SQLException(once(item, "committed"));
+                });
+            } catch (SQLException handled) {
+                item.step("step", () -> once(item, "committed"));
+            }
+        });
+        assertThat(ftq.runDueJobsInterrupted()).isEqualTo(2);
+        assertThat(ftq.texts("next")).containsExactly("committed");
+    }
+
+    @Test
+    void aCheckpointInsideAnEffectIsRefused() throws SQLException {
+        ftq.client()
+                .work(
+                        "jobs",
+                        item -> Once.run(database, item, "book", connection -> {
+                            item.checkpoint("cursor", book(connection, 1));
+                            return null;
+                        }));
+        ftq.runDueJobs();
+        assertThat(ftq.items("jobs").get(0).failure().orElseThrow().reason()).contains("inside a database transaction");
+        assertThat(balance(database)).isZero();
+    }
+
+    @Test
+    void theRowsOfACancelledJobAreDeleted() throws SQLException {
+        List<JobRun> runs = new ArrayList<>();
+        ftq.keepDone("jobs", Duration.ofDays(1));
+        ftq.client().work("jobs", item -> {
+            runs.add(JobRun.of(item));
+            once(item, "book");
+            ftq.client().cancel(item.queue(), List.of(item.id())).join();
+        });
+        ftq.runDueJobs();
+        for (String rows : List.of("1", "0")) {
+            OnceScenario.age(database, runs.get(0).states(), 8);
+            assertThat(Sql.run(database, "SELECT count(*) FROM ftq_once")).containsExactly(rows);
+        }
+        assertThat(ftq.cancelled("jobs")).hasSize(1);
+    }
+}
