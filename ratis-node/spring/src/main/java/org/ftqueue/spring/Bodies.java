@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import org.ftqueue.client.PermanentFailureException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.ParameterizedTypeReference;
 
 /** Converts jobs to bodies and back: bytes and texts as they are, and everything else as JSON. */
 record Bodies(FtqJson json) {
@@ -15,8 +17,30 @@ record Bodies(FtqJson json) {
         if (job instanceof byte[] bytes) {
             return bytes.clone();
         }
+        return job instanceof String text ? text.getBytes(StandardCharsets.UTF_8) : writeJson(job);
+    }
+
+    /** Returns the JSON text of a checkpoint's value, also of a text or of null. */
+    String writeValue(@Nullable Object value) {
+        return value == null ? "null" : new String(writeJson(value), StandardCharsets.UTF_8);
+    }
+
+    /** Throws {@link IllegalArgumentException} if the value with this name is not of the type. */
+    @SuppressWarnings("unchecked") // The mapper has read this type.
+    <T> @Nullable T readValue(String name, String value, ParameterizedTypeReference<T> type) {
         try {
-            return job instanceof String text ? text.getBytes(StandardCharsets.UTF_8) : json.write(job);
+            return (T) json.read(value.getBytes(StandardCharsets.UTF_8), type.getType());
+        } catch (IOException | RuntimeException e) {
+            throw new IllegalArgumentException(
+                    "the value of '" + name + "' is not a valid "
+                            + type.getType().getTypeName() + ": " + e.getMessage(),
+                    e);
+        }
+    }
+
+    private byte[] writeJson(Object job) {
+        try {
+            return json.write(job);
         } catch (IOException | RuntimeException e) {
             throw new IllegalArgumentException(
                     "cannot write a " + job.getClass().getName() + " as JSON: " + e.getMessage(), e);

@@ -7,12 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
@@ -21,12 +23,13 @@ import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.outbox.Outbox;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ParameterizedTypeReference;
 
-/** Pushes jobs, runs batches, and reads results. Thread-safe. For all other operations, inject the {@link FtqClient}. */
+/** Pushes jobs, runs batches and steps, and reads results. Thread-safe. For all other operations, inject the {@link FtqClient}. */
 public class FtqTemplate {
     private final FtqClient client;
     private final Bodies bodies;
@@ -34,6 +37,13 @@ public class FtqTemplate {
     private final Declarations declarations;
     private final @Nullable JobOutbox outbox;
     private final PushAfterCommit afterCommit;
+
+    /** The work of a step or a once that has no value. */
+    @FunctionalInterface
+    public interface Work {
+        /** Runs on the caller's thread. */
+        void run() throws Exception;
+    }
 
     FtqTemplate(
             FtqClient client,
@@ -121,9 +131,17 @@ public class FtqTemplate {
         return Blocking.get(client.status(QueueRef.of(Label.of(queue)), id));
     }
 
-    /** As {@link #status(String, ItemId)}, once the job is done or dead, or the wait has ended. */
+    /** As {@link #status(String, ItemId)}, once the job is done, dead or {@link QueuedItem#cancelled}, or the wait has ended. */
     public QueuedItem status(String queue, ItemId id, Duration wait) {
         return Blocking.getOrCancel(client.status(QueueRef.of(Label.of(queue)), id, wait));
+    }
+
+    /** Cancels a job at once, also in a transaction. Returns false if it is not ready, delayed or running. Blocks. */
+    public boolean cancel(String queue, ItemId id) {
+        return Blocking.get(client.cancel(QueueRef.of(Label.of(queue)), List.of(id)))
+                .get(0)
+                .filter(state -> state != ItemState.DEAD)
+                .isPresent();
     }
 
     /** Reads a job's result as a body is read; empty if it has none. Throws {@link IllegalArgumentException} if it is of another type. */
@@ -169,6 +187,81 @@ public class FtqTemplate {
      */
     public void pushToBatch(WorkItem item, String queue, Object job) {
         pushResult(item, queue, job, item.batch().map(PushOptions.NONE::inBatch).orElse(PushOptions.NONE));
+    }
+
+    /** As {@link WorkItem#checkpoint}, with a value that is written as JSON. Throws {@link IllegalStateException} in a transaction. */
+    public void checkpoint(WorkItem item, String name, @Nullable Object value) {
+        item.checkpoint(name, bodies.writeValue(value));
+    }
+
+    /** Reads a checkpoint; empty if it is missing or null. Throws {@link IllegalArgumentException} if it is of another type. */
+    public <T> Optional<T> readCheckpoint(WorkItem item, String name, Class<T> type) {
+        return readCheckpoint(item, name, ParameterizedTypeReference.<T>forType(type));
+    }
+
+    /** As {@link #readCheckpoint(WorkItem, String, Class)}, for a generic type. */
+    public <T> Optional<T> readCheckpoint(WorkItem item, String name, ParameterizedTypeReference<T> type) {
+        return Optional.ofNullable(item.checkpoints().get(name)).map(json -> bodies.readValue(name, json, type));
+    }
+
+    /** As {@link WorkItem#step}, without a value. Throws {@link IllegalStateException} in a transaction. */
+    public void step(WorkItem item, String name, Work work) throws Exception {
+        step(item, name, Object.class, withoutValue(work));
+    }
+
+    /** As {@link WorkItem#step}. Returns the value as it is read from its JSON, also in the first run; null only if the work returned null. */
+    public <T> @Nullable T step(WorkItem item, String name, Class<T> type, Callable<? extends @Nullable T> work)
+            throws Exception {
+        return step(item, name, ParameterizedTypeReference.<T>forType(type), work);
+    }
+
+    /** As {@link #step(WorkItem, String, Class, Callable)}, for a generic type. */
+    public <T> @Nullable T step(
+            WorkItem item, String name, ParameterizedTypeReference<T> type, Callable<? extends @Nullable T> work)
+            throws Exception {
+        return bodies.readValue(name, item.step(name, () -> valueOfStep(name, work.call())), type);
+    }
+
+    private String valueOfStep(String name, @Nullable Object value) {
+        try {
+            return bodies.writeValue(value);
+        } catch (IllegalArgumentException notJson) {
+            throw new PermanentFailureException("step '" + name + "' has run, but its value cannot be stored", notJson);
+        }
+    }
+
+    /**
+     * As {@link FtqWorker#once}, for a part of a job: runs the work in a new transaction of the primary database, unless a run of this job
+     * has committed one with this name. Blocks.
+     *
+     * @throws IllegalStateException in a transaction, or if this run has used the name before
+     */
+    public void once(WorkItem item, String name, Work work) throws Exception {
+        once(item, name, Object.class, withoutValue(work));
+    }
+
+    /** As {@link #once(WorkItem, String, Work)}. Returns the value of the run that has committed, as it is read from its JSON. */
+    public <T> @Nullable T once(WorkItem item, String name, Class<T> type, Callable<? extends @Nullable T> work)
+            throws Exception {
+        if (AfterCommit.isEnding() || RunningJob.inOwnTransaction()) {
+            throw new IllegalStateException("once '" + name
+                    + "' commits a transaction of its own; call it outside @Transactional and once = true");
+        }
+        WorkerMethod.Guard guard = declarations
+                .beans()
+                .getBeanProvider(WorkerMethod.Guard.class)
+                .getIfAvailable(() -> {
+                    throw new IllegalStateException("once needs spring-jdbc and a DataSource");
+                });
+        String json = guard.run(RunningJob.followingTransactions(item), name, () -> bodies.writeValue(work.call()));
+        return bodies.readValue(name, json, ParameterizedTypeReference.<T>forType(type));
+    }
+
+    private static Callable<@Nullable Object> withoutValue(Work work) {
+        return () -> {
+            work.run();
+            return null;
+        };
     }
 
     /**

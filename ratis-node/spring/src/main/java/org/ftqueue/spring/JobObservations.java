@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
+import org.ftqueue.client.JobInterruptedError;
 import org.ftqueue.client.WorkHandler;
 
 /** The observations {@code ftqueue.push} and {@code ftqueue.process}. A tracer's context travels in the attributes of the item. */
@@ -45,9 +46,20 @@ record JobObservations(ObservationRegistry registry, Returns returns) {
         return item -> {
             ReceiverContext<Map<String, String>> context = new ReceiverContext<>(Map::get);
             context.setCarrier(item.attributes());
+            AtomicReference<JobInterruptedError> interruption = new AtomicReference<>();
             observation("process", queue, context)
                     .highCardinalityKeyValue("messaging.message.id", item.id().toString())
-                    .observeChecked(() -> handler.handle(item));
+                    .observeChecked(() -> {
+                        try {
+                            handler.handle(item);
+                        } catch (JobInterruptedError ended) {
+                            // The worker has ended the run and reports why. A deployment is no error of the span.
+                            interruption.set(ended);
+                        }
+                    });
+            if (interruption.get() != null) {
+                throw interruption.get();
+            }
         };
     }
 

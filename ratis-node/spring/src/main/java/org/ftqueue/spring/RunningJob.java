@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.ftqueue.api.Label;
+import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,7 @@ final class RunningJob {
         AtomicBoolean warned = new AtomicBoolean();
         return item -> {
             RunningJob job = new RunningJob(followingTransactions(item));
+            JobRun.of(item).refuseCheckpointsWhile(() -> AfterCommit.isEnding() || inOwnTransaction());
             CURRENT.set(job);
             try {
                 handler.handle(item);
@@ -69,14 +71,19 @@ final class RunningJob {
     /** Returns the item, whose results now count only if the transaction in which they are added commits. Any thread. */
     static WorkItem followingTransactions(WorkItem item) {
         item.passResultsThrough(result -> {
-            if (AfterCommit.inTransaction()
-                    && onThisThread().filter(RunningJob::isInSurrounding).isEmpty()) {
+            if (inOwnTransaction()) {
                 AfterCommit.register("a result of job " + item.id(), result);
             } else {
                 result.run();
             }
         });
         return item;
+    }
+
+    /** Returns whether this thread has a transaction, other than that of a test around the job. */
+    static boolean inOwnTransaction() {
+        return AfterCommit.inTransaction()
+                && onThisThread().filter(RunningJob::isInSurrounding).isEmpty();
     }
 
     private boolean isInSurrounding() {

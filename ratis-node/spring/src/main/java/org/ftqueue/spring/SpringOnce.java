@@ -4,10 +4,12 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.outbox.Once;
 import org.ftqueue.testing.InMemoryFtq;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
@@ -22,7 +24,7 @@ import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 
-/** Wraps the worker methods that have {@link FtqWorker#once}. Thread-safe. */
+/** Wraps the worker methods that have {@link FtqWorker#once}, and runs {@link FtqTemplate#once}. Thread-safe. */
 final class SpringOnce implements WorkerMethod.Guard {
     /** The name of a row with the idempotency key. It is not the method's or the queue's, since a job outlasts both. */
     private static final String WHOLE_JOB = "job";
@@ -34,6 +36,7 @@ final class SpringOnce implements WorkerMethod.Guard {
 
     private final BeanFactory beans;
     private final FtqProperties properties;
+    private @Nullable DataSource prepared;
 
     SpringOnce(BeanFactory beans, FtqProperties properties) {
         this.beans = beans;
@@ -49,6 +52,19 @@ final class SpringOnce implements WorkerMethod.Guard {
         } catch (SQLException | BeansException | ExpressionException | IllegalArgumentException e) {
             throw new IllegalStateException(worker + " cannot use once: " + e.getMessage(), e);
         }
+    }
+
+    @Override
+    public String run(WorkItem item, String name, Callable<String> effect) throws Exception {
+        DataSource database = database();
+        return Once.in(database)
+                .withKeep(properties.once().keep())
+                .through(new SpringTransactions(
+                        beans.getBean(PlatformTransactionManager.class),
+                        TransactionDefinition.withDefaults(),
+                        database,
+                        item))
+                .run(item, name, connection -> effect.call());
     }
 
     private WorkerMethod.Call inTransaction(WorkerMethod worker, TransactionAttribute declared, WorkerMethod.Call call)
@@ -77,7 +93,10 @@ final class SpringOnce implements WorkerMethod.Guard {
                 });
     }
 
-    private DataSource database() throws SQLException {
+    private synchronized DataSource database() throws SQLException {
+        if (prepared != null) {
+            return prepared;
+        }
         DataSource database = OpenTransactions.target(beans.getBean(DataSource.class));
         if (properties.outbox().createTables()) {
             Once.createTable(database);
@@ -85,6 +104,7 @@ final class SpringOnce implements WorkerMethod.Guard {
         if (properties.inMemory()) {
             beans.getBean(InMemoryFtq.class).beforePurge(() -> SpringOutbox.deleteRows(database, "ftq_once"));
         }
+        prepared = database;
         return database;
     }
 

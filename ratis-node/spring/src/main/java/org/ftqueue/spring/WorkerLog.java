@@ -9,6 +9,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.Worker;
+import org.ftqueue.wire.OneLine;
 
 /**
  * Writes a worker's events to the application's log. The client's own lines pass through the JDK's logging, which ends at SIGTERM.
@@ -45,6 +46,22 @@ record WorkerLog(String worker, Runnable countReturn, Consumer<RuntimeException>
     @Override
     public void blocked(WorkItem item, Throwable why) {
         LOG.warn(about(item) + " is done, but its results cannot be pushed yet: " + why.getMessage());
+    }
+
+    @Override
+    public void checkpointBlocked(WorkItem item, String name, Throwable why) {
+        LOG.warn(about(item) + " waits, since checkpoint '" + OneLine.of(name) + "' cannot be stored yet: "
+                + why.getMessage());
+    }
+
+    @Override
+    public void stopped(WorkItem item) {
+        LOG.info(about(item) + " has stopped with its worker, and goes on from its checkpoints");
+    }
+
+    @Override
+    public void cancelled(WorkItem item) {
+        LOG.info(about(item) + " was cancelled");
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -49,6 +50,9 @@ record WorkerMethod(
     interface Guard {
         /** Returns a call that commits once. Throws {@link IllegalStateException} if the method cannot have one. */
         Call around(WorkerMethod worker, Class<?> beanClass, Call call);
+
+        /** Runs a part of a job in a new transaction that commits once, and returns its JSON text. */
+        String run(WorkItem item, String name, Callable<String> effect) throws Exception;
     }
 
     /** Finds those of all beans, without creating any. Throws {@link IllegalStateException} for one that cannot work. */
