@@ -22,7 +22,6 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.Postgres;
 import org.ftqueue.it.process.Python;
 import org.junit.jupiter.api.Tag;
@@ -188,18 +187,11 @@ class DeploymentIT {
                 .join());
     }
 
-    /** With the POM of the example, and the libraries of the distribution. */
     private Path build() throws Exception {
-        Path project = directory.resolve("billing");
-        Path sources = Files.createDirectories(project.resolve("src/main/java/com/example/billing"));
-        Files.copy(Python.repository().resolve("conf/spring/pom.xml"), project.resolve("pom.xml"));
-        Files.copy(
-                Python.repository().resolve("ratis-node/spring/src/test/java/com/example/billing/Billing.java"),
-                sources.resolve("Billing.java"));
-        Path home = Distribution.ofSystemProperty().home().toAbsolutePath().normalize();
-        try (OutsideBuild build = new OutsideBuild(directory)) {
-            build.maven(project, List.of("-ntp", "-Dftqueue.home=" + home, "-Dmaven.test.skip", "package"));
-        }
-        return project.resolve("target/shop.jar");
+        String file = "com/example/billing/Billing.java";
+        return ShopProcess.build(
+                directory,
+                file,
+                Files.readString(Python.repository().resolve("ratis-node/spring/src/test/java/" + file)));
     }
 }

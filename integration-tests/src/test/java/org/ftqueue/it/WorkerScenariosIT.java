@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.ClientOptions;
@@ -42,23 +45,32 @@ class WorkerScenariosIT {
     private static final Path TABLE =
             Python.repository().resolve("ratis-node/client/src/test/resources/worker-scenarios.txt");
 
-    private static final List<String> TIME_OUT = List.of("hangs", "swallows");
+    private static final List<String> TIME_OUT = List.of("hangs", "swallows", "lasts");
     private static final String AFTER_GOOD = "good+";
+    private static final boolean NOT_IN_PYTHON_YET = true;
 
     private interface Subject {
         /** Runs a worker; returns "returns" or "error", followed by all that it has told. */
         String work(NodeAddress node, String handler) throws Exception;
     }
 
-    private static void assertFollowsTheTable(Level level, Subject subject) throws Exception {
-        List<String> rows = Files.readAllLines(TABLE).stream()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .toList();
+    private static List<String> rowsOf(Stream<String> lines) {
+        return lines.filter(line -> !line.isBlank() && !line.startsWith("#")).toList();
+    }
+
+    private static List<String> longJobs() throws IOException {
+        return rowsOf(Files.readAllLines(TABLE).stream().dropWhile(line -> !line.startsWith("# Long jobs")));
+    }
+
+    private static void assertFollowsTheTable(Level level, Predicate<String> applies, Subject subject)
+            throws Exception {
+        List<String> rows = rowsOf(Files.readAllLines(TABLE).stream().filter(applies));
+        List<String> longJobs = longJobs();
         assertThat(rows).isNotEmpty();
         List<String> deviations = new ArrayList<>();
         for (String row : rows) {
             String[] cells = row.split(" *\\| *", -1);
-            try (ScriptedQueue queue = new ScriptedQueue(level, cells[1])) {
+            try (ScriptedQueue queue = new ScriptedQueue(longJobs.contains(row) ? Level.NEWEST : level, cells[1])) {
                 String end = subject.work(queue.address(), cells[0]);
                 boolean endsRight = cells[2].equals("either") || end.startsWith(cells[2]);
                 if (!queue.exchange().equals(cells[1])
@@ -77,14 +89,17 @@ class WorkerScenariosIT {
 
     @Test
     void java() throws Exception {
-        assertFollowsTheTable(Level.THIRD, WorkerScenariosIT::workInJava);
+        assertFollowsTheTable(Level.THIRD, row -> true, WorkerScenariosIT::workInJava);
     }
 
     private static String workInJava(NodeAddress node, String handler) {
         WorkOptions options = WorkOptions.of("jobs")
                 .withCount(count(handler))
                 .withDelays(Duration.ofSeconds(2), Duration.ofMinutes(10))
-                .withLimit(TIME_OUT.contains(handler) ? Duration.ofMillis(100) : Duration.ofHours(1));
+                .withLimit(
+                        TIME_OUT.contains(handler)
+                                ? Duration.ofMillis(handler.equals("lasts") ? 1_000 : 100)
+                                : Duration.ofHours(1));
         options = handler.equals("inherits") ? options.withSameGroup() : options;
         List<String> told = new CopyOnWriteArrayList<>();
         Logger log = Logger.getLogger(Worker.class.getName());
@@ -94,6 +109,8 @@ class WorkerScenariosIT {
             worker.complete(client.work(handler.equals("waits") ? options : options.withUntilEmpty(), item -> {
                 if (handler.equals("outlasts")) {
                     worker.join().stop(Duration.ofMillis(100));
+                } else if (handler.equals("yields")) {
+                    worker.join().stop();
                 }
                 handle(item.text().equals("good") ? "succeeds" : handler.replace(AFTER_GOOD, ""), item);
             }));
@@ -106,7 +123,7 @@ class WorkerScenariosIT {
         }
     }
 
-    private static void handle(String handler, WorkItem item) throws InterruptedException {
+    private static void handle(String handler, WorkItem item) throws Exception {
         switch (handler) {
             case "pushes", "inherits" -> List.of("a", "b", "c").forEach(result -> item.push("results", result));
             case "fails" -> throw new IllegalStateException("on purpose");
@@ -120,28 +137,34 @@ class WorkerScenariosIT {
                     Thread.currentThread().interrupt();
                 }
             }
-            default -> {}
+            default -> LongJobHandlers.handle(handler, item);
         }
     }
 
     @Test
     void ftqWork(@TempDir Path home) throws Exception {
         InProcessFtq ftq = new InProcessFtq(UserEnvironment.at(home));
-        assertFollowsTheTable(Level.NEWEST, (node, handler) -> {
-            String options = "work jobs --count " + count(handler)
-                    + " --grace 100ms --backoff 2s..10m --reject-on 9 --to results --lines --connect "
-                    + node + (handler.equals("waits") ? "" : " --until-empty")
-                    + (handler.equals("inherits") ? " --same-group" : "")
-                    + (TIME_OUT.contains(handler) ? " --limit 1s" : "");
-            List<String> words = new ArrayList<>(List.of(options.split(" ")));
-            words.addAll(List.of(
-                    "--", "sh", "-c", "[ $(cat) = good ] && exit; " + program(handler.replace(AFTER_GOOD, ""))));
-            var ended = ftq.run(words);
-            return (ended.code() == 0 || ended.err().contains("1 of " + count(handler) + " runs failed")
-                            ? "returns "
-                            : "error ")
-                    + ended.err();
-        });
+        String table = Files.readString(TABLE);
+        assertFollowsTheTable(
+                Level.NEWEST, row -> !table.contains("# " + row.split(" ", -1)[0] + "*"), (node, handler) -> {
+                    String options = "work jobs --count " + count(handler)
+                            + (handler.equals("yields") ? "" : " --grace 100ms")
+                            + " --backoff 2s..10m --reject-on 9 --to results --lines --connect "
+                            + node + (handler.equals("waits") ? "" : " --until-empty")
+                            + (handler.equals("inherits") ? " --same-group" : "")
+                            + (TIME_OUT.contains(handler) ? " --limit 1s" : "");
+                    List<String> words = new ArrayList<>(List.of(options.split(" ")));
+                    words.addAll(List.of(
+                            "--",
+                            "sh",
+                            "-c",
+                            "[ $(cat) = good ] && exit; " + program(handler.replace(AFTER_GOOD, ""))));
+                    var ended = ftq.run(words);
+                    return (ended.code() == 0 || ended.err().contains("1 of " + count(handler) + " runs failed")
+                                    ? "returns "
+                                    : "error ")
+                            + ended.err();
+                });
     }
 
     private static String program(String handler) {
@@ -155,7 +178,7 @@ class WorkerScenariosIT {
             // The worker runs in this JVM, and handles its signals meanwhile.
             case "outlasts" ->
                 "trap 'exit 0' TERM; kill " + ProcessHandle.current().pid() + "; sleep 1000 & wait";
-            default -> "true";
+            default -> LongJobHandlers.program(handler).orElse("true");
         };
     }
 
@@ -170,11 +193,15 @@ class WorkerScenariosIT {
         CompletableFuture.delayedExecutor(5, TimeUnit.MINUTES).execute(python::destroyForcibly);
         try (BufferedReader ends = python.inputReader(StandardCharsets.UTF_8);
                 BufferedWriter orders = python.outputWriter(StandardCharsets.UTF_8)) {
-            assertFollowsTheTable(releasedNode ? Level.THIRD : Level.NEWEST, (node, handler) -> {
-                orders.write(node + " " + handler + "\n");
-                orders.flush();
-                return String.valueOf(ends.readLine());
-            });
+            List<String> longJobs = longJobs();
+            assertFollowsTheTable(
+                    releasedNode ? Level.THIRD : Level.NEWEST,
+                    row -> !(NOT_IN_PYTHON_YET && longJobs.contains(row)),
+                    (node, handler) -> {
+                        orders.write(node + " " + handler + "\n");
+                        orders.flush();
+                        return String.valueOf(ends.readLine());
+                    });
         } finally {
             python.destroyForcibly();
         }

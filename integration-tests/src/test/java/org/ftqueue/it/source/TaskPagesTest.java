@@ -56,6 +56,7 @@ class TaskPagesTest {
 
     @ParameterizedTest
     @CsvSource({
+        "jobs/long-jobs.md, 0, ratis-node/spring/src/test/java/com/example/imports/Imports.java",
         "clients/spring.md, 0, conf/spring/src/main/java/com/example/shop/Shop.java",
         "clients/testing.md, 0, ratis-node/testing/src/test/java/org/ftqueue/testing/MailTest.java",
         "clients/testing.md, 1, conf/spring/src/test/java/com/example/shop/ShopTest.java"

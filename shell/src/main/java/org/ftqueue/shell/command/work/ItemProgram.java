@@ -1,11 +1,13 @@
 package org.ftqueue.shell.command.work;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import org.ftqueue.api.Checkpoints;
 import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
@@ -42,9 +44,17 @@ record ItemProgram(
         ErrorTail errors = new ErrorTail(new WholeLines(report::complained));
         ReaderWaits waits = new ReaderWaits(System::nanoTime);
         AtomicReference<CompletableFuture<Void>> lastWrite = new AtomicReference<>();
-        try {
+        try (RunSocket socket = program.newSocket()) {
             Printed output = use.target(results, new WholeLines(text -> lastWrite.set(report.printed(text))));
-            start(item, waits).await(output, errors, () -> waits.await(report::awaitWritten));
+            ProgramRun run = start(item, waits, socket);
+            run.await(output, errors, () -> {
+                Optional<List<String>> request = socket.poll();
+                if (request.isPresent()) {
+                    run.catchUp(output);
+                }
+                waits.await(report::awaitWritten);
+                request.ifPresent(words -> socket.answer(serve(words, item, results)));
+            });
             awaitLastOutput(Optional.ofNullable(lastWrite.get()));
         } catch (ProgramFailure failure) {
             fail(item, failure.withErrors(errors.text(program.secrets())), waits);
@@ -59,6 +69,25 @@ record ItemProgram(
         // The program has finished by itself, so an interrupt that came meanwhile has cut nothing short.
         Thread.interrupted();
         use.addTo(item, results);
+    }
+
+    /** Returns the answer to a request of the program. An exception ends the program while it waits for that answer. */
+    private String serve(List<String> words, WorkItem item, Results results) {
+        if (words.size() >= 3 && words.size() % 2 == 1 && words.get(0).equals(RunSocket.CHECKPOINT)) {
+            if (report.unread().isDone()) {
+                throw new WorkerFaultException(UNREAD).intermittent();
+            }
+            use.addSoFar(item, results);
+            for (int i = 3; i < words.size(); i += 2) {
+                item.push(words.get(i), words.get(i + 1));
+            }
+            item.checkpoint(words.get(1), words.get(2));
+        } else if (words.size() == 4 && words.get(0).equals(RunSocket.PROGRESS)) {
+            item.progress(Long.parseLong(words.get(1)), Long.parseLong(words.get(2)), words.get(3));
+        } else {
+            return "'ftq work' does not know this request; use the same version of ftq in its program";
+        }
+        return RunSocket.ACCEPTED;
     }
 
     /**
@@ -80,7 +109,7 @@ record ItemProgram(
         }
     }
 
-    private ProgramRun start(WorkItem item, ReaderWaits waits) throws IOException {
+    private ProgramRun start(WorkItem item, ReaderWaits waits, RunSocket socket) throws IOException {
         try {
             // Without a backlog this does not look for an interrupt, which the run will then find.
             waits.await(() -> report.isWrittenWithin(Long.MAX_VALUE));
@@ -95,6 +124,9 @@ record ItemProgram(
                 item.group(),
                 item.batch(),
                 item.attributes());
+        variables.put(ItemVariables.LEASE, item.lease().toString());
+        variables.put(ItemVariables.CHECKPOINTS, new Checkpoints(item.checkpoints()).toJson());
+        variables.put(RunSocket.VARIABLE, socket.file().toString());
         ProgramRun run = program.start(item.bytes(), variables);
         report.started(item);
         return run;

@@ -36,7 +36,15 @@ record OutputUse(Optional<QueueRef> to, Results.Cut cut, boolean sameBatch, bool
         if (kept) {
             results.whole(cut == Results.Cut.RAW).ifPresent(item::result);
         }
-        List<byte[]> items = to.isPresent() ? results.items(cut) : List.of();
+        push(item, to.isPresent() ? results.items(cut) : List.of());
+    }
+
+    /** Adds the output so far to the item's next checkpoint, since a later run will not print it again. */
+    void addSoFar(WorkItem item, Results results) {
+        push(item, to.isPresent() ? results.takeItems(cut, kept) : List.of());
+    }
+
+    private void push(WorkItem item, List<byte[]> items) {
         if (!items.isEmpty()) {
             Optional<Label> batch = sameBatch ? item.batch() : Optional.empty();
             item.push(new QueueCommand.Push(

@@ -24,6 +24,7 @@ final class Program implements AutoCloseable {
     /** The time keeps a later worker with the same pid from the marks of this one. */
     private static final String MARKS = ProcessHandle.current().pid() + "-" + System.currentTimeMillis() + "-";
 
+    private static final String SOCKETS = "ftq-run-" + MARKS;
     private static final AtomicLong RUNS = new AtomicLong();
 
     private final List<String> command;
@@ -53,7 +54,8 @@ final class Program implements AutoCloseable {
         }
         List<String> command = new ArrayList<>(List.of("setsid"));
         command.addAll(words);
-        return new Program(List.copyOf(command), secrets, Watchdog.start());
+        return new Program(
+                List.copyOf(command), secrets, Watchdog.start(Path.of(System.getProperty("java.io.tmpdir"), SOCKETS)));
     }
 
     private static boolean isThere(String name, Environment environment) {
@@ -67,6 +69,11 @@ final class Program implements AutoCloseable {
     /** The values of the secret variables that each run gets. */
     Collection<String> secrets() {
         return secrets.values();
+    }
+
+    /** Opens the socket for one run. */
+    RunSocket newSocket() throws IOException {
+        return new RunSocket(SOCKETS);
     }
 
     /** @param input what it reads from its standard input; nothing is left of it afterwards */

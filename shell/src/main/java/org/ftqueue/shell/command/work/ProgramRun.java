@@ -28,6 +28,12 @@ final class ProgramRun {
         void await() throws InterruptedException;
     }
 
+    /** What the worker does between two looks at the program. An exception ends the program. */
+    @FunctionalInterface
+    interface Meanwhile {
+        void run() throws InterruptedException, IOException, ProgramFailure;
+    }
+
     /** @param ended called once, when the program itself has ended */
     ProgramRun(Process process, ProcessTree tree, Runnable ended) {
         this.process = process;
@@ -40,14 +46,15 @@ final class ProgramRun {
      *
      * @throws InterruptedException if the thread was interrupted while the program ran; a later interrupt stays set
      */
-    void await(Printed output, Printed errors, Reader reader) throws ProgramFailure, IOException, InterruptedException {
+    void await(Printed output, Printed errors, Meanwhile meanwhile)
+            throws ProgramFailure, IOException, InterruptedException {
         boolean succeeded = false;
         boolean interrupted = false;
         try {
             long pause = 1;
             while (!process.waitFor(pause, TimeUnit.MILLISECONDS)) {
                 boolean some = pass(process.getInputStream(), output) | pass(process.getErrorStream(), errors);
-                reader.await();
+                meanwhile.run();
                 pause = some ? 0 : Math.min(2 * pause + 1, LONGEST_PAUSE_MILLIS);
             }
             succeeded = process.exitValue() == 0;
@@ -73,6 +80,13 @@ final class ProgramRun {
         errors.end();
         if (!succeeded) {
             throw ProgramFailure.ofCode(process.exitValue());
+        }
+    }
+
+    /** Passes on what the program has written to its standard output so far. */
+    void catchUp(Printed output) throws IOException, ProgramFailure {
+        for (int left = process.getInputStream().available(); left > 0; left -= buffer.length) {
+            pass(process.getInputStream(), output);
         }
     }
 

@@ -27,6 +27,9 @@ final class Results implements Printed {
     private final int mostBytes;
     private final String limit;
 
+    /** So many bytes of {@link #all} went with checkpoints. */
+    private int pushed;
+
     /** For output that is only pushed. */
     Results() {
         this(Item.MAX_BYTES, "can be pushed at once");
@@ -56,16 +59,41 @@ final class Results implements Printed {
 
     /** Returns all output in one piece, or empty if nothing was printed; throws if it exceeds the limit. */
     Optional<byte[]> whole(boolean raw) throws ProgramFailure {
-        Optional<byte[]> whole = items(raw ? Cut.RAW : Cut.WHOLE).stream().findFirst();
+        Optional<byte[]> whole =
+                cut(all.toByteArray(), raw ? Cut.RAW : Cut.WHOLE).stream().findFirst();
         if (whole.isPresent() && whole.get().length > mostBytes) {
             throw tooMuch();
         }
         return whole;
     }
 
-    /** None if nothing was printed. */
+    /** None if nothing was printed since the last checkpoint. */
     List<byte[]> items(Cut cut) {
+        return cut(Arrays.copyOfRange(all.toByteArray(), pushed, all.size()), cut);
+    }
+
+    /**
+     * Removes the items for a checkpoint. An unfinished line stays.
+     *
+     * @param kept whether {@link #whole} still needs their bytes
+     */
+    List<byte[]> takeItems(Cut cut, boolean kept) {
         byte[] bytes = all.toByteArray();
+        int end = bytes.length;
+        while (cut == Cut.LINES && end > pushed && bytes[end - 1] != '\n') {
+            end--;
+        }
+        List<byte[]> items = cut(Arrays.copyOfRange(bytes, pushed, end), cut);
+        if (kept) {
+            pushed = end;
+        } else {
+            all.reset();
+            all.write(bytes, end, bytes.length - end);
+        }
+        return items;
+    }
+
+    private static List<byte[]> cut(byte[] bytes, Cut cut) {
         if (bytes.length == 0) {
             return List.of();
         }

@@ -3,6 +3,7 @@ package org.ftqueue.shell.command.work;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import org.ftqueue.env.ChildProcesses;
 
@@ -29,6 +30,7 @@ final class Watchdog implements AutoCloseable {
               esac
             done
             [ -n "$running" ] || exit 0
+            rm -f -- "$1"*/socket; rmdir -- "$1"*
             read -r self rest </proc/self/stat
             send() {
               signal=$1
@@ -57,9 +59,9 @@ final class Watchdog implements AutoCloseable {
         this.input = input;
     }
 
-    /** Starts one. */
-    static Watchdog start() throws IOException {
-        return new Watchdog(ChildProcesses.builder(List.of("setsid", "sh", "-c", SCRIPT))
+    /** Starts one. It also removes the directories of {@link RunSocket} whose paths begin with {@code sockets}. */
+    static Watchdog start(Path sockets) throws IOException {
+        return new Watchdog(ChildProcesses.builder(List.of("setsid", "sh", "-c", SCRIPT, "sh", sockets.toString()))
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start()

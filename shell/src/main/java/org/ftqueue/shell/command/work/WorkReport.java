@@ -178,6 +178,24 @@ final class WorkReport implements WorkListener, AutoCloseable {
     }
 
     @Override
+    public synchronized void stopped(WorkItem item) {
+        remark(name(item) + " has stopped, and goes on from its checkpoints");
+        row(item, new End("stopped", Optional.empty(), Optional.of(Duration.ZERO), false, Optional.empty()));
+    }
+
+    @Override
+    public synchronized void cancelled(WorkItem item) {
+        remark(name(item) + " was cancelled");
+        row(item, End.of("cancelled"));
+    }
+
+    @Override
+    public void checkpointBlocked(WorkItem item, String name, Throwable why) {
+        remark("checkpoint '" + name + "' of " + name(item) + " cannot be stored yet: " + why.getMessage()
+                + "; the worker keeps the lease and tries again");
+    }
+
+    @Override
     public void blocked(WorkItem item, Throwable why) {
         remark(name(item) + " is done, but its result cannot be pushed: " + why.getMessage()
                 + "; the worker keeps the lease and tries again");

@@ -155,12 +155,14 @@ class ProgramTest {
         assertThat(running()).hasSize(1);
 
         Process watched = leadSession("watched");
-        try (Watchdog watchdog = Watchdog.start()) {
+        Files.createFile(Files.createDirectory(directory.resolve("run-1")).resolve("socket"));
+        try (Watchdog watchdog = Watchdog.start(directory.resolve("run-"))) {
             watchdog.ended(stranger, "ended");
             watchdog.begun(watched, "watched");
         }
         // The watchdog reads in order, and a process dies of the first signal that it gets.
         watched.waitFor();
+        assertThat(directory.resolve("run-1")).doesNotExist();
         assertThat(stranger.destroyForcibly().waitFor()).isEqualTo(128 + 9);
     }
 
