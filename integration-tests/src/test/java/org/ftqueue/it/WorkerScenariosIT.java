@@ -47,7 +47,6 @@ class WorkerScenariosIT {
 
     private static final List<String> TIME_OUT = List.of("hangs", "swallows", "lasts");
     private static final String AFTER_GOOD = "good+";
-    private static final boolean NOT_IN_PYTHON_YET = true;
 
     private interface Subject {
         /** Runs a worker; returns "returns" or "error", followed by all that it has told. */
@@ -193,15 +192,11 @@ class WorkerScenariosIT {
         CompletableFuture.delayedExecutor(5, TimeUnit.MINUTES).execute(python::destroyForcibly);
         try (BufferedReader ends = python.inputReader(StandardCharsets.UTF_8);
                 BufferedWriter orders = python.outputWriter(StandardCharsets.UTF_8)) {
-            List<String> longJobs = longJobs();
-            assertFollowsTheTable(
-                    releasedNode ? Level.THIRD : Level.NEWEST,
-                    row -> !(NOT_IN_PYTHON_YET && longJobs.contains(row)),
-                    (node, handler) -> {
-                        orders.write(node + " " + handler + "\n");
-                        orders.flush();
-                        return String.valueOf(ends.readLine());
-                    });
+            assertFollowsTheTable(releasedNode ? Level.THIRD : Level.NEWEST, row -> true, (node, handler) -> {
+                orders.write(node + " " + handler + "\n");
+                orders.flush();
+                return String.valueOf(ends.readLine());
+            });
         } finally {
             python.destroyForcibly();
         }

@@ -25,6 +25,7 @@ class TaskPagesIT {
                 "jobs/running-twice.md",
                 "jobs/retries.md",
                 "jobs/deploying.md",
+                "jobs/long-jobs.md",
                 "jobs/groups-and-rates.md",
                 "jobs/tenants.md",
                 "jobs/results.md",
