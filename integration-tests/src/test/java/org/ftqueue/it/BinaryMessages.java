@@ -25,6 +25,9 @@ import org.ftqueue.api.Identity;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.JobCommand.Cancel;
+import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LoginId;
@@ -129,6 +132,9 @@ final class BinaryMessages {
                 new ResumeGroup(NO_QUEUE, Label.of("g")),
                 new PurgeGroup(NO_QUEUE, Label.of("g"), 7),
                 new MoveGroup(NO_QUEUE, Label.of("g"), NO_QUEUE, 3, 7),
+                new Checkpoint(new Lease(Integer.MAX_VALUE, 7, 1), "row", "[7]"),
+                new Cancel(NO_QUEUE, List.of(new ItemId(1, 7, 0))),
+                new RetryFromStart(NO_QUEUE, List.of(new ItemId(1, 7, 0))),
                 new SqsCommands.SqsSetQueue(
                         Label.of("no such queue"),
                         "t",

@@ -1,5 +1,6 @@
 package org.ftqueue.ordering;
 
+import org.ftqueue.api.ItemId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param unacknowledged the queue's leases minus its acknowledgements, those of the request included; only differences matter
  * @param items          how many items the request asks for
  * @param groups         for pushes to a fair queue, the part of these bytes that their groups would hold; otherwise null
+ * @param advance for the pushes of a checkpoint, the job that can pay for them; otherwise null
  */
 public record Claim(
         Purpose purpose,
@@ -19,7 +21,28 @@ public record Claim(
         long diskBytes,
         long unacknowledged,
         int items,
-        SpaceOwner.@Nullable Part groups) {
+        SpaceOwner.@Nullable Part groups,
+        @Nullable Advance advance) {
+
+    /** A claim that no job pays for. */
+    public Claim(
+            Purpose purpose,
+            int queueId,
+            long heapBytes,
+            long diskBytes,
+            long unacknowledged,
+            int items,
+            SpaceOwner.@Nullable Part groups) {
+        this(purpose, queueId, heapBytes, diskBytes, unacknowledged, items, groups, null);
+    }
+
+    /**
+     * Pushes that a job makes before its acknowledgement frees its bytes.
+     *
+     * @param jobBytes the length of its body and attributes
+     * @param pushedBytes the length of all pushes of the request
+     */
+    public record Advance(ItemId job, long jobBytes, long pushedBytes) {}
     /** A claim that concerns no group. */
     public Claim(Purpose purpose, int queueId, long heapBytes, long diskBytes, long unacknowledged, int items) {
         this(purpose, queueId, heapBytes, diskBytes, unacknowledged, items, null);
@@ -29,7 +52,7 @@ public record Claim(
     public enum Purpose {
         /** New items, batches, schedules, messages or accounts. */
         DATA,
-        /** The reason of a failure, a result, or the name of a worker. The request also works without it. */
+        /** The reason of a failure, a result, a progress, or the name of a worker. The request also works without it. */
         TEXT,
         /** A queue that does not exist yet. */
         NEW_QUEUE,
@@ -39,6 +62,11 @@ public record Claim(
         RESULT_RECORDS,
         /** The gaps that deleted items leave. */
         GAPS,
+        /**
+         * A checkpoint that grows, or the gaps of a few cancelled items: a little space, without which jobs cannot end. Its bytes are only
+         * that space, for all running jobs of the queue.
+         */
+        FINISHING,
         /** Leases of items that have no record yet. */
         FIRST_LEASES,
         /** Leases of items that have a record. */

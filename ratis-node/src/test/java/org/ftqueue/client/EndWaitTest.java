@@ -20,6 +20,7 @@ import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LocalView;
@@ -96,6 +97,16 @@ class EndWaitTest extends WorkerFixture {
         cluster.pass(20);
         assertState(item, ItemState.DONE);
         assertThat(cluster.submitted()).isEqualTo(2);
+    }
+
+    @Test
+    void aCancellationEndsTheWait() {
+        CompletableFuture<QueuedItem> item = waiting(LONG);
+
+        order(new Cancel(QUEUE, List.of(FIRST)));
+        cluster.pass(20);
+
+        assertThat(item.thenApply(QueuedItem::cancelled)).isCompletedWithValue(true);
     }
 
     @Test

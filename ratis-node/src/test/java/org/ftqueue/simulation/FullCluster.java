@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ftqueue.Dice;
+import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Outcome;
@@ -90,6 +91,18 @@ final class FullCluster {
         return !items.isEmpty()
                 && succeeds(new QueueCommand.Transaction(
                         items.stream().map(TakenItem::lease).flatMap(steps).toList()));
+    }
+
+    /** Lets one job push with its checkpoints until that is refused, at half of the reserve. */
+    void useHalfOfTheReserve(Lease lease) {
+        QueueCommand save = new QueueCommand.Transaction(List.of(Checkpoint.of(lease, "row", "1"), push));
+        for (int pauses = 0; pauses < 3; pauses++) {
+            world.pass(5_000);
+            while (succeeds(save)) {
+                world.pass(1);
+            }
+        }
+        assertThat(client.lastOutcome()).asString().contains("results that are longer than their jobs");
     }
 
     long items() {

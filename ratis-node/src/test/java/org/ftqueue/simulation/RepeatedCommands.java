@@ -28,6 +28,9 @@ import org.ftqueue.api.GroupCommand.ResumeGroup;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.JobCommand.Cancel;
+import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Outcome;
@@ -85,6 +88,15 @@ final class RepeatedCommands {
         settling(lease -> new QueueCommand.Extend(lease, 2 * HOLD_MILLIS));
         settling(RepeatedCommands::failure);
         settling(QueueCommand.AcknowledgeUnkept::new);
+        settling(RepeatedCommands::checkpoint);
+        plain(round -> new Cancel(JOBS, List.of(ItemId.parse("1-" + (10 * round + 5)))));
+        ROUNDS.put(RetryFromStart.class, (full, round) -> {
+            List<TakenItem> items = full.take(JOBS);
+            if (full.settle(items, lease -> Stream.of(checkpoint(lease), failure(lease)))) {
+                full.succeeds(new RetryFromStart(
+                        JOBS, items.stream().map(taken -> taken.item().id()).toList()));
+            }
+        });
         ROUNDS.put(QueueCommand.AcknowledgeWith.class, (full, round) -> {
             full.succeeds(QueueCommand.Configure.keepDone(JOBS, PushOptions.MAX_MILLIS));
             full.settle(full.take(JOBS), lease -> Stream.of(new QueueCommand.AcknowledgeWith(lease, new byte[2_000])));
@@ -163,6 +175,10 @@ final class RepeatedCommands {
                 dead ? GiveBack.How.REJECT : GiveBack.How.RELEASE,
                 dead ? 0 : HOLD_MILLIS,
                 lease + "x".repeat(900));
+    }
+
+    private static QueueCommand checkpoint(Lease lease) {
+        return Checkpoint.of(lease, "step " + lease.delivery(), "1".repeat(1_000));
     }
 
     /** The batch has the largest follow-up, and a unique member that grows. */

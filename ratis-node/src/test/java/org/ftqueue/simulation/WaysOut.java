@@ -3,15 +3,20 @@ package org.ftqueue.simulation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.GroupCommand.PurgeGroup;
 import org.ftqueue.api.GroupCommand.ResumeGroup;
 import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.JobCommand.Cancel;
+import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Progress;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack;
@@ -32,6 +37,9 @@ final class WaysOut {
     static final List<BiFunction<Lease, Label, QueueCommand>> SETTLEMENTS = List.of(
             (lease, largest) -> new QueueCommand.Extend(lease, HOUR_MILLIS),
             (lease, largest) -> new QueueCommand.Release(lease, 0),
+            (lease, largest) -> Checkpoint.of(lease, "row", "1000"),
+            (lease, largest) -> Checkpoint.of(lease, new Progress(1, OptionalLong.empty(), "rows")),
+            (lease, largest) -> new Cancel(QUEUE, List.of(new ItemId(lease.queueId(), lease.item(), 0))),
             (lease, largest) -> new QueueCommand.Reject(lease),
             (lease, largest) -> new GiveBack(lease, GiveBack.How.RELEASE, 1_000, "failed"),
             (lease, largest) -> new QueueCommand.Acknowledge(lease),

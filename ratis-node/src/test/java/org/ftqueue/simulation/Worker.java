@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LocalView;
@@ -30,6 +31,7 @@ final class Worker extends Actor {
     static final Label RESULTS = Label.of("results");
 
     private static final long PAUSE_MILLIS = 500;
+    private static final int LONG_JOB_EVERY = 7;
 
     private final Cluster cluster;
     private final Referee referee;
@@ -75,11 +77,24 @@ final class Worker extends Actor {
         QueueCommand.Take take = new QueueCommand.Take(List.of(jobs.ref()), jobs.batch(), jobs.holdMillis());
         client.send(
                 new QueueCommand.TakeItems(take, "worker"),
-                ifApplied(
-                        "take",
-                        reply -> settle(new QueueCommand.Transaction(ItemCodec.decodeTaken(reply).stream()
-                                .flatMap(this::settlement)
-                                .toList()))));
+                ifApplied("take", reply -> run(ItemCodec.decodeTaken(reply))));
+    }
+
+    /** Some jobs are long, and store a cursor before they end. */
+    private void run(List<TakenItem> items) {
+        QueueCommand settlement = new QueueCommand.Transaction(
+                items.stream().flatMap(this::settlement).toList());
+        Lease first = items.get(0).lease();
+        if (first.item() % LONG_JOB_EVERY != 1) {
+            settle(settlement);
+            return;
+        }
+        client.send(Checkpoint.of(first, "row", "" + world.millis()), outcome -> {
+            if (Client.isRejected(outcome, Reason.NO_SPACE)) {
+                world.violated(Check.CONSUMERS_WHEN_FULL, "a checkpoint answers " + outcome);
+            }
+            settle(settlement);
+        });
     }
 
     private Stream<QueueCommand> settlement(TakenItem taken) {

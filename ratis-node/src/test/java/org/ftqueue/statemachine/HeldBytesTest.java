@@ -28,6 +28,8 @@ import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.JobCommand.Cancel;
+import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
@@ -85,6 +87,22 @@ class HeldBytesTest {
             });
             all.put("delayed items of " + size, test -> test.apply(new Push(JOBS, items(200, size), delayed())));
         }
+        all.put("checkpoints", test -> {
+            test.lease(1);
+            times(200, i -> test.apply(Checkpoint.of(new Lease(1, i, 1), "a", "1".repeat(1_000))));
+        });
+        all.put(
+                "cancelled leases",
+                test -> times(20, i -> {
+                    QueueRef queue = test.create(name(i, 8));
+                    test.push(queue, 1_000, 0);
+                    test.apply(new Take(List.of(queue), 1_000, HOUR));
+                    test.apply(new Cancel(
+                            queue,
+                            Stream.iterate(new ItemId(i + 2, 0, 0), id -> id.plus(1))
+                                    .limit(1_000)
+                                    .toList()));
+                }));
         all.put("largest items", test -> times(3, i -> test.push(JOBS, 1, Item.MAX_BYTES)));
         all.put("a largest item leased ahead of another", test -> {
             times(2, i -> test.push(JOBS, 1, Item.MAX_BYTES));

@@ -66,7 +66,10 @@ enum Decoders {
     PUSHED("ItemCodec.decodePushed", ItemCodec::decodePushed, Stream.of("reply-pushed")),
     GIVEN_BACK("ItemCodec.decodeGivenBack", ItemCodec::decodeGivenBack, Stream.of("reply-given-back")),
     STATES("ItemCodec.decodeStates", ItemCodec::decodeStates, Stream.of("reply-states")),
-    ITEM_STATUS("ItemCodec.decodeStatus", ItemCodec::decodeStatus, Stream.of("reply-item-done", "reply-item-member")),
+    ITEM_STATUS(
+            "ItemCodec.decodeStatus",
+            ItemCodec::decodeStatus,
+            Stream.of("reply-item-done", "reply-item-member", "reply-item-checkpoints", "reply-item-cancelled")),
     BATCH("BatchCodec.decodeInfo", BatchCodec::decodeInfo, Stream.of("reply-batch")),
     BATCHES("BatchCodec.decodePage", BatchCodec::decodePage, Stream.of("reply-batches")),
     GROUPS("GroupCodec.decodePage", GroupCodec::decodePage, Stream.of("reply-groups", "reply-groups-paused")),

@@ -111,7 +111,7 @@ class ProtocolDocumentTest {
     @Test
     void everyLimitInTheTableIsTheConstantBesideIt() throws Exception {
         int limits = Documented.checkLimits(lines, PACKAGES);
-        assertThat(limits).isEqualTo(78);
+        assertThat(limits).isEqualTo(82);
     }
 
     /** Lengths that stand in the text, not only in the table. */

@@ -127,6 +127,7 @@ class GoldenQueueTest {
         commands.putAll(commandsOfSqs());
         commands.putAll(GoldenJobsTest.commands());
         commands.putAll(GoldenGroupsTest.commands());
+        commands.putAll(GoldenLongJobsTest.commands());
         return commands;
     }
 

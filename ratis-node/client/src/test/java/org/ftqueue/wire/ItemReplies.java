@@ -3,12 +3,16 @@ package org.ftqueue.wire;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.TakenItem;
+import org.ftqueue.wire.queue.CheckpointField;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueReplies;
 
@@ -77,9 +81,14 @@ public final class ItemReplies {
             return head.writeAsDone(out, bodyBytes, millis(item.doneAt()), item.result())
                     .toByteArray();
         }
-        return item.batch()
-                .map(batch -> head.writeAsMember(out, bodyBytes, batch))
-                .orElseGet(() -> head.writeTo(out, bodyBytes))
+        if (item.cancelled()) {
+            return head.writeAsCancelled(out, bodyBytes, millis(item.doneAt())).toByteArray();
+        }
+        CheckpointField checkpoints = CheckpointField.NONE;
+        for (Map.Entry<String, String> each : item.saved().all().entrySet()) {
+            checkpoints = checkpoints.with(new Checkpoint(new Lease(1, 0, 1), each.getKey(), each.getValue()));
+        }
+        return head.writeWith(out, bodyBytes, item.batch().orElse(null), checkpoints)
                 .toByteArray();
     }
 

@@ -27,6 +27,10 @@ public record Reserve(Resource resource, long usedBytes, long sizeBytes, String 
             case REWRITE -> allowsUntil(Threshold.REWRITES, claim);
             case RESULT_RECORDS -> disk || allowsUntil(Threshold.REWRITES, claim);
             case GAPS -> disk || allowsUntil(Threshold.GAPS, claim);
+            case FINISHING ->
+                !hasReached(Threshold.CHECKPOINTS)
+                        || (bytesOf(claim) <= Threshold.SMALL_CHECKPOINTS_SIZE.of(sizeBytes)
+                                && (disk || !hasReached(Threshold.SMALL_CHECKPOINTS)));
             case FIRST_LEASES -> disk || !hasReached(Threshold.FIRST_LEASES);
             case FURTHER_LEASES, INDEXED_LEASES, CONVERSION, ANSWER, LOST_LEASE -> true;
         };

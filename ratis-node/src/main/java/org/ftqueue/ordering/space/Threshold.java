@@ -14,11 +14,19 @@ public enum Threshold {
     /** Small queues lose the services above too. */
     SMALL_QUEUES(3, 4),
     GAPS(7, 8),
+    /** From here on, checkpoints grow only while they are small. */
+    CHECKPOINTS(7, 8),
     FIRST_LEASES(1, 1),
+    /** Pushes of checkpoints that are together no longer than their job. */
+    ADVANCES(1, 1),
+    /** Of the heap only, where sessions may take as much again as the reserve. */
+    SMALL_CHECKPOINTS(2, 1),
 
     // Other parts of a reserve.
     /** A queue is small up to this part of the rest, so the more queues grow, the less each gets. */
     SMALL_QUEUE_SIZE(1, 4),
+    /** Checkpoints are small if they would take no more for all running jobs of their queue. */
+    SMALL_CHECKPOINTS_SIZE(1, 8),
     /** Pushes in flight may pass the heap's limit by so much. */
     PUSH_OVERSHOOT(1, 16),
     /** Followers that are short already get so much between two reports. */

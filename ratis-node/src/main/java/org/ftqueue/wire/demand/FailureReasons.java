@@ -2,6 +2,7 @@ package org.ftqueue.wire.demand;
 
 import java.util.List;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.AcknowledgeUnkept;
@@ -18,12 +19,13 @@ import org.ftqueue.wire.queue.SqsOps;
 public final class FailureReasons {
     private FailureReasons() {}
 
-    /** Returns the request without its reasons, results and names of workers. The fingerprint stays, so a retry finds the first answer. */
+    /** Returns the request without its reasons, results, progress and names of workers. The fingerprint stays, so a retry finds its answer. */
     public static Envelope without(Envelope request) {
         byte[] bytes = request.command();
         if (request.machine() != Machine.QUEUE
                 || !(QueueOps.GIVE_BACK.begins(bytes)
                         || JobOps.ACK_WITH.begins(bytes)
+                        || JobOps.CHECKPOINT.begins(bytes)
                         || QueueOps.TAKE_ITEMS.begins(bytes)
                         || SqsOps.RECEIVE.begins(bytes)
                         || QueueOps.TRANSACTION.begins(bytes))) {
@@ -38,6 +40,7 @@ public final class FailureReasons {
         if (steps.stream()
                 .noneMatch(step -> step instanceof GiveBack
                         || step instanceof AcknowledgeWith
+                        || step instanceof Checkpoint
                         || step instanceof TakeItems
                         || step instanceof SqsCommands.SqsReceive)) {
             return request;
@@ -50,6 +53,8 @@ public final class FailureReasons {
     private static QueueCommand without(QueueCommand step) {
         if (step instanceof AcknowledgeWith ack) {
             return new AcknowledgeUnkept(ack.lease());
+        } else if (step instanceof Checkpoint checkpoint && checkpoint.isProgress()) {
+            return checkpoint.dropped();
         } else if (step instanceof TakeItems take) {
             return new TakeItems(take.take(), "");
         } else if (step instanceof SqsCommands.SqsReceive receive) {

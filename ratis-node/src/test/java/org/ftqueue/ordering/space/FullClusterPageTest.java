@@ -42,7 +42,8 @@ class FullClusterPageTest {
                 probed("a worker's pushes with a key, a delay or a time to live", Purpose.RESULT_RECORDS),
                 everywhere("pushes, new batches and schedules of small queues too", Threshold.SMALL_QUEUES),
                 probed("deleting items that were never leased and have no delay or time to live", Purpose.GAPS),
-                probed("leasing such items, in any queue", Purpose.FIRST_LEASES));
+                probed("leasing such items, in any queue", Purpose.FIRST_LEASES),
+                probed("[checkpoints that grow](#long-jobs), unless they are small", Purpose.FINISHING));
         return "| what stops in large queues | at this part of the disk's reserve | of the heap's |\n|---|---|---|\n"
                 + rules.stream().map(Rule::toString).collect(Collectors.joining());
     }

@@ -25,6 +25,8 @@ import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.Cancel;
+import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
@@ -174,7 +176,7 @@ final class AccessRun {
             List<QueuedItem> items = ItemCodec.decodePage(applied.reply()).items();
             items.forEach(item -> commands.saw(query.queue(), item.id()));
             List<QueuedItem> visible = items.stream()
-                    .filter(item -> seesDead || item.state() != ItemState.DEAD)
+                    .filter(item -> seesDead || item.cancelled() || item.state() != ItemState.DEAD)
                     .toList();
             expected = new Outcome.Applied(at, ItemReplies.page(new ItemPage(visible, Optional.empty())));
         }
@@ -394,6 +396,10 @@ final class AccessRun {
         } else if (command instanceof QueueCommand.RetryItems retry) {
             return has(caller, Right.MANAGE, retry.queue())
                     && retry.ids().stream().allMatch(id -> mayRetry(caller, retry.queue(), id));
+        } else if (command instanceof RetryFromStart retry) {
+            return may(caller, new QueueCommand.RetryItems(retry.queue(), retry.ids()));
+        } else if (command instanceof Cancel cancel) {
+            return has(caller, Right.MANAGE, cancel.queue());
         } else if (command instanceof QueueCommand.GiveBack back && onlyUndoes(caller, back)) {
             return true;
         } else if (command instanceof QueueCommand.Settlement settlement) {

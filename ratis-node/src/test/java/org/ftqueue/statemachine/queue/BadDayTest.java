@@ -23,6 +23,7 @@ import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
@@ -134,6 +135,21 @@ class BadDayTest {
         }
         assertThat(queue.chunks.readBytes.get()).isLessThan(3 * 1_000L * MANY);
         assertThat(queue.waits).isLessThan(MANY / 50 / 4);
+    }
+
+    @Test
+    void aRetryWithAKilobyteOfCheckpointsTakesNoMore() {
+        push(MANY, 100, i -> PushOptions.NONE);
+        for (List<LeasedItem> items = queue.take(500); !items.isEmpty(); items = queue.take(500)) {
+            settle(items, lease -> Checkpoint.of(lease, "rows", "1".repeat(800 + random.nextInt(400))));
+            settle(items, this::failure);
+        }
+
+        assertThat(heapOfEach()).isLessThanOrEqualTo(48);
+        queue.restart();
+        assertThat(queue.list(Optional.empty(), 100).items())
+                .hasSize(100)
+                .allMatch(item -> item.checkpoints().containsKey("rows"));
     }
 
     @Test

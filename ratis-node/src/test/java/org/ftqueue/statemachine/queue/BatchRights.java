@@ -16,6 +16,7 @@ import org.ftqueue.api.Identity;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Outcome;
@@ -69,7 +70,7 @@ final class BatchRights {
      */
     boolean forbidsMembers(Identity caller, QueueCommand command, Outcome outcome) {
         List<Label> ofWorker = QueueOps.steps(command).stream()
-                .filter(QueueModel::acknowledges)
+                .filter(step -> QueueModel.acknowledges(step) || step instanceof Checkpoint)
                 .flatMap(step -> batchOf(((QueueCommand.Settlement) step).lease()).stream())
                 .toList();
         List<PushOptions> forbidden = RandomJobs.pushesIn(command)

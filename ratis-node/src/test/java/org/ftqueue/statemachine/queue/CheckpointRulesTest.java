@@ -22,6 +22,7 @@ import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
+import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Acknowledge;
 import org.ftqueue.api.QueueCommand.CloseBatch;
@@ -43,6 +44,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.SqsCommands;
+import org.ftqueue.ordering.Backlog;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -155,6 +157,24 @@ class CheckpointRulesTest extends LongJobScenario {
         queue.apply(new Transaction(saves));
 
         assertThat(queue.waits).isOne();
+    }
+
+    @Test
+    void theLeaderSpillsNoItemOfARequestWhileItLoadsAnother() {
+        queue.push("", 0, 2);
+        Checkpoint onDisk = Checkpoint.of(take(), "a", "1");
+        toDisk();
+        Lease inHeap = take();
+        save(inHeap, "a", json(1_000));
+        QueueCommand both = together(onDisk, Checkpoint.of(inHeap, "a", "1"));
+        assertThat(queue.machine.apply(Position.NONE, 0, QueueOps.encode(both))).isEqualTo(Backlog.NOT_LOADED);
+
+        queue.page();
+        queue.spill(Long.MAX_VALUE, Backlog.KEEP_ALL);
+
+        queue.countAnew();
+        queue.apply(both);
+        assertThat(queue.waits).isZero();
     }
 
     @Test

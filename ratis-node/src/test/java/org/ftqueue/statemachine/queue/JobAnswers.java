@@ -99,7 +99,13 @@ record JobAnswers(QueueModel model, Set<String> seen) {
         QueueOutcomes shown = details.outcomes();
         queue.done.machineShowed(shown);
         QueueOutcomes expected = new QueueOutcomes(
-                queue.acknowledged, queue.failed, queue.deadLettered, queue.dropped, shown.done(), shown.doneEvicted());
+                queue.acknowledged,
+                queue.failed,
+                queue.deadLettered,
+                queue.dropped,
+                shown.done(),
+                shown.doneEvicted(),
+                queue.cancelled);
         require(shown.equals(expected), details, "should have " + expected);
         List<ModelItem> letters =
                 model.state.deadLettersOf(queue).map(dead -> dead.items).orElse(List.of());
@@ -132,7 +138,8 @@ record JobAnswers(QueueModel model, Set<String> seen) {
                         its -> model.records.record(its.queue(), its.item(), its.state(), Item.MAX_BYTES))
                 .orElseGet(() -> model.records.doneRecord(queue, done.get(0), Item.MAX_BYTES));
         requireSame(query, List.of(shown), List.of(expected));
-        seen.add("Status " + shown.state().word());
+        seen.add("Status " + shown.stateWord());
+        note(!shown.checkpoints().isEmpty(), "Status with checkpoints");
     }
 
     /** The machine does not remember which ids a destroyed queue gave, nor which numbers went to items from other queues. */

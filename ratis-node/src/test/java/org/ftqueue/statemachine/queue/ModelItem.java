@@ -1,12 +1,17 @@
 package org.ftqueue.statemachine.queue;
 
+import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Checkpoints;
+import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueuedItem.Failure;
 import org.ftqueue.api.QueuedItem.Holder;
+import org.ftqueue.api.Reason;
 
 /** An item of the {@link QueueModel}. It stores its whole record. Times of day are 0 where they are unknown. */
 final class ModelItem {
@@ -62,6 +67,9 @@ final class ModelItem {
     /** The id of its batch, which may have ended; 0 for none. */
     int batch;
 
+    Checkpoints saved = Checkpoints.NONE;
+    boolean cancelled;
+
     ModelItem(ItemId id, byte[] body, Attributes attributes, long pushedAtMillis) {
         this.id = id;
         this.pushedAtMillis = pushedAtMillis;
@@ -75,7 +83,27 @@ final class ModelItem {
     }
 
     long bytes() {
-        return bytes;
+        return saved.all().isEmpty() ? bytes : bytes + 10 + bytesOf(saved.all());
+    }
+
+    static int bytesOf(Map<String, String> checkpoints) {
+        return checkpoints.entrySet().stream()
+                .mapToInt(each -> 3 + Item.of(each.getKey() + each.getValue()).length)
+                .sum();
+    }
+
+    /** No body of the model is so long that it limits the checkpoints. */
+    QueueModel.Expected save(Checkpoint checkpoint) {
+        if (checkpoint.isDropped()) {
+            return QueueModel.Expected.number(0);
+        }
+        Checkpoints after = saved.with(checkpoint.name(), checkpoint.json());
+        if (bytesOf(after.values()) > Checkpoints.MAX_BYTES) {
+            return QueueModel.Expected.refusal(Reason.TOO_LARGE);
+        }
+        saved = after;
+        undeliveredExpiresNanos = checkpoint.isProgress() ? undeliveredExpiresNanos : NEVER;
+        return QueueModel.Expected.number(1);
     }
 
     /** Returns the item as it arrives in another queue. */
@@ -84,6 +112,7 @@ final class ModelItem {
         moved.failure = failure;
         moved.group = group;
         moved.batch = batch;
+        moved.saved = saved;
         return moved;
     }
 

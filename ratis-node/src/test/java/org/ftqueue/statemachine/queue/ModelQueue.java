@@ -33,6 +33,7 @@ final class ModelQueue {
     long failed;
     long deadLettered;
     long dropped;
+    long cancelled;
     ModelDone done = new ModelDone();
     final ModelTurns turns = new ModelTurns(this);
 
@@ -184,6 +185,7 @@ final class ModelQueue {
         copy.failed = failed;
         copy.deadLettered = deadLettered;
         copy.dropped = dropped;
+        copy.cancelled = cancelled;
         copy.done = done.copy();
         copy.turns.copyFrom(turns);
         return copy;

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
@@ -74,7 +75,9 @@ final class ModelRecords {
                 Arrays.copyOf(item.body, Math.min(bodyBytes, item.body.length)),
                 batchOf(item),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                item.saved,
+                false);
     }
 
     Optional<Label> batchOf(ModelItem item) {
@@ -86,20 +89,29 @@ final class ModelRecords {
         return new QueuedItem(
                 item.id,
                 queue.label,
-                ItemState.DONE,
+                item.cancelled ? ItemState.DEAD : ItemState.DONE,
                 item.countedDeliveries,
                 pushedAt(item),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                item.failure,
+                item.cancelled
+                        ? Optional.of(new QueuedItem.Failure(
+                                "cancelled",
+                                ModelState.time(done.dayMillis()),
+                                Optional.empty(),
+                                queue.label,
+                                item.countedDeliveries))
+                        : item.failure,
                 item.group,
                 item.attributes,
                 item.body.length,
                 Arrays.copyOf(item.body, Math.min(bodyBytes, item.body.length)),
                 Optional.empty(),
                 ModelState.time(done.dayMillis()),
-                done.result());
+                done.result(),
+                Checkpoints.NONE,
+                item.cancelled);
     }
 
     /** Returns the done items whose time is not over. A search also finds the text of a result. */

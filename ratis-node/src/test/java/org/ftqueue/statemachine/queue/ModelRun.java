@@ -22,6 +22,8 @@ import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.Cancel;
+import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -148,7 +150,10 @@ final class ModelRun {
                     .forEach(id -> seen.add(push.push().options().replace() ? "replaced" : "duplicate"));
         } else if (step instanceof QueueCommand.PushForIds) {
             assertThat(ItemCodec.decodePushed(reply).ids()).as(about(step)).allMatch(givenIds::add);
-        } else if (step instanceof QueueCommand.DeleteItems || step instanceof QueueCommand.RetryItems) {
+        } else if (step instanceof QueueCommand.DeleteItems
+                || step instanceof QueueCommand.RetryItems
+                || step instanceof Cancel
+                || step instanceof RetryFromStart) {
             ItemCodec.decodeStates(reply)
                     .forEach(state -> seen.add(
                             name(step) + " " + state.map(ItemState::word).orElse("none")));

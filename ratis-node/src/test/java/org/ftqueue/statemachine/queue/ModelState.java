@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
+import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.ItemId;
@@ -149,6 +150,7 @@ final class ModelState {
             return false;
         }
         item.holder = Optional.empty();
+        item.saved = Checkpoints.NONE;
         queue.done.add(new ModelDone.Done(
                 item,
                 nowMillis(),

@@ -17,6 +17,9 @@ import org.ftqueue.api.GroupCommand;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.Cancel;
+import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
@@ -82,6 +85,9 @@ public final class QueueModel {
     /** Likewise the ids of their queues, with their groups. */
     private final Set<Map.Entry<Integer, Optional<Label>>> groupsOfWorker = new HashSet<>();
 
+    /** The ids of the queues in which the running command saves a job. */
+    private final Set<Integer> savedIn = new HashSet<>();
+
     /** An answer: the reply's bytes, or the reason of a refusal. */
     public record Expected(byte[] reply, Reason reason) {
         private static final Expected NOTHING = new Expected(new byte[0], null);
@@ -132,6 +138,9 @@ public final class QueueModel {
                     batchesOfWorker.add(item.batch);
                     groupsOfWorker.add(Map.entry(lease.queueId(), item.group));
                 });
+            } else if (step instanceof Checkpoint save) {
+                itemOf(save.lease()).ifPresent(item -> batchesOfWorker.add(item.batch));
+                held(save.lease()).ifPresent(item -> savedIn.add(save.lease().queueId()));
             }
         }
     }
@@ -139,6 +148,7 @@ public final class QueueModel {
     void endCommand() {
         batchesOfWorker = null;
         groupsOfWorker.clear();
+        savedIn.clear();
         state.followConversions();
         state.batches.endDue(this::step);
     }
@@ -222,9 +232,13 @@ public final class QueueModel {
         } else if (command instanceof ForgetKey forget) {
             return on(forget.queue(), queue -> forget(queue, forget.key()));
         } else if (command instanceof DeleteItems delete) {
-            return on(delete.queue(), queue -> delete(queue, delete.ids()));
+            return on(delete.queue(), queue -> byIds(queue).delete(delete.ids()));
         } else if (command instanceof RetryItems retry) {
-            return on(retry.queue(), queue -> retry(queue, retry.ids()));
+            return on(retry.queue(), queue -> byIds(queue).retry(retry.ids(), false));
+        } else if (command instanceof RetryFromStart retry) {
+            return on(retry.queue(), queue -> byIds(queue).retry(retry.ids(), true));
+        } else if (command instanceof Cancel cancel) {
+            return on(cancel.queue(), queue -> byIds(queue).cancel(cancel.ids()));
         }
         return on(((Purge) command).queue(), queue -> {
             int size = queue.items.size();
@@ -237,6 +251,10 @@ public final class QueueModel {
     private Expected on(QueueRef ref, Function<ModelQueue, Expected> rule) {
         ModelQueue queue = state.find(ref);
         return queue == null ? Expected.refusal(Reason.NO_SUCH_QUEUE) : rule.apply(queue);
+    }
+
+    private ModelIds byIds(ModelQueue queue) {
+        return new ModelIds(this, state, queue);
     }
 
     private Expected create(Label label) {
@@ -292,13 +310,14 @@ public final class QueueModel {
             ItemId id = new ItemId(queue.id, queue.pushed + added.size(), era);
             added.add(new ModelItem(id, body, options.attributes(), state.dayMillis));
         }
-        if (waiting.isEmpty() && !state.fits(queue, added)) {
+        if (waiting.isEmpty() && !state.fits(queue, added) && !savedIn.contains(queue.id)) {
             return Expected.refusal(Reason.LIMIT_EXCEEDED);
         } else if (dueDay > state.dayMillis + PushOptions.MAX_MILLIS) {
             return Expected.refusal(state.dayMillis == 0 ? Reason.NOT_YET : Reason.LIMIT_EXCEEDED);
         } else if (waiting.isPresent()) {
             return merge(queue, waiting.get(), added.get(0), options, forIds);
         } else if (!queue.turns.admits(options.group(), added.size())
+                && !savedIn.contains(queue.id)
                 && !groupsOfWorker.contains(Map.entry(queue.id, options.group()))) {
             return Expected.refusal(Reason.LIMIT_EXCEEDED);
         }
@@ -326,7 +345,10 @@ public final class QueueModel {
         long moreBytes = duplicate.bytes() - waiting.bytes();
         if (options.batch().isPresent() && itsBatch.isPresent() && !itsBatch.equals(options.batch())) {
             return Expected.refusal(Reason.BATCH_CONFLICT);
-        } else if (options.replace() && moreBytes > 0 && !state.fitsReplacement(queue, moreBytes)) {
+        } else if (options.replace()
+                && moreBytes > 0
+                && !state.fitsReplacement(queue, moreBytes)
+                && !savedIn.contains(queue.id)) {
             return Expected.refusal(Reason.LIMIT_EXCEEDED);
         } else if (options.replace()) {
             waiting.setContent(duplicate.body, duplicate.attributes);
@@ -448,16 +470,22 @@ public final class QueueModel {
                         .findFirst());
     }
 
+    private Optional<ModelItem> held(Lease lease) {
+        return itemOf(lease).filter(item -> item.holder.isPresent() && item.delivery == lease.delivery());
+    }
+
     private Expected settle(Settlement settlement) {
         Lease lease = settlement.lease();
         ModelQueue queue = state.queues.get(lease.queueId());
-        ModelItem item = itemOf(lease).orElse(null);
-        if (item == null || item.holder.isEmpty() || item.delivery != lease.delivery()) {
+        ModelItem item = held(lease).orElse(null);
+        if (item == null) {
             return Expected.refusal(Reason.LEASE_LOST);
         }
         if (acknowledges(settlement)) {
             boolean kept = state.acknowledge(queue, item, settlement);
             return settlement instanceof Acknowledge ? Expected.NOTHING : Expected.number(kept ? 1 : 0);
+        } else if (settlement instanceof Checkpoint checkpoint) {
+            return item.save(checkpoint);
         } else if (settlement instanceof Extend extend) {
             if (item.state != ItemState.LEASED && (queue.freeLeases() == 0 || queue.turns.isFull(item.group))) {
                 return Expected.refusal(Reason.LEASE_LOST);
@@ -499,52 +527,6 @@ public final class QueueModel {
                 .or(() -> state.deadLettersOf(queue)
                         .flatMap(dead ->
                                 dead.item(id).filter(queue::owns).map(item -> new Found(dead, item, ItemState.DEAD))));
-    }
-
-    private Expected delete(ModelQueue queue, List<ItemId> ids) {
-        List<Optional<ItemState>> states = new ArrayList<>();
-        for (ItemId id : ids) {
-            Optional<Found> found = find(queue, id);
-            found.ifPresent(each -> each.queue().items.remove(each.item()));
-            states.add(found.map(Found::state));
-        }
-        return Expected.reply(ItemCodec.states(states));
-    }
-
-    private Expected retry(ModelQueue queue, List<ItemId> ids) {
-        Runnable undo = state.undo();
-        List<Optional<ItemState>> states = new ArrayList<>();
-        for (ItemId id : ids) {
-            if (ids.indexOf(id) < states.size()) {
-                states.add(states.get(ids.indexOf(id)));
-                continue;
-            }
-            Found found = find(queue, id).orElse(null);
-            if (found == null) {
-                states.add(Optional.empty());
-                continue;
-            }
-            ModelItem item = found.item();
-            if (item.state == ItemState.LEASED || (item.origin.isEmpty() && found.state() != ItemState.DEAD)) {
-                states.add(Optional.of(item.state));
-                if (item.state == ItemState.DELAYED) {
-                    item.expiresNanos = NEVER;
-                    state.makeReady(item);
-                    state.noteWaits();
-                }
-                continue;
-            }
-            ModelQueue origin = state.find(QueueRef.of(item.origin.orElse(queue.label)));
-            if (origin == null || !state.fits(origin, List.of(item))) {
-                undo.run();
-                return Expected.refusal(origin == null ? Reason.NO_SUCH_QUEUE : Reason.LIMIT_EXCEEDED);
-            }
-            found.queue().pop(List.of(item));
-            origin.add(item.moved());
-            state.noteWaits();
-            states.add(Optional.of(ItemState.DEAD));
-        }
-        return Expected.reply(ItemCodec.states(states));
     }
 
     private Expected transaction(Transaction transaction) {

@@ -97,6 +97,13 @@ class QueueModelTest {
                 .contains("SetGroup", "SetGroup MALFORMED", "UnsetGroup", "ListGroups", "Configure QUEUE_NOT_EMPTY")
                 .contains("a group: its rate", "a group: its limit on leased items", "a group: would exceed its limit")
                 .contains("PauseGroup", "ResumeGroup", "PurgeGroup", "PurgeGroup MALFORMED", "MoveGroup")
+                .contains("Checkpoint", "Checkpoint LEASE_LOST", "Status with checkpoints", "Status cancelled")
+                .contains(
+                        "Cancel ready",
+                        "Cancel leased",
+                        "Cancel delayed",
+                        "RetryFromStart delayed",
+                        "RetryFromStart dead")
                 .contains("conversion goes on", "conversion ended")
                 .contains("dropped", "dead letters of others", "Items retrying")
                 .contains("AcknowledgeWith", "AcknowledgeUnkept", "Items with a result", "evicted", "backlog opcode 9")
@@ -247,6 +254,7 @@ class QueueModelTest {
                 .collect(Collectors.toSet());
         assertThat(drawn)
                 .containsExactlyInAnyOrderElementsOf(kinds(QueueCommand.class)
+                        .distinct()
                         .filter(kind -> !QueueCommand.Sqs.class.isAssignableFrom(kind))
                         .toList());
     }

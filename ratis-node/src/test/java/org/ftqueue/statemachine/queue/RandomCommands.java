@@ -177,6 +177,9 @@ public final class RandomCommands {
         if (level.isAtLeast(Level.SIXTH) && grouped > 0 && random.nextInt(25) == 0) {
             return fairness.onOneGroup();
         }
+        if (level.isAtLeast(Level.SIXTH) && random.nextInt(12) == 0) {
+            return jobs.ofLongJob();
+        }
         if (level.isAtLeast(Level.FOURTH) && random.nextInt(3) == 0) {
             QueueCommand command = jobs.command();
             // Not random, so that opening a batch again gives an equal one.

@@ -6,14 +6,20 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.Cancel;
+import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
+import org.ftqueue.api.Progress;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
@@ -150,6 +156,40 @@ final class RandomJobs {
         }
         Collections.shuffle(steps, random);
         return new QueueCommand.Transaction(steps);
+    }
+
+    /** Returns a command of level 6. It mostly concerns an item of the last take. */
+    QueueCommand ofLongJob() {
+        Lease lease = leases.isEmpty() ? new Lease(1, random.nextInt(10), 1) : leases.element();
+        RandomCommands.Known item = random.nextBoolean()
+                ? commands.known()
+                : new RandomCommands.Known(QueueRef.of(lease.queueId()), new ItemId(lease.queueId(), lease.item(), 0));
+        List<ItemId> ids = List.of(item.id(), commands.known().id());
+        return switch (random.nextInt(8)) {
+            case 0 -> new Cancel(item.queue(), ids);
+            case 1 -> new RetryFromStart(item.queue(), ids);
+            case 2, 3, 4 -> checkpoint(lease);
+            default ->
+                new QueueCommand.Transaction(List.of(
+                        checkpoint(lease),
+                        random.nextBoolean() ? checkpoint(lease) : push(commands.sometimes(batchOfLastMember)),
+                        commands.oneOf(List.of(
+                                acknowledgement(lease),
+                                commands.take(true),
+                                new QueueCommand.Reject(lease),
+                                new QueueCommand.GiveBack(
+                                        lease, QueueCommand.GiveBack.How.UNCOUNTED, random.nextInt(2) * 2_000L, "")))));
+        };
+    }
+
+    private Checkpoint checkpoint(Lease lease) {
+        Checkpoint progress =
+                Checkpoint.of(lease, new Progress(random.nextInt(20), OptionalLong.empty(), commands.word()));
+        return switch (random.nextInt(8)) {
+            case 0 -> progress.dropped();
+            case 1, 2 -> progress;
+            default -> Checkpoint.of(lease, commands.oneOf(NAMES).toString(), '"' + commands.word() + '"');
+        };
     }
 
     Query query() {

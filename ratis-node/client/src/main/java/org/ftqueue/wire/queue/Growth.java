@@ -48,6 +48,8 @@ public record Growth(
         DELETES,
         /** Adds no item and no queue. */
         KEEPS,
+        /** Sets a checkpoint of a leased item. */
+        SAVES,
         /** Leases items. */
         LEASES,
         /** Writes items again, in another queue. */

@@ -92,7 +92,7 @@ public final class JobOps {
             (out, save) -> CheckpointField.writeEntry(lease(out, save.lease()), save),
             in -> new Checkpoint(lease(in), in.text8("name"), in.text16("value")),
             QueueReplies::decodeNumber,
-            save -> Growth.settles(Growth.Kind.KEEPS, save.lease(), save.storedBytes()),
+            save -> Growth.settles(Growth.Kind.SAVES, save.lease(), save.storedBytes()),
             (save, payload) -> save.lease()
                     + (payload ? ": " + Item.text((save.name() + " = " + save.json()).getBytes(UTF_8)) : ""));
 

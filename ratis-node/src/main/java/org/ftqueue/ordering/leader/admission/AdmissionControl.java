@@ -48,7 +48,7 @@ public final class AdmissionControl implements EntryAdmission.Source {
         this.conversions = new ConversionAdmission(state);
         this.refusals = new Refusals(state, clock);
         this.log = new LogAdmission(state, refusals, new AtomicLong());
-        this.reserves = new ReserveAdmission(state, refusals, new LeaseWindows(clock));
+        this.reserves = new ReserveAdmission(state, refusals, new LeaseWindows(clock), new JobAdvances());
         this.sessions = new SessionAdmission(self, state, new AnswerShortage(clock));
     }
 
@@ -72,6 +72,7 @@ public final class AdmissionControl implements EntryAdmission.Source {
         Pressure pressure = gauge.get();
         if (!pressure.hasReached(Threshold.UNPACED_LEASES)) {
             reserves.windows().clear();
+            reserves.advances().clear();
         }
         return new Entry(before, Math.max(pressure.usage().largestItemBytes(), longestBefore), pressure);
     }

@@ -42,6 +42,8 @@ public final class Refusals {
             case REWRITE -> "it rejects moves, retries, and results that are longer than their jobs";
             case RESULT_RECORDS ->
                 "it rejects results with a key, a delay or a time to live, results that enlarge a fair queue, and further batches";
+            case FINISHING ->
+                "it rejects checkpoints that grow while so many jobs run, and may cancel only leased and delayed items";
             case GAPS -> "it deletes no more items from the middle of a queue";
             case FIRST_LEASES, FURTHER_LEASES, INDEXED_LEASES ->
                 "it leases no more items of this queue until some are acknowledged, popped or purged";

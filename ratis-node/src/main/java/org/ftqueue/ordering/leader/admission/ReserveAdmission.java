@@ -10,7 +10,7 @@ import org.ftqueue.ordering.space.Reserve;
 import org.ftqueue.wire.demand.FailureReasons;
 
 /** Admits a request during a shortage only if every {@link Reserve} in use serves all its {@link Claim}s. */
-record ReserveAdmission(StateMemory state, Refusals refusals, LeaseWindows windows) {
+record ReserveAdmission(StateMemory state, Refusals refusals, LeaseWindows windows, JobAdvances advances) {
     /**
      * Decides about a command, and removes its optional texts if they have no space.
      *
@@ -26,7 +26,8 @@ record ReserveAdmission(StateMemory state, Refusals refusals, LeaseWindows windo
                     continue;
                 }
                 long freeLeases = reserve.paces(claim) ? windows.freeLeases(claim, reserve) : Long.MAX_VALUE;
-                boolean refused = !reserve.allows(claim) || freeLeases <= 0;
+                boolean refused =
+                        !(reserve.allows(claim) || advances.grant(command, claim, reserve)) || freeLeases <= 0;
                 boolean uncertain =
                         freeLeases <= pacedLeases || (claim.purpose() == Claim.Purpose.LOST_LEASE && pendingBytes > 0);
                 // A refusal would tell an SDK that its first attempt had no effect.

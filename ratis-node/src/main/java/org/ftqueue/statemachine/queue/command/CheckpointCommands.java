@@ -37,7 +37,7 @@ public record CheckpointCommands(QueueTable queues, Deliveries deliveries) {
         if (!item.isOnDisk()) {
             return store(queue, item, checkpoint);
         } else if (!queue.lacksChunkOf(item)) {
-            queues.wants().needBodies(queue, List.of(item));
+            queues.wants().needToRewrite(queue, List.of(item));
             return Result.NOT_LOADED;
         }
         // Waiting would hold up all later requests of the worker's session.

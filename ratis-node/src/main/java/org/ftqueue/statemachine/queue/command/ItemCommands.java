@@ -222,7 +222,7 @@ public final class ItemCommands {
                 .values()) {
             waits |= !ofQueue.isEmpty()
                     && queues.wants()
-                            .needBodies(
+                            .needToRewrite(
                                     ofQueue.get(0).queue(),
                                     ofQueue.stream().map(Found::item).toList());
         }

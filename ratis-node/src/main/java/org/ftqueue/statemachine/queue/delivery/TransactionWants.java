@@ -108,7 +108,7 @@ public final class TransactionWants {
                 }
             }
         }
-        want(byQueue);
+        byQueue.forEach((queueId, items) -> queues.wants().needToRewrite(queues.existing(QueueRef.of(queueId)), items));
     }
 
     /** Asks for the awaited bodies, and for as many of the others as fill a reply, since later steps may deliver them. */
@@ -135,10 +135,7 @@ public final class TransactionWants {
         Map<Integer, List<StoredItem>> byQueue = new LinkedHashMap<>();
         wanted.forEach(back -> byQueue.computeIfAbsent(back.queue().id(), id -> new ArrayList<>())
                 .add(back.item()));
-        want(byQueue);
-    }
 
-    private void want(Map<Integer, List<StoredItem>> byQueue) {
         byQueue.forEach((queueId, items) -> queues.wants().needBodies(queues.existing(QueueRef.of(queueId)), items));
     }
 

@@ -39,7 +39,10 @@ public record QueueBacklog(QueueTable queues, ItemStore store, Chunks chunks, Lo
     @Override
     public View view() {
         Moment now = new Moment(
-                stampNanos.getAsLong(), queues.timeOfDay().nanos(), queues.follows(LevelRule.TRACKED_ITEMS_ON_DISK));
+                stampNanos.getAsLong(),
+                queues.timeOfDay().nanos(),
+                queues.follows(LevelRule.TRACKED_ITEMS_ON_DISK),
+                queues.wants().rewritten());
         NavigableMap<Integer, QueueView> all = queues.freezeWithDone();
         BacklogView.Overall overall = new BacklogView.Overall(
                 queues.recentIds(), queues.batches(), memory().manyWait(), queues.mostReferenceBytes());

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.ftqueue.api.Label;
@@ -53,6 +54,10 @@ final class TrackedSpills {
         if (keptBytes == Backlog.KEEP_ALL) {
             keepFirst(Standing.DELIVERABLE, tracked.firstColdReadyNumber());
             keepFirst(Standing.HELD_BACK, StoredItem.NO_NUMBER);
+            now.rewritten().getOrDefault(queue.id(), List.of()).stream()
+                    .map(queue::find)
+                    .filter(Objects::nonNull)
+                    .forEach(item -> settled.add(item.number()));
         }
     }
 

@@ -2,6 +2,7 @@ package org.ftqueue.statemachine.queue.state;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.ordering.Backlog;
@@ -22,6 +23,7 @@ public final class Wants {
     private final TreeMap<Integer, Long> places = new TreeMap<>();
 
     private final List<Backlog.Want> named = new ArrayList<>();
+    private final Rewrites rewrites = new Rewrites();
 
     /** Asks for so many of the first ready items, or for {@link Backlog.Want#OF_TASK}; 0 only says that the queue is in use. */
     public void noteFirst(QueueView queue, int count) {
@@ -72,13 +74,28 @@ public final class Wants {
         return !ids.isEmpty();
     }
 
+    /** As {@link #needBodies}, for an operation that needs all these items in the heap at once, whatever their states. */
+    public boolean needToRewrite(QueueView queue, List<StoredItem> items) {
+        boolean waits = items.stream().anyMatch(StoredItem::isOnDisk);
+        if (waits) {
+            rewrites.add(queue, items);
+        }
+        return waits;
+    }
+
+    /** Returns a copy of the ids that {@link #take} last asked for because of {@link #needToRewrite}, by queue id. */
+    public Map<Integer, List<ItemId>> rewritten() {
+        return rewrites.asked();
+    }
+
     public boolean isEmpty() {
-        return heads.isEmpty() && named.isEmpty();
+        return rewrites.isEmpty() && heads.isEmpty() && named.isEmpty();
     }
 
     /** Returns and forgets what was collected. */
     public List<Backlog.Want> take() {
         List<Backlog.Want> wants = new ArrayList<>(named);
+        rewrites.moveTo(wants);
         heads.forEach((queueId, count) ->
                 wants.add(new Backlog.Want(queueId, count, List.of(), places.getOrDefault(queueId, -1L))));
         heads.clear();

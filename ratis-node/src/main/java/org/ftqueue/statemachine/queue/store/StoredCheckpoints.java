@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.queue.store;
 
 import java.util.Arrays;
+import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.wire.queue.CheckpointField;
 
 /** Reads and replaces the {@link CheckpointField} at the start of an item's stored bytes. An item that has any must be in the heap. */
@@ -19,6 +20,15 @@ public final class StoredCheckpoints {
                 ? CheckpointField.in(
                         store.bytesOf(item.body().before(item.extras().largeBytes())))
                 : CheckpointField.NONE;
+    }
+
+    /** Returns whether a checkpoint is known to make the item longer. The item may be on disk. */
+    public static boolean growWith(Checkpoint checkpoint, StoredItem item, ItemStore store) {
+        if (item.isOnDisk()) {
+            return checkpoint.storedBytes() > item.extras().largeBytes();
+        }
+        CheckpointField field = of(item, store);
+        return field.with(checkpoint).length() > field.length();
     }
 
     /** Returns a copy of an item in the heap with another field. */

@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.GroupCommand;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.JobCommand.Cancel;
+import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Machine;
@@ -32,6 +34,7 @@ import org.ftqueue.statemachine.queue.items.QueueKind;
 import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.store.StoredCheckpoints;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.WireException;
@@ -46,6 +49,9 @@ public final class Claims {
 
     /** While the unfinished batches of a queue take less heap, a worker that pays for another with its job claims nothing. */
     private static final int FEW_BATCHES_BYTES = 64 << 10;
+
+    /** A cancellation of so many items works when a delete no longer does. */
+    private static final int FEW_IDS = 10;
 
     private final QueueTable queues;
     private final ScheduledPushes schedules;
@@ -64,6 +70,10 @@ public final class Claims {
     private long requestBytes;
     private long addedBytes;
     private long freedBytes;
+
+    /** The first job that gets a checkpoint, with all pushes of the request; null if none does. */
+    private Claim.@Nullable Advance advance;
+
     private boolean leases;
     private boolean settlesLostLease;
 
@@ -132,6 +142,7 @@ public final class Claims {
     private List<Claim> all() {
         operations.forEach(this::count);
         steps.forEach(this::countInFairQueue);
+        steps.forEach(this::claimCheckpoint);
         if (settlesLostLease && !leases) {
             return List.of(Claim.withoutQueue(Purpose.LOST_LEASE));
         }
@@ -139,6 +150,43 @@ public final class Claims {
         steps.forEach(this::claimBatch);
         steps.forEach(this::claimConversion);
         return claims;
+    }
+
+    private void claimCheckpoint(QueueCommand step) {
+        if (!(step instanceof Checkpoint checkpoint)) {
+            return;
+        }
+        StoredItem item = queues.held(checkpoint.lease());
+        if (item == null) {
+            settlesLostLease = true;
+            return;
+        }
+        QueueView queue = queues.existing(QueueRef.of(checkpoint.lease().queueId()));
+        if (advance == null) {
+            advance = new Claim.Advance(
+                    queue.idOf(item), item.body().length() - item.extras().largeBytes(), addedBytes);
+        }
+        if (!StoredCheckpoints.growWith(checkpoint, item, queues.store())) {
+            return;
+        }
+        if (checkpoint.isProgress()) {
+            charge(Purpose.TEXT, queue, 0);
+        } else {
+            claimFinishing(
+                    queue, Math.max(1L, queue.leasedCount()) * (item.extras().largeBytes() + checkpoint.storedBytes()));
+        }
+    }
+
+    private void claimFinishing(QueueView queue, long bytes) {
+        claims.add(new Claim(Purpose.FINISHING, queue.id(), bytes, bytes, 0, 0));
+    }
+
+    private void claimGaps(QueueView queue) {
+        if (steps.get(0) instanceof Cancel cancel && cancel.ids().size() <= FEW_IDS) {
+            claimFinishing(queue, (long) cancel.ids().size() * RECORD_BYTES);
+        } else {
+            charge(Purpose.GAPS, queue, 0);
+        }
     }
 
     /** A batch never goes to disk. Workers could otherwise turn a backlog into batches, until the heap has no space to lease their members. */
@@ -163,8 +211,8 @@ public final class Claims {
         }
         Lease lease = Objects.requireNonNull(growth.lease());
         QueueView queue = queues.read(lease.queueId());
-        StoredItem item = queue == null ? null : queue.tracked().get(lease.item());
-        if (item == null || !item.leaseHolds() || item.deliveries() != lease.delivery()) {
+        StoredItem item = queues.held(lease);
+        if (item == null) {
             settlesLostLease = true;
         } else {
             freedBytes += Math.max(1, item.body().length());
@@ -195,14 +243,14 @@ public final class Claims {
 
     private void claim(Growth growth) {
         switch (growth.kind()) {
-            case CLEARS -> {}
+            case CLEARS, SAVES -> {}
             case ADDS -> claimAddition(growth);
             case MOVES -> existing(growth).forEach(queue -> charge(Purpose.REWRITE, queue, 0));
             case DELETES ->
                 existing(growth).stream()
                         .filter(queue -> !growth.ids().stream()
                                 .allMatch(id -> isTracked(queue, id) || isTracked(deadLettersOf(queue), id)))
-                        .forEach(queue -> charge(Purpose.GAPS, queue, 0));
+                        .forEach(this::claimGaps);
             case LEASES -> claimLeases(growth);
             case KEEPS, FREES -> {
                 Lease lease = growth.lease();
@@ -225,9 +273,13 @@ public final class Claims {
         QueueView queue = queues.read(growth.queues().get(0));
         if (queue == null) {
             claims.add(Claim.withoutQueue(Purpose.NEW_QUEUE));
-        } else if (growth.addedBytes() > 0 && addedBytes > freedBytes) {
-            charge(freedBytes > 0 ? Purpose.REWRITE : Purpose.DATA, queue, 0);
-        } else if (growth.itemRecords() > 0 || fairResults.needHeap(queue)) {
+            return;
+        }
+        boolean unpaid = growth.addedBytes() > 0 && addedBytes > freedBytes;
+        if (unpaid) {
+            charge(freedBytes > 0 || advance != null ? Purpose.REWRITE : Purpose.DATA, queue, 0);
+        }
+        if ((!unpaid || advance != null) && (growth.itemRecords() > 0 || fairResults.needHeap(queue))) {
             charge(Purpose.RESULT_RECORDS, queue, 0);
         }
     }
@@ -287,7 +339,8 @@ public final class Claims {
                 bytes + queue.diskBytes() + (dead == null ? 0 : dead.diskBytes()),
                 queue.unacknowledged() - acknowledged.getOrDefault(queue.id(), 0),
                 items,
-                purpose == Purpose.DATA ? ofGroups(queue, dead) : null));
+                purpose == Purpose.DATA ? ofGroups(queue, dead) : null,
+                purpose == Purpose.REWRITE ? advance : null));
     }
 
     private void notePush(QueueView queue, Optional<Label> group) {

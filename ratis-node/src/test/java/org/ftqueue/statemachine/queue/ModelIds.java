@@ -1,0 +1,87 @@
+package org.ftqueue.statemachine.queue;
+
+import static org.ftqueue.statemachine.queue.ModelItem.NEVER;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.ftqueue.api.Checkpoints;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.statemachine.queue.QueueModel.Expected;
+import org.ftqueue.statemachine.queue.QueueModel.Found;
+import org.ftqueue.wire.queue.ItemCodec;
+
+/** The commands of the {@link QueueModel} that name items of one queue by their ids. */
+record ModelIds(QueueModel model, ModelState state, ModelQueue queue) {
+
+    Expected delete(List<ItemId> ids) {
+        List<Optional<ItemState>> states = new ArrayList<>();
+        for (ItemId id : ids) {
+            Optional<Found> found = model.find(queue, id);
+            found.ifPresent(each -> each.queue().items.remove(each.item()));
+            states.add(found.map(Found::state));
+        }
+        return Expected.reply(ItemCodec.states(states));
+    }
+
+    Expected retry(List<ItemId> ids, boolean fromStart) {
+        Runnable undo = state.undo();
+        List<Optional<ItemState>> states = new ArrayList<>();
+        for (ItemId id : ids) {
+            if (ids.indexOf(id) < states.size()) {
+                states.add(states.get(ids.indexOf(id)));
+                continue;
+            }
+            Found found = model.find(queue, id).orElse(null);
+            if (found == null) {
+                states.add(Optional.empty());
+                continue;
+            }
+            ModelItem item = found.item();
+            if (item.state == ItemState.LEASED || (item.origin.isEmpty() && found.state() != ItemState.DEAD)) {
+                states.add(Optional.of(item.state));
+                if (item.state == ItemState.DELAYED) {
+                    item.expiresNanos = NEVER;
+                    item.saved = fromStart ? Checkpoints.NONE : item.saved;
+                    state.makeReady(item);
+                    state.noteWaits();
+                }
+                continue;
+            }
+            item.saved = fromStart ? Checkpoints.NONE : item.saved;
+            ModelQueue origin = state.find(QueueRef.of(item.origin.orElse(queue.label)));
+            if (origin == null || !state.fits(origin, List.of(item))) {
+                undo.run();
+                return Expected.refusal(origin == null ? Reason.NO_SUCH_QUEUE : Reason.LIMIT_EXCEEDED);
+            }
+            found.queue().pop(List.of(item));
+            origin.add(item.moved());
+            state.noteWaits();
+            states.add(Optional.of(ItemState.DEAD));
+        }
+        return Expected.reply(ItemCodec.states(states));
+    }
+
+    Expected cancel(List<ItemId> ids) {
+        List<Optional<ItemState>> states = new ArrayList<>();
+        for (ItemId id : ids) {
+            states.add(model.find(queue, id).map(Found::state));
+            queue.item(id).ifPresent(this::cancel);
+        }
+        return Expected.reply(ItemCodec.states(states));
+    }
+
+    private void cancel(ModelItem item) {
+        queue.items.remove(item);
+        queue.cancelled++;
+        item.cancelled = true;
+        item.holder = Optional.empty();
+        item.saved = Checkpoints.NONE;
+        if (queue.settings.keepDoneMillis() > 0) {
+            queue.done.add(new ModelDone.Done(item, state.nowMillis(), state.dayMillis, Optional.empty()));
+        }
+    }
+}
