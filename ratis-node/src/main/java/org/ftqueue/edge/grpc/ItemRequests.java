@@ -97,7 +97,7 @@ final class ItemRequests {
                 new SettingFields(request));
     }
 
-    private static List<ItemId> ids(ItemIdsRequest request) {
+    static List<ItemId> ids(ItemIdsRequest request) {
         return request.getIdsList().stream().map(ItemId::parse).toList();
     }
 

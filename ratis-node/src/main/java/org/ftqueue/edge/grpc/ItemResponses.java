@@ -81,7 +81,7 @@ final class ItemResponses {
                 .setNext(page.next().map(ItemPage.Cursor::toString).orElse(""));
     }
 
-    /** For a delete and for a retry, whose replies have one layout. */
+    /** For a delete, a cancellation and a retry, whose replies have one layout. */
     static ItemStatesResponse states(Outcome outcome) {
         return Responses.of(
                 outcome,
@@ -113,9 +113,12 @@ final class ItemResponses {
                 .setBatch(item.batch().map(Label::toString).orElse(""))
                 .setDoneAtMillis(millis(item.doneAt()))
                 .putAllAttributes(item.attributes().values())
+                .putAllCheckpoints(item.checkpoints())
+                .setCancelled(item.cancelled())
                 .setLength(item.length())
                 .setItem(ByteString.copyFrom(item.body()));
         item.result().map(ByteString::copyFrom).ifPresent(shown::setResult);
+        item.progress().map(LongJobMessages::message).ifPresent(shown::setProgress);
         item.holder().map(ItemResponses::holder).ifPresent(shown::setHolder);
         item.failure().map(ItemResponses::failure).ifPresent(shown::setFailure);
         return shown.build();

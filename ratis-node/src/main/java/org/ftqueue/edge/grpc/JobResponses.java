@@ -57,6 +57,7 @@ final class JobResponses {
                 .setDropped(counts.dropped())
                 .setDone(counts.done())
                 .setDoneEvicted(counts.doneEvicted())
+                .setCancelled(counts.cancelled())
                 .build();
     }
 

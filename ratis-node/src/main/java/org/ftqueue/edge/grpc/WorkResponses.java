@@ -50,8 +50,9 @@ final class WorkResponses {
 
     /** @param request that was executed, which says what each of the replies is */
     static TransactResponse transacted(TransactRequest request, Outcome outcome) {
+        boolean saves = request.getOperationsList().stream().anyMatch(TransactRequest.Operation::hasCheckpoint);
         return Responses.of(
-                outcome,
+                saves ? LongJobMessages.withRemedy(outcome) : outcome,
                 TransactResponse.getDefaultInstance(),
                 done -> results(request, QueueReplies.decodeReplies(done.reply())));
     }

@@ -19,6 +19,7 @@ import org.ftqueue.grpc.v1.AddScheduleRequest;
 import org.ftqueue.grpc.v1.AddScheduleWithRequest;
 import org.ftqueue.grpc.v1.BatchRequest;
 import org.ftqueue.grpc.v1.ChangedResponse;
+import org.ftqueue.grpc.v1.CheckpointRequest;
 import org.ftqueue.grpc.v1.ConfigureFairnessRequest;
 import org.ftqueue.grpc.v1.ConfigureQueueRequest;
 import org.ftqueue.grpc.v1.ExtendRequest;
@@ -68,6 +69,7 @@ import org.ftqueue.grpc.v1.RemoveBatchResponse;
 import org.ftqueue.grpc.v1.RemoveScheduleRequest;
 import org.ftqueue.grpc.v1.RemoveScheduleResponse;
 import org.ftqueue.grpc.v1.SetGroupRequest;
+import org.ftqueue.grpc.v1.SetProgressRequest;
 import org.ftqueue.grpc.v1.SetQueueOptionsRequest;
 import org.ftqueue.grpc.v1.SetQueueOptionsResponse;
 import org.ftqueue.grpc.v1.TakeItemsRequest;
@@ -474,5 +476,37 @@ final class WorkService extends WorkGrpc.WorkImplBase {
     public void listGroupItems(ListGroupItemsRequest request, StreamObserver<ListItemsResponse> call) {
         calls.read(
                 call, Machine.QUEUE, false, () -> QueueOps.encode(GroupMessages.items(request)), ItemResponses::page);
+    }
+
+    @Override
+    public void checkpoint(CheckpointRequest request, StreamObserver<ChangedResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), LongJobMessages.checkpoint(request)),
+                outcome -> ItemResponses.changed(LongJobMessages.withRemedy(outcome)));
+    }
+
+    @Override
+    public void setProgress(SetProgressRequest request, StreamObserver<ChangedResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), LongJobMessages.progress(request)),
+                ItemResponses::changed);
+    }
+
+    @Override
+    public void cancelItems(ItemIdsRequest request, StreamObserver<ItemStatesResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), LongJobMessages.cancel(request)),
+                ItemResponses::states);
+    }
+
+    @Override
+    public void retryItemsFromStart(ItemIdsRequest request, StreamObserver<ItemStatesResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), LongJobMessages.retryFromStart(request)),
+                ItemResponses::states);
     }
 }

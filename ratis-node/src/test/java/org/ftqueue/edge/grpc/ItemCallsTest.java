@@ -105,6 +105,54 @@ class ItemCallsTest {
     }
 
     @Test
+    void aLongJobResumesStartsAgainAndIsCancelled() {
+        // Done items need a time of day.
+        node.withSchedule();
+        assertThat(answer("KeepDone" + JOBS + "keep_done_millis: 3600000")).isEmpty();
+        answer("Take queues { id: 1 }");
+        assertThat(answer("Checkpoint lease: '1-0-1' name: 'row' value: '[7]'")).isEqualTo("changed: true");
+        assertThat(answer("SetProgress lease: '1-0-1' progress { done: 7 total: 9 text: 'rows' }"))
+                .isEqualTo("changed: true");
+        answer("Release lease: '1-0-1'");
+        assertThat(answer("TakeItems queues { id: 1 }"))
+                .endsWith("' checkpoints { key: 'row' value: '[7]' } progress { done: 7 total: 9 text: 'rows' } } }");
+
+        String save =
+                "Transact operations { checkpoint { lease: 'LEASE' name: 'row' value: '8' } } operations { push_items {"
+                        + JOBS + "items: 'x' delay_millis: 3600000 } }";
+        assertThat(answer(save.replace("LEASE", "1-0-1"))).contains("LEASE_LOST");
+        assertThat(answer(save.replace("LEASE", "1-0-2"))).contains("ids: '1-1'");
+        answer("Release lease: '1-0-2' delay_millis: 3600000");
+        assertThat(answer("GetItem" + JOBS + "id: '1-0'")).contains("value: '8'");
+        assertThat(answer("RetryItemsFromStart" + JOBS + "ids: '1-0'")).isEqualTo("states: DELAYED");
+        assertThat(answer("TakeItems queues { id: 1 }")).contains("1-0-3").doesNotContain("checkpoints", "progress");
+
+        assertThat(answer("CancelItems" + JOBS + "ids: '1-0' ids: '1-9'")).isEqualTo("states: LEASED states: NONE");
+        assertThat(answer("SetProgress lease: '1-0-3'")).contains("LEASE_LOST", "cancelled");
+        assertThat(answer("GetItem" + JOBS + "id: '1-0' wait_millis: 600000"))
+                .contains("state: DEAD", "cancelled: true");
+        assertThat(answer("GetQueue" + JOBS)).contains("cancelled: 1");
+    }
+
+    @Test
+    void aWrongCheckpointSaysWhatToDo() {
+        answer("Take queues { id: 1 }");
+        String save = "Checkpoint lease: '1-0-1' ";
+        answer(save + "name: 'a' value: '" + "1".repeat(40_000) + "'");
+
+        assertThat(answer(save + "name: 'b' value: '" + "1".repeat(40_000) + "'"))
+                .contains("TOO_LARGE", "reject the item");
+        assertThatThrownBy(() -> answer(save + "name: 'b' value: '" + "1".repeat(70_000) + "'"))
+                .hasMessageContainingAll("INVALID_ARGUMENT", "reject the item");
+        assertThatThrownBy(() -> answer(save + "name: 'b' value: 'text'"))
+                .hasMessageContainingAll("INVALID_ARGUMENT", "JSON");
+        assertThatThrownBy(() -> answer(save + "name: 'ftq.progress' value: '1'"))
+                .hasMessageContainingAll("INVALID_ARGUMENT", "ftq.");
+        assertThatThrownBy(() -> answer("SetProgress lease: '1-0-1' progress { done: -1 }"))
+                .hasMessageContainingAll("INVALID_ARGUMENT");
+    }
+
+    @Test
     void oneGroupIsPausedListedMovedAndPurged() {
         answer("Purge" + JOBS);
         answer("Create label: 'parked'");
