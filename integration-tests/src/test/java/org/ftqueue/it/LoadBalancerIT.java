@@ -65,10 +65,13 @@ class LoadBalancerIT {
             queue push leased one two three
             queue take leased --count 3 --lease 1h
             queue extend leased 2-0-1 --lease 2h
+            queue checkpoint leased 2-0-1 row 7
+            queue progress leased 2-0-1 7 9
             queue ack leased 2-0-1
             queue release leased 2-1-1
             queue reject leased 2-2-1
             queue status leased 2-1
+            queue cancel leased 2-2
             queue delete leased 2-2
             queue show leased
             queue create moved

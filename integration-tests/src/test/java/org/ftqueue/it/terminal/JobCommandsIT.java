@@ -107,6 +107,100 @@ class JobCommandsIT {
     }
 
     @Test
+    void aCheckpointAndItsPushesAreStoredTogetherOrNotAtAll() throws IOException {
+        String id = leased("long");
+        done("queue create pieces");
+        String save = "queue checkpoint long " + id + "-1 row ";
+        done(save + "7 --push pieces a --push pieces b");
+        assertOneLine(1, "NO_SUCH_QUEUE", save + "8 --push pieces c --push nowhere d");
+        done("queue progress long " + id + "-1 7 20 --text rows");
+        done("queue release long " + id + "-1");
+        assertOneLine(1, "LEASE_LOST", save + "9 --push pieces e");
+
+        assertThat(done("queue pop pieces --count 9")).isEqualTo("a\nb\n");
+        for (String command : List.of("queue take long --lease 1h", "queue items long", "queue status long " + id)) {
+            assertThat(done(command + " -o json"))
+                    .contains("\"checkpoints\":{\"row\":7},\"progress\":{\"done\":7,\"total\":20,\"text\":\"rows\"}");
+        }
+        assertThat(done("queue items long -o table")).contains("35 %");
+        assertThat(done("queue status long " + id + " -o table"))
+                .contains("progress    [#######.............] 35 %, 7 of 20: rows\n", "checkpoints row=7\n");
+
+        FtqCommand.Ended export = run("queue export long");
+        assertThat(export.err()).contains("1 item was exported with checkpoints");
+        for (String records : List.of(export.out(), done("queue items long -o json"))) {
+            Path file = Files.writeString(DESK.home().resolve("long.jsonl"), records);
+            assertOneLine(0, "starts from the beginning", "queue import pieces", file.toString());
+        }
+    }
+
+    /** Creates a queue that keeps done items, leases its first item, and returns the id of that item. */
+    private static String leased(String label) {
+        String id = keeping(label) + "0";
+        done("queue push " + label + " job");
+        done("queue take " + label + " --lease 1h");
+        return id;
+    }
+
+    @Test
+    void checkpointsAndProgressStayText() {
+        String id = leased("odd");
+        done("queue checkpoint odd " + id + "-1", "=a.b\u001b[2J\nid", "{\r\n  \"n\": 0.10000000000000000001}\n");
+        done("queue progress odd " + id + "-1 3 --text", "=1+1\u001b[2J");
+        done("queue release odd " + id + "-1");
+
+        assertThat(done("queue status odd " + id + " -o json"))
+                .contains("{\"=a.b\\u001B[2J\\nid\":{\"n\": 0.10000000000000000001}}", "\"total\":null")
+                .hasLineCount(1);
+        assertThat(done("queue export odd")).hasLineCount(1);
+        assertThat(done("queue items odd -o csv")).doesNotContain("=");
+        for (String command : List.of("queue status odd " + id, "queue take odd")) {
+            assertThat(done(command + " -o table")).contains("=a.b").doesNotContain("\u001b", "\nid");
+        }
+    }
+
+    @Test
+    void tooLargeCheckpointsMakeADeadLetterThatCanStartAgain() throws IOException {
+        String id = leased("large");
+        String half = '"' + "x".repeat(40_000) + '"';
+        done("queue checkpoint large " + id + "-1 a", half);
+        assertOneLine(1, "now a dead letter", "queue checkpoint large " + id + "-1 b", half);
+        assertThat(json("queue status large " + id).get("failure.reason")).contains("too large");
+
+        done("queue retry large " + id);
+        assertThat(json("queue status large " + id))
+                .containsKey("checkpoints.a")
+                .doesNotContainKey("checkpoints.b");
+        String lease = done("queue take large --lease 1h").split("\t", 2)[0];
+        assertOneLine(1, "now a dead letter", "queue checkpoint large " + lease + " b", "[" + half + "," + half + "]");
+        assertOneLine(0, "not cancelled, since dead already", "queue cancel large " + id);
+
+        assertThat(done("queue retry large --all --from-start")).isEqualTo("1\n");
+        assertThat(done("queue status large " + id + " -o json")).contains("\"checkpoints\":{},\"progress\":null");
+    }
+
+    @Test
+    void aCancelledJobEndsItsWaitAndIsNeitherDoneNorDead() throws IOException {
+        String id = leased("stop");
+        CompletableFuture<String> waiting =
+                CompletableFuture.supplyAsync(() -> done("queue status stop " + id + " --wait 5m"));
+
+        assertThat(done("queue cancel stop " + id)).isEqualTo("1\n");
+
+        assertThat(waiting.join()).isEqualTo(id + "\tcancelled\t-\n");
+        assertOneLine(1, "cancelled", "queue progress stop " + id + "-1 1");
+        assertOneLine(1, "cancelled", "queue ack stop " + id + "-1");
+        assertOneLine(1, "has no item", "queue cancel stop " + id);
+        assertThat(json("queue show stop")).containsEntry("cancelled", "1").containsEntry("dead", "0");
+        assertThat(done("queue items stop --state cancelled")).startsWith(id + "\tcancelled\t");
+        assertThat(done("queue export stop --state cancelled")).contains("\"state\":\"cancelled\"");
+        for (String other : List.of(
+                "items stop", "items stop --state done", "items stop --state dead", "export stop --state done")) {
+            assertThat(done("queue " + other)).isEmpty();
+        }
+    }
+
+    @Test
     void aResultThatIsNotKeptIsReported() {
         done("queue create forgets");
         done("queue push forgets a b c");
@@ -215,6 +309,20 @@ class JobCommandsIT {
         done("queue create missing");
         awaitText(terminal, "=1+1\\u001b[2J | finished");
         done("batch remove", name);
+    }
+
+    @Test
+    void aTerminalShowsTheProgressOfAJobWhileItWaits() {
+        String id = leased("watched");
+        done("queue progress watched " + id + "-1 1 4 --text", "rows\u001b[2J");
+
+        TerminalSession terminal =
+                DESK.terminal(80, 24, Desk.XTERM, DESK.environment(), "queue", "status", "watched", id, "--wait");
+        awaitText(terminal, "leased [#####...............] 25 %, 1 of 4: rows\\u001b[2J");
+        done("queue progress watched " + id + "-1 5 4");
+        awaitText(terminal, "leased [####################] 100 %, 5 of 4");
+        done("queue cancel watched " + id);
+        awaitText(terminal, "cancelled, in 'watched'");
     }
 
     private static void awaitText(TerminalSession terminal, String text) {

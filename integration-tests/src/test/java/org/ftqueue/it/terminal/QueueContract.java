@@ -10,7 +10,7 @@ import org.ftqueue.it.terminal.OutputContract.Row;
 final class QueueContract {
     private static final String MANY = "q-many";
     private static final String OUTCOMES = " keepDoneMillis acknowledged failed deadLettered dropped done doneEvicted"
-            + " fair groupMaxLeased groupRate groupMaxItems";
+            + " fair groupMaxLeased groupRate groupMaxItems cancelled";
 
     private QueueContract() {}
 
@@ -77,6 +77,8 @@ final class QueueContract {
                 settling("queue release", 22),
                 settling("queue extend", 23),
                 settling("queue reject", 24),
+                onLease("queue checkpoint", 25, " row 7", "name pushed"),
+                onLease("queue progress", 26, " 7 9", "stored"),
                 answering(
                                 "queue show",
                                 "shown",
@@ -120,6 +122,7 @@ final class QueueContract {
                         .undoneBy("queue destroy 34 --force"),
                 changing("queue delete", 32, "deleted"),
                 changing("queue retry", 33, "retried"),
+                changing("queue cancel", 35, "cancelled"),
                 answering("queue pause", "halted", "", "paused changed position requestId")
                         .after("queue create halted"),
                 answering("queue resume", "halted", "", "paused changed position requestId")
@@ -202,9 +205,13 @@ final class QueueContract {
                 .undoneBy("queue destroy " + label + " --force");
     }
 
-    /** The lease of the first item of a new queue, which is the same each time but for the id. */
     private static Row settling(String command, int label) {
-        return answering(command, label + " {id:" + label + "}-0-1", "", "settled position requestId")
+        return onLease(command, label, "", "settled");
+    }
+
+    /** The lease of the first item of a new queue, which is the same each time but for the id. */
+    private static Row onLease(String command, int label, String more, String fields) {
+        return answering(command, label + " {id:" + label + "}-0-1" + more, "", fields + " position requestId")
                 .after("queue create " + label, "queue push " + label + " one", "queue take " + label + " --lease 1h")
                 .undoneBy("queue destroy " + label + " --force");
     }

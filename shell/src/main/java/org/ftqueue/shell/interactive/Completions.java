@@ -99,6 +99,7 @@ final class Completions {
     private Stream<Suggestion> itemIds(Place place, QueueRef queue) {
         List<ItemState> states = switch (place.command().name()) {
             case "retry" -> List.of(ItemState.DEAD, ItemState.DELAYED);
+            case "cancel" -> List.of(ItemState.LEASED, ItemState.READY, ItemState.DELAYED);
             case "status" -> List.of(ItemState.values());
             default -> List.of(ItemState.READY, ItemState.LEASED, ItemState.DELAYED, ItemState.DEAD);
         };

@@ -75,7 +75,7 @@ final class Listings {
                                 .reply());
                 for (QueuedItem item : page.items()) {
                     String body = new String(item.body(), StandardCharsets.UTF_8);
-                    seen.accept(new Suggestion(item.id().toString(), state.word() + ": " + Visible.line(body)));
+                    seen.accept(new Suggestion(item.id().toString(), item.stateWord() + ": " + Visible.line(body)));
                 }
                 from = page.next();
             } while (page.items().isEmpty() && from.isPresent());

@@ -15,7 +15,14 @@ record LiveWords(Supplier<ClusterSnapshot> glance) {
     /** @param word as far as it is typed; files are looked up by it, and of a list the last part is completed */
     Stream<Suggestion> valuesOf(ArgSpec argument, String word) {
         return switch (argument.paramLabel()) {
-            case "LABEL", "LABEL ITEM", "LABEL LEASE", "LABEL ID", "LABEL KEY", "GLOB" ->
+            case "LABEL",
+                    "LABEL ITEM",
+                    "LABEL LEASE",
+                    "LABEL LEASE NAME VALUE",
+                    "LABEL LEASE DONE [TOTAL]",
+                    "LABEL ID",
+                    "LABEL KEY",
+                    "GLOB" ->
                 argument.type() == int.class
                         ? labels().filter(label -> label.word().matches("-?[0-9]{1,10}"))
                         : labels();

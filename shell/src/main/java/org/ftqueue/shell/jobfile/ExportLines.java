@@ -15,6 +15,7 @@ import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.shell.render.Cell;
 import org.ftqueue.text.Durations;
 
 /** Writes items as the JSON Lines that {@link JobFile} reads. Thread-safe. */
@@ -71,8 +72,12 @@ public final class ExportLines {
     }
 
     private static void writeForReaders(QueuedItem item, JsonGenerator json) throws IOException {
-        json.writeStringField(RecordField.STATE.title(), item.state().word());
+        json.writeStringField(RecordField.STATE.title(), item.stateWord());
         write("pushedAt", item.pushedAt(), json);
+        if (!item.checkpoints().isEmpty()) {
+            json.writeFieldName(RecordField.CHECKPOINTS.title());
+            json.writeRawValue(new Cell.Json(item.saved().toJson()).text());
+        }
         if (item.failure().isPresent()) {
             QueuedItem.Failure failure = item.failure().get();
             json.writeObjectFieldStart("failure");

@@ -30,6 +30,7 @@ final class JobBuilder {
     private long delayMillis;
     private long ttlMillis;
     private boolean leased;
+    private boolean hadCheckpoints;
 
     /** Sets a field from its text. An empty text is no value, except for a body. */
     void set(RecordField field, String text) {
@@ -49,6 +50,7 @@ final class JobBuilder {
                 case DELAY -> delayMillis = millis(Durations.parse(Fitting.cut(text, LONGEST_TIME)));
                 case TTL -> ttlMillis = millis(Durations.parsePositive(Fitting.cut(text, LONGEST_TIME)));
                 case STATE -> leased = text.equals(ItemState.LEASED.word());
+                case CHECKPOINTS -> hadCheckpoints = !text.equals("{}");
                 case IGNORED -> {}
             }
         } catch (IllegalArgumentException wrong) {
@@ -57,6 +59,10 @@ final class JobBuilder {
         if (delayMillis > 0 && dueAt.isPresent()) {
             throw new IllegalArgumentException("dueAt and delay are given; use only one of them");
         }
+    }
+
+    void noteCheckpoints() {
+        hadCheckpoints = true;
     }
 
     void setAttributes(Attributes all) {
@@ -82,7 +88,8 @@ final class JobBuilder {
                         group,
                         unique,
                         false,
-                        Optional.empty()));
+                        Optional.empty()),
+                hadCheckpoints);
     }
 
     private void once(RecordField field) {

@@ -81,6 +81,12 @@ record JsonRecords(JobFile file, FileText text) {
             json.skipChildren();
         } else if (value == JsonToken.START_OBJECT && field == RecordField.ATTRIBUTES) {
             job.setAttributes(JsonValues.attributes(json));
+        } else if (value == JsonToken.START_OBJECT && field == RecordField.CHECKPOINTS) {
+            while (json.nextFieldName() != null) {
+                job.noteCheckpoints();
+                json.nextToken();
+                json.skipChildren();
+            }
         } else if (value == JsonToken.START_OBJECT && field == RecordField.ITEM) {
             job.set(RecordField.ITEM_BASE64, listedBytes(json));
         } else {

@@ -16,6 +16,8 @@ enum RecordField {
     UNIQUE("unique"),
     /** In a listing, the {@code dueAt} of a leased item is the end of its lease. */
     STATE("state"),
+    /** A push cannot have them, so an import only warns. */
+    CHECKPOINTS("checkpoints"),
     /** What an export or a listing adds for readers. */
     IGNORED("id");
 
@@ -36,6 +38,7 @@ enum RecordField {
                         "batch",
                         "doneAt",
                         "result",
+                        "progress",
                         "idempotencyKey")
                 .forEach(name -> add(name, IGNORED));
     }

@@ -91,10 +91,18 @@ public sealed interface Cell {
         }
     }
 
-    /** Values with names: an object in JSON, and the text of that object in CSV. A name may contain dots. */
+    /** Values with names: an object in JSON, and the text of that object elsewhere. A name may contain dots. */
     record Members(List<Field> fields) implements Cell {
         public Members {
             fields = List.copyOf(fields);
+        }
+    }
+
+    /** One valid JSON value, as a member of {@link Members}. Its numbers keep all their digits. */
+    record Json(String text) implements Cell {
+        /** Puts it on one line. JSON has these characters only between its tokens. */
+        public Json {
+            text = text.replaceAll("[\\n\\r\\t] *", "").strip();
         }
     }
 
@@ -160,6 +168,8 @@ public sealed interface Cell {
             return hash.hex();
         } else if (this instanceof Names names) {
             return String.join(" ", names.values());
+        } else if (this instanceof Members) {
+            return JsonRenderer.text(this);
         }
         return "";
     }

@@ -46,9 +46,6 @@ final class CsvRenderer {
     }
 
     private static String text(Cell cell) {
-        if (cell instanceof Cell.Members) {
-            return JsonRenderer.text(cell);
-        }
         if (cell instanceof Cell.Bytes bytes) {
             return inert(bytes.text().orElseGet(() -> Base64.getEncoder().encodeToString(bytes.value())));
         }

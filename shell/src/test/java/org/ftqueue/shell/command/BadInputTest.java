@@ -66,7 +66,7 @@ class BadInputTest {
             2 | --max-leased is a number from 1 to 1000000 | queue set q --max-leased -1
             2 | --max-leased is a number from 1 to 1000000 | queue set q --max-leased 1000001
             2 | a time to live is at most 366 days | queue push q a --ttl 400d
-            2 | 'failed' is not a state; use ready, leased, delayed, retrying, dead or done | queue items q --state failed
+            2 | 'failed' is not a state; use ready, leased, delayed, retrying, dead, done or cancelled | queue items q --state failed
             2 | give one id | queue status q
             2 | give one id | queue status q 1-0 1-1
             2 | is a lease | queue status q 1-0-1
@@ -92,6 +92,13 @@ class BadInputTest {
             2 | or --all for all dead letters | queue retry q
             2 | ids and --all are given | queue retry q 1-0 --all
             2 | name a queue and one key | queue forget-key q
+            2 | give one lease, name and value | queue checkpoint q 1-0-1 row
+            2 | JSON | queue checkpoint q 1-0-1 file b.csv
+            2 | ftq. | queue checkpoint q 1-0-1 ftq.progress 1
+            2 | one or two numbers | queue progress q 1-0-1
+            2 | DONE is '0.5'; give a whole number | queue progress q 1-0-1 0.5
+            2 | TOTAL is '-1' | queue progress q 1-0-1 5 -1
+            2 | which item? | queue cancel q
             2 | or --every, such as --every 5m | schedule add s q x
             2 | such as '0 9 * * MON-FRI' | schedule add s --cron daily q x
             2 | --every has no time zone | schedule add s --every 1d --zone UTC q x

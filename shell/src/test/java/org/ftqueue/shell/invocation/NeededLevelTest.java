@@ -8,7 +8,9 @@ import java.util.Optional;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.PushOptions;
@@ -60,6 +62,16 @@ class NeededLevelTest {
             throw malformed("only a fair queue has a list of its groups");
         });
         assertThat(refusal(current, fair, "a FIFO queue")).hasMessageContaining("a FIFO queue");
+    }
+
+    @Test
+    void aCheckpointNamesLevel6AlsoInATransaction() {
+        QueueCommand checkpoint = JobCommand.Checkpoint.of(new Lease(1, 0, 1), "row", "7");
+
+        for (QueueCommand command : List.of(checkpoint, new QueueCommand.Transaction(List.of(checkpoint, UNIQUE)))) {
+            assertThat(refusal(below, command, "opcode 59 is no queue command"))
+                    .hasMessageContainingAll("level 6", "ftq cluster upgrade");
+        }
     }
 
     @Test

@@ -1,14 +1,11 @@
 package org.ftqueue.shell.command.batch;
 
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand.Query;
-import org.ftqueue.client.Answer;
-import org.ftqueue.client.FtqClient;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.StaleReads;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.StatusLine;
 import org.ftqueue.wire.queue.JobOps;
@@ -18,30 +15,20 @@ import org.ftqueue.wire.queue.JobOps;
  * the connected node, which adds nothing to the log. For one thread.
  */
 final class BatchWatch implements AutoCloseable {
-    private final Query query;
-    private final FtqClient client;
+    private final StaleReads reads;
     private final Output output;
     private final Optional<StatusLine> status;
-    private CompletableFuture<Answer> read;
     private boolean blockageTold;
 
     BatchWatch(Label name, Invocation shell) {
-        this.query = new Query.ShowBatch(name);
-        this.client = shell.client();
+        this.reads = new StaleReads(shell.client(), new Query.ShowBatch(name));
         this.output = shell.output();
-        this.read = client.staleRead(query);
         this.status = shell.statusLine();
     }
 
     /** Shows the last answer and asks again, without waiting for the node. A failed read is left to the wait to report. */
     void refresh() {
-        if (!read.isDone()) {
-            return;
-        }
-        if (!read.isCompletedExceptionally() && read.join().outcome() instanceof Outcome.Applied applied) {
-            show(JobOps.SHOW_BATCH.decodeReply(applied.reply()));
-        }
-        read = client.staleRead(query);
+        reads.poll().map(JobOps.SHOW_BATCH::decodeReply).ifPresent(this::show);
     }
 
     private void show(BatchInfo batch) {

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -21,7 +22,7 @@ import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Table;
 import org.ftqueue.wire.queue.QueueOps;
 
-/** Deletes or retries the items that a command names, in as many requests as that takes, and keeps the state that each had. */
+/** Deletes, cancels or retries the items that a command names, in as many requests as that takes, and keeps the state that each had. */
 final class ItemChanges {
     private final ItemArguments arguments;
     private final Operations operations;
@@ -32,7 +33,7 @@ final class ItemChanges {
     /**
      * Sends the requests and blocks until all are answered.
      *
-     * @param name    of the shell command
+     * @param name    of the shell command, with the options that the requests depend on
      * @param command makes the request for some ids
      */
     ItemChanges(String name, ItemArguments arguments, Function<List<ItemId>, QueueCommand> command, Invocation shell) {
@@ -43,7 +44,11 @@ final class ItemChanges {
         this.arguments = arguments;
         PartialWork work = new PartialWork(shell);
         this.operations = work.operations();
-        this.mostIds = IdSteps.mostIds(command, shell, operations);
+        // A retry from the start is limited by the bytes of its items. Smaller steps after a refusal would not suit
+        // --request-id.
+        this.mostIds = command.apply(ids.subList(0, 1)) instanceof JobCommand.RetryFromStart
+                ? 1
+                : IdSteps.mostIds(command, shell, operations);
         this.last = work.run(failure -> position(failure, name, ids.subList(states.size(), ids.size())), () -> {
             Operations.Done done = step(ids, command);
             while (states.size() < ids.size()) {
@@ -61,7 +66,7 @@ final class ItemChanges {
                 ? failure.at("all ids are done")
                 : failure.at(new Failure.Step(
                         "the first " + states.size() + " ids are done; continue with those from " + left.get(0) + " on",
-                        Stream.concat(Stream.of("queue", name), arguments.words(left).stream())
+                        Stream.concat(Stream.of(("queue " + name).split(" ")), arguments.words(left).stream())
                                 .toList()));
     }
 

@@ -1,7 +1,9 @@
 package org.ftqueue.shell.command.queue;
 
 import java.util.List;
+import java.util.Map;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Progress;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
@@ -19,7 +21,9 @@ public final class ItemColumns {
                 .column(Column.onlyData("batch"), QueuedItem::batch)
                 .column(Column.onlyData("doneAt"), QueuedItem::doneAt)
                 .column(Column.onlyData("result"), QueuedItem::result)
-                .column(Column.onlyJson("idempotencyKey"), QueuedItem::idempotencyKey);
+                .column(Column.onlyJson("idempotencyKey"), QueuedItem::idempotencyKey)
+                .column(Column.onlyJson("checkpoints"), item -> checkpoints(item.checkpoints()))
+                .column(Column.onlyJson("progress"), item -> item.progress().map(ItemColumns::progress));
     }
 
     private static Table<QueuedItem> upToFailure(Format format) {
@@ -60,7 +64,7 @@ public final class ItemColumns {
             case PLAIN, TABLE ->
                 new Table<QueuedItem>()
                         .column(Column.everywhere("id"), QueuedItem::id)
-                        .column(Column.everywhere("state"), item -> item.state().word())
+                        .column(Column.everywhere("state"), QueuedItem::stateWord)
                         .column(Column.everywhere("queue"), QueuedItem::queue)
                         .column(Column.everywhere("deliveries"), QueuedItem::deliveries)
                         .column(
@@ -80,11 +84,25 @@ public final class ItemColumns {
                 .toList());
     }
 
+    /** Returns the checkpoints as one object, with their values as JSON. */
+    static Cell checkpoints(Map<String, String> values) {
+        return new Cell.Members(values.entrySet().stream()
+                .map(each -> Field.onlyData(each.getKey(), new Cell.Json(each.getValue())))
+                .toList());
+    }
+
+    static Cell progress(Progress progress) {
+        return new Cell.Members(List.of(
+                Field.onlyData("done", progress.done()),
+                Field.onlyData("total", progress.total()),
+                Field.onlyData("text", progress.text())));
+    }
+
     private static Table<QueuedItem> record() {
         return new Table<QueuedItem>()
                 .column(Column.onlyData("id"), QueuedItem::id)
                 .column(Column.onlyData("item"), QueuedItem::body)
-                .column(Column.onlyData("state"), item -> item.state().word())
+                .column(Column.onlyData("state"), QueuedItem::stateWord)
                 .column(Column.onlyData("queue"), QueuedItem::queue)
                 .column(Column.onlyData("deliveries"), QueuedItem::deliveries)
                 .column(Column.onlyData("bytes"), QueuedItem::length)

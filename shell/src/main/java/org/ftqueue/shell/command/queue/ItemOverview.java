@@ -43,13 +43,15 @@ record ItemOverview(Optional<ItemState> state, boolean allQueues, OptionalInt wi
         // A column with a rank is never cut.
         columns.put(column("id").rank(1), item -> Optional.of(item.id()));
         if (state.isEmpty()) {
-            columns.put(column("state"), item -> Optional.of(item.state().word()));
+            columns.put(column("state"), item -> Optional.of(item.stateWord()));
         }
         ItemState shown = state.orElse(ItemState.READY);
-        columns.put(column(timeHeading(shown)).rank(2), item -> time(item, shown, now));
+        String heading = items.stream().allMatch(QueuedItem::cancelled) ? "cancelled" : timeHeading(shown);
+        columns.put(column(heading).rank(2), item -> time(item, shown, now));
         if (items.stream().anyMatch(item -> item.deliveries() > 0)) {
             columns.put(column("deliveries").rank(3), item -> Optional.of(item.deliveries()));
         }
+        columns.put(column("progress").rank(2), item -> item.progress().map(ProgressWords::brief));
         columns.put(column("group"), item -> item.group().flatMap(group -> brief(group.toString())));
         columns.put(column("item"), item -> Optional.of(body(item)));
         if (wide) {

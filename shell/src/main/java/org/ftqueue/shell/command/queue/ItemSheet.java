@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Visible;
 
 /** Everything about one item, for a person: a line for each fact, with the whole body and the whole reason of its failure. */
@@ -36,11 +37,12 @@ final class ItemSheet {
 
     private void describe(QueuedItem item) {
         add("id", item.id().toString());
-        add("state", item.state().word() + ", in '" + item.queue() + "'");
+        add("state", item.stateWord() + ", in '" + item.queue() + "'");
         item.group().ifPresent(group -> add("group", group.toString()));
         item.batch().ifPresent(batch -> add("batch", batch.toString()));
         add("pushed", item.pushedAt());
-        add("done", item.doneAt());
+        add(item.cancelled() ? "cancelled" : "done", item.doneAt());
+        item.progress().ifPresent(progress -> add("progress", ProgressWords.line(progress)));
         add("deliveries", Integer.toString(item.deliveries()));
         item.holder().ifPresent(holder -> {
             add("holder", ItemWords.holder(holder));
@@ -48,7 +50,7 @@ final class ItemSheet {
         });
         add(item.state() == ItemState.LEASED ? "lease ends" : "due", item.dueAt());
         add("expires", item.expiresAt());
-        item.failure().ifPresent(failure -> {
+        item.failure().filter(any -> !item.cancelled()).ifPresent(failure -> {
             add("failed", failure.at());
             add(
                     "failed in",
@@ -61,6 +63,11 @@ final class ItemSheet {
                 "attributes",
                 item.attributes().values().entrySet().stream()
                         .map(each -> each.getKey() + "=" + each.getValue())
+                        .toList());
+        add(
+                "checkpoints",
+                item.checkpoints().entrySet().stream()
+                        .map(each -> each.getKey() + "=" + new Cell.Json(each.getValue()).text())
                         .toList());
         add("item", ItemWords.text(item).map(ItemSheet::lines).orElseGet(() -> hex(item.body())));
         if (item.body().length < item.length()) {

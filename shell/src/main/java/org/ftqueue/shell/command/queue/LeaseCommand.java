@@ -3,10 +3,8 @@ package org.ftqueue.shell.command.queue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.Reason;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -55,16 +53,17 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
 
     @Override
     protected final ExitCode run(Invocation shell) {
-        int labels = id == null ? 1 : 0;
-        if (words.size() <= labels) {
+        LeaseWords given = new LeaseWords(words, id);
+        if (given.operands().isEmpty()) {
             throw Failure.usage("which lease? 'ftq queue " + name + " LABEL LEASE…'; 'ftq queue take' prints leases");
         }
-        List<QueueCommand.Settlement> settlements = words.subList(labels, words.size()).stream()
-                .map(word -> Invocation.checked(() -> settlement(lease(word))))
+        List<QueueCommand.Settlement> settlements = given.operands().stream()
+                .map(word -> Invocation.checked(() -> settlement(LeaseWords.lease(word))))
                 .toList();
         PartialWork work = new PartialWork(shell);
         Operations operations = work.operations();
-        checkQueue(settlements, operations);
+        given.checkQueue(
+                settlements.stream().map(QueueCommand.Settlement::lease).toList(), operations);
         List<String> lost = new ArrayList<>();
         List<Failure> refusals = new ArrayList<>();
         List<Operations.Done> done = new ArrayList<>();
@@ -102,35 +101,6 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
         return operations.print(
                 done.get(done.size() - 1),
                 results.withCount(givenBack.withItems(Field.notPlain("settled", settlements.size()))));
-    }
-
-    private static Lease lease(String word) {
-        try {
-            return Lease.parse(word);
-        } catch (IllegalArgumentException other) {
-            throw new IllegalArgumentException("'" + word + "' is " + other.getMessage());
-        }
-    }
-
-    /** A lease that was copied from elsewhere must not settle the work of another queue. */
-    private void checkQueue(List<QueueCommand.Settlement> settlements, Operations operations) {
-        long queue = id != null
-                ? id
-                : operations
-                        .readNow(new Query.Id(Invocation.checked(() -> Label.of(words.get(0)))))
-                        .number();
-        String named = id != null ? "id " + id : "'" + words.get(0) + "'";
-        if (queue < 0) {
-            throw new Failure(ExitCode.REJECTED, "there is no queue with label " + named);
-        }
-        for (QueueCommand.Settlement settlement : settlements) {
-            if (settlement.lease().queueId() != queue) {
-                throw new Failure(
-                        ExitCode.REJECTED,
-                        "lease " + settlement.lease() + " is not of queue " + named + ", whose leases begin with "
-                                + queue + "-; nothing was done");
-            }
-        }
     }
 
     /**

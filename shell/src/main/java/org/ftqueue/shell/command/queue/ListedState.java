@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueuedItem;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -15,16 +16,34 @@ enum ListedState {
     DELAYED,
     RETRYING,
     DEAD,
-    DONE;
+    DONE,
+    CANCELLED;
 
     /** Returns it as it is typed. */
     String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the filter that passes these items. */
+    /** Returns the filter that passes these items, and for done and cancelled ones both kinds; see {@link #has}. */
     ItemFilter filter() {
-        return this == RETRYING ? ItemFilter.ALL.retrying() : ItemFilter.ALL.in(ItemState.valueOf(name()));
+        return this == RETRYING
+                ? ItemFilter.ALL.retrying()
+                : ItemFilter.ALL.in(isKept() ? ItemState.DONE : ItemState.valueOf(name()));
+    }
+
+    /** Returns whether an item that has passed the {@link #filter} is in this state. */
+    boolean has(QueuedItem item) {
+        return item.cancelled() == (this == CANCELLED);
+    }
+
+    /** Returns whether a queue has such items only with {@code --keep-done}. */
+    boolean isKept() {
+        return this == DONE || this == CANCELLED;
+    }
+
+    /** Returns whether its filter needs level 4. */
+    boolean needsResults() {
+        return this == RETRYING || isKept();
     }
 
     /** Returns how many such items a queue has at most. */
@@ -34,7 +53,7 @@ enum ListedState {
             case LEASED -> queue.leased();
             case DELAYED, RETRYING -> queue.delayed();
             case DEAD -> queue.dead();
-            case DONE -> queue.outcomes().done();
+            case DONE, CANCELLED -> queue.outcomes().done();
         };
     }
 
@@ -45,8 +64,8 @@ enum ListedState {
             return Stream.of(values())
                     .filter(state -> state.word().equalsIgnoreCase(word))
                     .findFirst()
-                    .orElseThrow(() -> new TypeConversionException(
-                            "'" + word + "' is not a state; use ready, leased, delayed, retrying, dead or done"));
+                    .orElseThrow(() -> new TypeConversionException("'" + word
+                            + "' is not a state; use ready, leased, delayed, retrying, dead, done or cancelled"));
         }
     }
 }

@@ -29,7 +29,12 @@ final class OutcomeColumns {
         return Cell.row(of.acknowledged(), of.failed(), of.deadLettered(), of.dropped(), of.done(), of.doneEvicted());
     }
 
-    /** Returns all outcomes of one queue, for every format but plain. */
+    /** Returns the count of cancelled items, which CSV has after all released columns. A table has it unless it is 0. */
+    static Field cancelled(QueueOutcomes of) {
+        return new Field(SettingsColumns.column("cancelled", of.cancelled() > 0), Cell.of(of.cancelled()));
+    }
+
+    /** Returns the other outcomes of one queue, for every format but plain. */
     static List<Field> fields(QueueOutcomes of) {
         List<Column> columns = columns(List.of());
         List<Cell> cells = cells(of);

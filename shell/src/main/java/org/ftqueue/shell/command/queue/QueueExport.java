@@ -50,7 +50,7 @@ final class QueueExport extends ShellCommand implements DashedWords {
             paramLabel = "STATE",
             converter = ListedState.Word.class,
             description =
-                    "Only items that are ready, leased, delayed, retrying (delayed after a failure), dead or done.")
+                    "Only items that are ready, leased, delayed, retrying (delayed after a failure), dead, done or cancelled.")
     private @Nullable ListedState state;
 
     @Mixin
@@ -76,7 +76,7 @@ final class QueueExport extends ShellCommand implements DashedWords {
         Operations operations = work.operations();
         QueueDetails details = QueueDescriptions.describe(queue, query -> operations.read(query, false))
                 .details();
-        if (state == ListedState.RETRYING || state == ListedState.DONE) {
+        if (state != null && state.needsResults()) {
             operations.neededLevel().requireResults("--state " + state.word());
         }
         long most = state == null
@@ -87,6 +87,7 @@ final class QueueExport extends ShellCommand implements DashedWords {
                 : state.mostIn(details);
         AtomicLong leased = new AtomicLong();
         AtomicLong dead = new AtomicLong();
+        AtomicLong resumable = new AtomicLong();
         ItemListing listing = new ItemListing(operations::readNow, Long.MAX_VALUE, Item.MAX_BYTES);
         long exported;
         try (Progress progress =
@@ -96,7 +97,9 @@ final class QueueExport extends ShellCommand implements DashedWords {
                 progress.reached(Math.min(most, seen.incrementAndGet()));
                 leased.addAndGet(item.state() == ItemState.LEASED ? 1 : 0);
                 dead.addAndGet(item.state() == ItemState.DEAD ? 1 : 0);
-                return state != null || item.state() != ItemState.DEAD;
+                boolean chosen = state != null ? state.has(item) : item.state() != ItemState.DEAD;
+                resumable.addAndGet(chosen && !item.checkpoints().isEmpty() ? 1 : 0);
+                return chosen;
             };
             exported = new PrintedPages(work)
                     .print(pages -> listing.list(queue, filter, wanted, pages), items -> write(items, output));
@@ -107,6 +110,10 @@ final class QueueExport extends ShellCommand implements DashedWords {
         if (state == null && leased.get() > 0) {
             output.remark("ftq: " + PartialWork.counted(leased.get(), "item")
                     + " leased; a job that its worker finishes runs again after an import");
+        }
+        if (resumable.get() > 0) {
+            output.remark("ftq: " + PartialWork.counted(resumable.get(), "item")
+                    + " exported with checkpoints, which an import drops; 'ftq queue move' and backups keep them");
         }
         // A listing hides dead letters from a caller who may not read their queue.
         long deadLetters = group.get().isPresent() ? dead.get() : details.dead();

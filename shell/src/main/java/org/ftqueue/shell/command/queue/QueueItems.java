@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
             "list the items of all queues. A table ends after 100 items; the other formats list all.",
             "Plain output has seven columns, separated by tabs: id, state, queue, deliveries, holder, failure,",
             "item; with --state done, the result is the eighth. Listing changes nothing.",
-            "Done items ('ftq queue set --keep-done') are listed only with --state done."
+            "Done and cancelled items ('ftq queue set --keep-done') are listed only with their --state."
         },
         footer = {
             "",
@@ -73,7 +73,7 @@ final class QueueItems extends ShellCommand implements DashedWords {
             paramLabel = "STATE",
             converter = ListedState.Word.class,
             description =
-                    "Only items that are ready, leased, delayed, retrying (delayed after a failure), dead or done.")
+                    "Only items that are ready, leased, delayed, retrying (delayed after a failure), dead, done or cancelled.")
     private @Nullable ListedState state;
 
     @Option(
@@ -103,7 +103,7 @@ final class QueueItems extends ShellCommand implements DashedWords {
         ItemFilter filter = Invocation.checked(() ->
                 group.limit(state == null ? ItemFilter.ALL : state.filter()).matching(match));
         List<ItemId> ids = arguments.ids();
-        if (ids.isEmpty() && (state == ListedState.RETRYING || state == ListedState.DONE)) {
+        if (ids.isEmpty() && state != null && state.needsResults()) {
             new Operations(shell).neededLevel().requireResults("--state " + state.word());
         }
         if (!ids.isEmpty()) {
@@ -213,7 +213,7 @@ final class QueueItems extends ShellCommand implements DashedWords {
         if (settings.paused()) {
             output.remark("queue " + arguments.display() + " is paused, and delivers nothing until it is resumed");
         }
-        if (state == ListedState.DONE && settings.keepDoneMillis() == 0) {
+        if (state != null && state.isKept() && settings.keepDoneMillis() == 0) {
             output.remark("queue " + arguments.display() + " keeps no done items; see 'ftq queue set --keep-done'");
         }
     }
@@ -225,11 +225,11 @@ final class QueueItems extends ShellCommand implements DashedWords {
             Output output,
             Consumer<List<QueuedItem>> pages) {
         if (arguments.namesQueue()) {
-            listing.list(arguments.queue(), filter, item -> true, pages);
+            listing.list(arguments.queue(), filter, item -> state == null || state.has(item), pages);
             return;
         }
         // Without a state, a dead letter would come twice: through its queue, and as an item of the dead-letter queue.
-        Predicate<QueuedItem> wanted = item -> state != null || item.state() != ItemState.DEAD;
+        Predicate<QueuedItem> wanted = item -> state != null ? state.has(item) : item.state() != ItemState.DEAD;
         for (QueueDetails queue : QueueDescriptions.allQueues(operations)) {
             try {
                 if (hasItems(queue)) {

@@ -127,6 +127,7 @@ final class QueueList extends ShellCommand {
                 queues.stream().map(QueueDetails::outcomes).toList()));
         columns.addAll(SettingsColumns.lastColumns(
                 queues.stream().map(QueueDetails::settings).toList()));
+        columns.add(Column.onlyData("cancelled"));
         return columns;
     }
 
@@ -138,6 +139,7 @@ final class QueueList extends ShellCommand {
         cells.addAll(SettingsColumns.cells(queue.settings()));
         cells.addAll(OutcomeColumns.cells(queue.outcomes()));
         cells.addAll(SettingsColumns.lastCells(queue.settings()));
+        cells.add(Cell.of(queue.outcomes().cancelled()));
         return cells;
     }
 

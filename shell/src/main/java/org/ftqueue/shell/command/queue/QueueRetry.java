@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueDetails;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  ftq queue retry jobs 3-1042",
+            "  ftq queue retry jobs 3-1042 --from-start",
             "  ftq queue retry jobs --all",
             "  ftq queue retry jobs --all --group acme",
             "  ftq queue retry jobs --all --match 'timed out'"
@@ -59,6 +61,11 @@ final class QueueRetry extends ShellCommand implements DashedWords {
             paramLabel = "TEXT",
             description = "With --all: only dead letters with this text in their body, attributes or failure.")
     private String match = "";
+
+    @Option(
+            names = "--from-start",
+            description = "Drop the checkpoints and the progress of the retried items, so that all steps run again.")
+    private boolean fromStart;
 
     @Mixin
     private GroupOption group = new GroupOption();
@@ -81,8 +88,8 @@ final class QueueRetry extends ShellCommand implements DashedWords {
         if (group.get().isPresent()) {
             throw Failure.usage("--group goes with --all; ids name the items already");
         }
-        ItemChanges changes =
-                new ItemChanges("retry", arguments, ids -> new QueueCommand.RetryItems(queue, ids), shell);
+        ItemChanges changes = new ItemChanges(
+                fromStart ? "retry --from-start" : "retry", arguments, ids -> request(queue, ids), shell);
         for (ItemState state : List.of(ItemState.READY, ItemState.LEASED)) {
             List<ItemId> unchanged = changes.had(Optional.of(state));
             if (!unchanged.isEmpty()) {
@@ -91,6 +98,10 @@ final class QueueRetry extends ShellCommand implements DashedWords {
             }
         }
         return changes.print("retried", Set.of(ItemState.DEAD, ItemState.DELAYED));
+    }
+
+    private QueueCommand request(QueueRef queue, List<ItemId> ids) {
+        return fromStart ? new JobCommand.RetryFromStart(queue, ids) : new QueueCommand.RetryItems(queue, ids);
     }
 
     private ExitCode retryAll(QueueRef queue, Invocation shell) {
@@ -115,7 +126,7 @@ final class QueueRetry extends ShellCommand implements DashedWords {
     }
 
     /** Retries one page of a listing after the other. A listing leaves out later arrivals, so an item that fails again ends it too. */
-    private static final class Retries {
+    private final class Retries {
         private final QueueRef queue;
         private final Operations operations;
         private final ItemListing listing;
@@ -127,7 +138,7 @@ final class QueueRetry extends ShellCommand implements DashedWords {
         Retries(QueueRef queue, Invocation shell, Operations operations) {
             this.queue = queue;
             this.operations = operations;
-            this.mostIds = IdSteps.mostIds(ids -> new QueueCommand.RetryItems(queue, ids), shell, operations);
+            this.mostIds = IdSteps.mostIds(ids -> request(queue, ids), shell, operations);
             this.listing = new ItemListing(operations::readNow, Long.MAX_VALUE, 0);
         }
 
@@ -141,7 +152,7 @@ final class QueueRetry extends ShellCommand implements DashedWords {
         }
 
         private void retry(List<ItemId> ids) {
-            var done = operations.changeAnew(new QueueCommand.RetryItems(queue, ids));
+            var done = operations.changeAnew(request(queue, ids));
             last = Optional.of(done);
             List<Optional<ItemState>> before =
                     QueueOps.RETRY.decodeReply(done.applied().reply());

@@ -31,6 +31,7 @@ import picocli.CommandLine.Mixin;
             "The outcomes count acknowledged items, failed attempts, and items that were dead-lettered or",
             "dropped. 'done' items are kept now ('queue set --keep-done'); 'doneEvicted' ones were deleted",
             "early, because space was short. A table leaves the outcomes out while all are 0.",
+            "'cancelled' counts the items that 'ftq queue cancel' ended; 'done' includes those that are kept.",
             "Percentiles of wait and run time, and the tasks, cover the last 5 to 10 minutes. 'empty in'",
             "estimates when no item will be ready; it is '-' if the queue does not shrink.",
             "Plain output has the first seven columns, separated by tabs."
@@ -76,13 +77,14 @@ final class QueueShow extends ShellCommand implements DashedWords {
         fields.add(described.done().position());
         fields.addAll(SettingsColumns.fields(
                 details.settings(), VisibilityTimeout.read(described, query -> operations.read(query, read.stale()))));
-        List<Field> outcomes = OutcomeColumns.fields(details.outcomes());
+        List<Field> outcomes = new ArrayList<>(OutcomeColumns.fields(details.outcomes()));
         if (!shell.output().forPeople()) {
             fields.addAll(outcomes);
         }
         fields.addAll(SettingsColumns.lastFields(details.settings()));
         fields.add(new Field(
                 SettingsColumns.column("groups", details.settings().fairness().fair()), Cell.of(details.groups())));
+        (shell.output().forPeople() ? outcomes : fields).add(OutcomeColumns.cancelled(details.outcomes()));
         if (!shell.output().forPeople()) {
             fields.addAll(JobTimes.fields(details));
             return shell.print(Result.one(fields));

@@ -3,20 +3,27 @@ package org.ftqueue.shell.command.queue;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.client.FtqClient;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.StaleReads;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.shell.render.StatusLine;
+import org.ftqueue.wire.queue.JobOps;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -24,9 +31,10 @@ import picocli.CommandLine.Mixin;
         name = "status",
         customSynopsis = {"ftq queue status [OPTIONS] LABEL ID", "       ftq queue status [OPTIONS] --id N ID"},
         description = {
-            "Show the state of one item, and its result if it is done.",
-            "A queue knows its done items only with 'ftq queue set --keep-done'.",
-            "--wait returns when the item is done or dead; at the timeout it shows the item, with exit code 3.",
+            "Show the state of one item, with its progress and checkpoints, or its result if it is done.",
+            "A queue knows its done and cancelled items only with 'ftq queue set --keep-done'.",
+            "--wait shows a progress bar on a terminal. It returns with exit code 0 when the item is done, dead",
+            "or cancelled; at the timeout it shows the item, with exit code 3.",
             "Exit code 1 if the id was never given (NO_SUCH_ITEM), or the item is no longer kept (ITEM_GONE).",
             "Plain output has three columns, separated by tabs: id, state, result."
         },
@@ -54,16 +62,35 @@ final class QueueStatus extends ShellCommand implements DashedWords {
         Operations operations = new Operations(shell);
         QueuedItem item = operations
                 .neededLevel()
-                .of(
-                        new QueueCommand.Query.Status(queue, id),
-                        () -> operations.readWaiting(client -> wait.duration()
-                                .map(time -> client.status(queue, id, time))
-                                .orElseGet(() -> client.status(queue, id))));
+                .of(new QueueCommand.Query.Status(queue, id), () -> read(queue, id, operations, shell));
         print(item, shell.output());
         return wait.exitCode(
-                item.state() == ItemState.DONE || item.state() == ItemState.DEAD,
-                "item " + id,
-                item.state().word());
+                item.state() == ItemState.DONE || item.state() == ItemState.DEAD, "item " + id, item.stateWord());
+    }
+
+    private QueuedItem read(QueueRef queue, ItemId id, Operations operations, Invocation shell) {
+        Function<FtqClient, CompletableFuture<QueuedItem>> status = client ->
+                wait.duration().map(time -> client.status(queue, id, time)).orElseGet(() -> client.status(queue, id));
+        Optional<StatusLine> watched = wait.duration().flatMap(time -> shell.statusLine());
+        if (watched.isEmpty()) {
+            return operations.readWaiting(status);
+        }
+        try (StatusLine line = watched.get()) {
+            StaleReads reads = new StaleReads(shell.client(), new QueueCommand.Query.Status(queue, id));
+            return operations.readWaiting(
+                    status,
+                    () -> reads.poll()
+                            .map(JobOps.STATUS::decodeReply)
+                            .map(QueueStatus::summary)
+                            .ifPresent(line::show));
+        }
+    }
+
+    private static String summary(QueuedItem item) {
+        return item.stateWord()
+                + item.progress()
+                        .map(progress -> " " + ProgressWords.line(progress))
+                        .orElse("");
     }
 
     private static void print(QueuedItem item, Output output) {
@@ -73,7 +100,7 @@ final class QueueStatus extends ShellCommand implements DashedWords {
             case PLAIN ->
                 output.print(Result.one(
                         Field.everywhere("id", item.id()),
-                        Field.everywhere("state", item.state().word()),
+                        Field.everywhere("state", item.stateWord()),
                         Field.everywhere("result", item.result())));
         }
     }

@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.queue;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.QueueCommand;
@@ -91,6 +92,8 @@ final class QueueTake extends ShellCommand implements DashedWords {
         List<TakenItem> records =
                 taken.newer() ? QueueOps.TAKE_ITEMS.decodeReply(done.applied().reply()) : List.of();
         boolean grouped = records.stream().anyMatch(each -> each.item().group().isPresent());
+        boolean resumed =
+                records.stream().anyMatch(each -> !each.item().checkpoints().isEmpty());
         List<List<Cell>> rows = taken.newer()
                 ? records.stream().map(QueueTake::row).toList()
                 : Replies.leasedItems(done.applied()).stream()
@@ -106,7 +109,9 @@ final class QueueTake extends ShellCommand implements DashedWords {
                 records.stream().anyMatch(each -> each.item().batch().isPresent())
                         ? Column.notPlain("batch")
                         : Column.onlyData("batch"),
-                Column.onlyJson("idempotencyKey"));
+                Column.onlyJson("idempotencyKey"),
+                shell.output().forPeople() && resumed ? Column.notPlain("checkpoints") : Column.onlyJson("checkpoints"),
+                Column.onlyJson("progress"));
         return operations.print(done, Result.rows("items", columns, rows, done.position(), done.requestId()));
     }
 
@@ -120,7 +125,9 @@ final class QueueTake extends ShellCommand implements DashedWords {
                 ItemColumns.attributes(item.attributes()),
                 item.group(),
                 item.batch(),
-                item.idempotencyKey());
+                item.idempotencyKey(),
+                ItemColumns.checkpoints(item.checkpoints()),
+                item.progress().map(ItemColumns::progress));
     }
 
     private static List<Cell> row(LeasedItem item) {
@@ -132,6 +139,8 @@ final class QueueTake extends ShellCommand implements DashedWords {
                 ItemColumns.attributes(Attributes.NONE),
                 Cell.ABSENT,
                 Cell.ABSENT,
+                Cell.ABSENT,
+                ItemColumns.checkpoints(Map.of()),
                 Cell.ABSENT);
     }
 }

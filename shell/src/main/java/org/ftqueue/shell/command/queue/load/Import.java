@@ -56,6 +56,7 @@ final class Import {
     private final Operations operations;
     private final Fingerprint fingerprint = new Fingerprint();
     private long records;
+    private long withCheckpoints;
     private @Nullable Load load;
 
     Import(Plan plan, Invocation shell) {
@@ -132,6 +133,7 @@ final class Import {
                     checkForGroup(job, Integer.BYTES + push.length, maxBytes);
                 }
                 fingerprint.update(push);
+                withCheckpoints += job.hadCheckpoints() ? 1 : 0;
                 if (!plan.dryRun()) {
                     spool.add(job.line(), push);
                 } else if (records == plan.skip() + 1) {
@@ -148,6 +150,11 @@ final class Import {
         }
         if (records < plan.skip()) {
             throw Failure.usage("--skip is " + plan.skip() + ", but the number of records is " + records);
+        }
+        if (withCheckpoints > 0) {
+            shell.output()
+                    .remark("ftq: " + PartialWork.counted(withCheckpoints, "record")
+                            + " found with checkpoints, which an import drops; such a job starts from the beginning");
         }
         spool.rewind();
     }
