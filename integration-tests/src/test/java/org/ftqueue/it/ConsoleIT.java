@@ -512,12 +512,13 @@ class ConsoleIT {
         client.giveBack(new GiveBack(take(reports, 1, "w").get(0).lease(), GiveBack.How.RELEASE, 3_600_000, reason))
                 .join();
 
+        page.click("Overview");
+        page.await("#outcomes", "Acknowledged3Failed attempts1Dead-lettered0Dropped0Kept as done2");
+        page.await("#queue-charts figcaption", "Attempts per second");
         page.click("Retrying");
         page.await(LIST_NEWS, "1 retrying item,");
         assertThat(page.texts("#items .reason, #items .frame"))
                 .containsExactly("java.io.IOException: no template", "at shop.Mail.render(Mail.java:7)");
-        page.await("#outcomes", "Acknowledged3Failed attempts1Dead-lettered0Dropped0Kept as done2");
-        page.await("#queue-charts figcaption", "Attempts per second");
         page.assertFitsEveryWindow("retrying");
         page.click(ids.get(3).toString());
         page.await("#failure-reason", reason);
@@ -557,10 +558,10 @@ class ConsoleIT {
         pretendLevel(3);
 
         page.await(LIST_NEWS, "needs level 4");
-        page.click("All");
-        page.await("#figures", "Ready");
+        page.click("Overview");
+        page.await("#figures", "Bytes");
         assertThat(page.texts("#states a, #outcomes, #keep-form"))
-                .containsExactly("All", "Ready", "Leased", "Delayed", "Dead");
+                .containsExactly("Overview", "All", "Ready", "Leased", "Delayed", "Dead");
         page.click(id.toString());
         page.await("#body", "user0");
         page.click("Batches");

@@ -23,7 +23,9 @@ final class ConsolePage implements AutoCloseable {
               addEventListener(kind, event => faults.push(`${kind}: ${event.message ?? event.reason ?? event.blockedURI}`));
             }
             window.consent = true;
-            window.confirm = () => consent;
+            window.clicks = 0;
+            addEventListener('click', () => clicks++, true);
+            window.confirm = text => { window.question = text; clicks++; return consent; };
             window.shown = selector => [...document.querySelectorAll(selector)].filter(each => each.getClientRects().length);
             window.until = async (what, look) => {
               for (const end = Date.now() + 40000; !look(); await new Promise(again => setTimeout(again, 20))) {
@@ -78,6 +80,11 @@ final class ConsolePage implements AutoCloseable {
                 element.focus();
                 await settled(() => element.click());
                 """.formatted(quoted(selector), quoted(text)));
+    }
+
+    /** Returns the clicks since the page was loaded. The answer to a question is a click too. */
+    int clicks() throws Exception {
+        return (Integer) run("return clicks;");
     }
 
     /** Ticks the checkbox of an item in the list. */

@@ -53,6 +53,7 @@ class LoadBalancerIT {
             queue skip-lost jobs --yes
             queue retry jobs --all
             queue forget-key jobs unknown
+            queue failures jobs
             schedule add yearly --every 366d jobs x
             schedule list
             schedule remove yearly

@@ -91,6 +91,8 @@ class ConsoleJsonTest {
                                 + "\"dead\":5,\"oldestReadyMillis\":6,\"bytes\":40,\"waiting\":2,\"pushesPerSecond\":1.3,"
                                 + "\"popsPerSecond\":null,\"paused\":false,\"forDeadLetters\":false,"
                                 + "\"acknowledged\":0,\"failed\":0,\"deadLettered\":0,\"dropped\":0,\"done\":0,\"doneEvicted\":0,"
+                                + "\"cancelled\":0,\"waitP50Millis\":null,\"waitP95Millis\":null,\"waitP99Millis\":null,"
+                                + "\"runP50Millis\":null,\"runP95Millis\":null,\"runP99Millis\":null,\"drainMillis\":null,\"recentAttempts\":0,"
                                 + "\"deadLetters\":\"<img src=x onerror=alert(1)>.dead\",\"maxDeliveries\":20,"
                                 + "\"topCommand\":\"ftq queue top --connect h:7201 --id 3\","
                                 + "\"itemsCommand\":\"ftq queue items --connect h:7201 '<img src=x onerror=alert(1)>'\","

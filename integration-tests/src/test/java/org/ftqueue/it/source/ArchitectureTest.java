@@ -49,6 +49,7 @@ class ArchitectureTest {
             Map.entry("text", List.of()),
             Map.entry("config", List.of("api", "text", "tls")),
             Map.entry("observe", List.of("api", "text")),
+            Map.entry("observe.failure", List.of("api", "wire", "text")),
             Map.entry("ordering", List.of("api")),
             Map.entry("ordering.space", List.of("ordering", "api", "config", "env")),
             Map.entry(
@@ -87,7 +88,7 @@ class ArchitectureTest {
             Map.entry("statemachine", List.of("ordering", "schedule", "api", "wire")),
             Map.entry("edge", List.of("api", "wire", "env", "config", "observe", "ordering", "schedule", "tls")),
             Map.entry("edge.grpc", List.of("edge", "api", "wire", "env", "client", "tls")),
-            Map.entry("edge.http", List.of("edge", "api", "wire", "env", "observe", "text", "tls")),
+            Map.entry("edge.http", List.of("edge", "api", "wire", "env", "observe", "observe.failure", "text", "tls")),
             Map.entry(
                     "edge.sqs",
                     List.of("edge", "edge.http", "edge.sqs.action", "api", "wire", "env", "config", "client", "tls")),

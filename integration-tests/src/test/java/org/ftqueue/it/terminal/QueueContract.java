@@ -129,6 +129,17 @@ final class QueueContract {
                         .after("queue create halted"),
                 answering("queue skip-lost", "halted --yes", "0\n", "deleted position requestId")
                         .after("queue create halted"),
+                answering(
+                                "queue failures",
+                                "39",
+                                "[0-9a-f]{12}\t1\t39\t-\tslow\n",
+                                "ungrouped failures[] causeId count queue task cause dead retrying firstAt lastAt exampleId")
+                        .after(
+                                "queue create 39",
+                                "queue push 39 one",
+                                "queue take 39",
+                                "queue release 39 {id:39}-0-1 --reason slow --delay 1h")
+                        .undoneBy("queue destroy 39 --force"),
                 answering("queue forget-key", "keyed k", "", "forgotten position requestId")
                         .after("queue create keyed", "queue push keyed one --key k --for 1h"));
     }

@@ -8,21 +8,24 @@ import java.util.Optional;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Progress;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.wire.TaskName;
 
 /** Writes items for the console. A body is Base64, so that the page gets its exact bytes. Thread-safe. */
 final class ItemJson {
     private ItemJson() {}
 
-    /** Returns a page of items, with so many bytes of each body and result. Without attributes, the rest of an item takes at most about 14 KiB. */
-    static String of(ItemPage page, int mostBytes, boolean withAttributes) {
+    /** Returns a page of items, with so many bytes of each body and result. Only a whole item has its attributes and checkpoints; the rest takes at most about 17 KiB. */
+    static String of(ItemPage page, int mostBytes, boolean whole) {
         return JsonText.object(json -> {
             json.writeArrayFieldStart("items");
             for (QueuedItem item : page.items()) {
                 json.writeStartObject();
                 fields(json, item, mostBytes);
-                if (withAttributes) {
+                if (whole) {
                     attributes(json, item.attributes());
+                    checkpoints(json, item.checkpoints());
                 }
                 json.writeEndObject();
             }
@@ -45,7 +48,7 @@ final class ItemJson {
     private static void fields(JsonGenerator json, QueuedItem item, int mostBytes) throws IOException {
         json.writeStringField("id", item.id().toString());
         json.writeStringField("queue", item.queue().toString());
-        json.writeStringField("state", item.state().word());
+        json.writeStringField("state", item.stateWord());
         json.writeNumberField("deliveries", item.deliveries());
         JsonText.optional(json, "group", item.group());
         JsonText.optional(json, "pushedAt", item.pushedAt());
@@ -69,7 +72,38 @@ final class ItemJson {
             bytes(json, result.length, result, mostBytes);
             json.writeEndObject();
         }
+        if (item.progress().isPresent()) {
+            progress(json, item.progress().get());
+        }
+        json.writeNumberField("steps", item.checkpoints().size());
+        task(json, item.body());
         bytes(json, item.length(), item.body(), mostBytes);
+    }
+
+    /** Writes the name of the task that a body calls, or null, into an open object. */
+    static void task(JsonGenerator json, byte[] body) throws IOException {
+        String name = TaskName.of(body);
+        json.writeStringField("task", name.isEmpty() ? null : name);
+    }
+
+    private static void progress(JsonGenerator json, Progress progress) throws IOException {
+        json.writeObjectFieldStart("progress");
+        json.writeNumberField("done", progress.done());
+        JsonText.optional(json, "total", progress.total());
+        json.writeStringField("text", progress.text());
+        json.writeEndObject();
+    }
+
+    /** Writes a list of texts, since a browser would reorder the names of an object and round its numbers. */
+    private static void checkpoints(JsonGenerator json, Map<String, String> checkpoints) throws IOException {
+        json.writeArrayFieldStart("checkpoints");
+        for (Map.Entry<String, String> checkpoint : checkpoints.entrySet()) {
+            json.writeStartObject();
+            json.writeStringField("name", checkpoint.getKey());
+            json.writeStringField("value", checkpoint.getValue());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
     }
 
     /** Writes the whole length of a body or result, and its beginning, into an open object. */

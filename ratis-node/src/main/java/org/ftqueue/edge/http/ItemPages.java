@@ -12,11 +12,13 @@ import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.text.Durations;
+import org.ftqueue.wire.TaskName;
 import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.Op;
 import org.ftqueue.wire.queue.QueueOps;
@@ -30,10 +32,10 @@ final class ItemPages {
     static final int MOST_BYTES = 65_536;
 
     /** Most items of one page. Their ids fit the request line of a command. */
-    private static final int MOST_ITEMS = 200;
+    static final int MOST_ITEMS = 200;
 
     /** Bytes of each body in a list. */
-    private static final int PREVIEW_BYTES = 256;
+    static final int PREVIEW_BYTES = 256;
 
     private static final int QUEUES_PER_PAGE = 500;
 
@@ -60,6 +62,11 @@ final class ItemPages {
             post("/keep-done", ItemPages::keepDone),
             post("/delete-items", ItemPages::delete),
             post("/retry-items", ItemPages::retry),
+            post("/retry-from-start", ItemPages::retryFromStart),
+            post("/cancel-items", ItemPages::cancel),
+            get("/failures", FailurePages::causes),
+            get("/failed-items", FailurePages::jobs),
+            get("/failed-ids", FailurePages::ids),
             post("/pause", call -> change(call, new QueueCommand.Pause(call.queue("queue")))),
             post("/resume", call -> change(call, new QueueCommand.Resume(call.queue("queue")))),
             get("/item", FirstItem::show),
@@ -162,8 +169,9 @@ final class ItemPages {
                         .orElse(filter),
                 request.optional("from").map(ItemPage.Cursor::parse),
                 request.number("count", 1, MOST_ITEMS).orElse(1),
-                id.isPresent() ? MOST_BYTES : PREVIEW_BYTES);
-        read(call, QueueOps.ITEMS, items, page -> ItemJson.of(page, items.bodyBytes(), id.isPresent()));
+                id.isPresent() ? MOST_BYTES : TaskName.SEARCHED_BYTES);
+        int shownBytes = id.isPresent() ? MOST_BYTES : PREVIEW_BYTES;
+        read(call, QueueOps.ITEMS, items, page -> ItemJson.of(page, shownBytes, id.isPresent()));
     }
 
     /** Shows one item in any state, as a list. A rejection says whether the id was ever given. */
@@ -191,6 +199,14 @@ final class ItemPages {
 
     private static void retry(ConsoleCall call) {
         change(call, QueueOps.RETRY, new QueueCommand.RetryItems(call.queue("queue"), ids(call)));
+    }
+
+    private static void retryFromStart(ConsoleCall call) {
+        change(call, JobOps.RETRY_FROM_START, new JobCommand.RetryFromStart(call.queue("queue"), ids(call)));
+    }
+
+    private static void cancel(ConsoleCall call) {
+        change(call, JobOps.CANCEL, new JobCommand.Cancel(call.queue("queue"), ids(call)));
     }
 
     private static List<ItemId> ids(ConsoleCall call) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Writes the JSON objects that the console reads. Thread-safe. */
 public final class JsonText {
@@ -36,5 +37,14 @@ public final class JsonText {
     /** Writes a field with the {@code toString()} of the value, or with null if there is no value. */
     public static void optional(JsonGenerator json, String name, Optional<?> value) throws IOException {
         json.writeStringField(name, value.map(Object::toString).orElse(null));
+    }
+
+    /** Writes a field with the number, or with null if there is none. */
+    public static void optional(JsonGenerator json, String name, OptionalLong value) throws IOException {
+        if (value.isPresent()) {
+            json.writeNumberField(name, value.getAsLong());
+        } else {
+            json.writeNullField(name);
+        }
     }
 }

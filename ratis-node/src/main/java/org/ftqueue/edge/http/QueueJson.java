@@ -18,9 +18,12 @@ import org.ftqueue.wire.queue.SettingTable.Setting;
 public final class QueueJson {
     private QueueJson() {}
 
-    /** Returns one queue as an object. */
+    /** Returns one queue as an object, with the names of its tasks and workers. */
     static String of(QueueDetails queue) {
-        return JsonText.object(json -> fields(json, queue, queue.isForDeadLetters()));
+        return JsonText.object(json -> {
+            fields(json, queue, queue.isForDeadLetters());
+            RecentJobsJson.tasksAndWorkers(json, queue.traffic().jobs());
+        });
     }
 
     /** Returns a page of queues, with the id after which the next page begins; that is null at the end. */
@@ -53,6 +56,7 @@ public final class QueueJson {
         }
         json.writeBooleanField("forDeadLetters", forDeadLetters);
         outcomes(json, details.outcomes());
+        RecentJobsJson.times(json, details);
         Optional<Label> deadLetters = deadLetters(details);
         if (deadLetters.isPresent()) {
             json.writeStringField("deadLetters", deadLetters.get().toString());
@@ -68,6 +72,7 @@ public final class QueueJson {
         json.writeNumberField("dropped", outcomes.dropped());
         json.writeNumberField("done", outcomes.done());
         json.writeNumberField("doneEvicted", outcomes.doneEvicted());
+        json.writeNumberField("cancelled", outcomes.cancelled());
     }
 
     /** Writes each setting that is set, and a list that tells the console how to show them. */

@@ -44,6 +44,7 @@ final class ScheduleJson {
         JsonText.optional(json, "group", options.group());
         ItemJson.attributes(json, options.attributes());
         byte[] item = info.definition().item();
+        ItemJson.task(json, item);
         ItemJson.bytes(json, item.length, item, itemBytes);
     }
 }

@@ -1,10 +1,10 @@
 // The changes that a user can make, one at a time. The bar at the bottom of the window says how each has ended.
-import { CONFLICT, Failure, getItems, post } from './requests.js';
+import { CONFLICT, Failure, get, getItems, post } from './requests.js';
 import { askForSecret } from './secret.js';
-import { $, counted, say, visible } from './text.js';
+import { $, counted, say, visible, visibleLine, whole } from './text.js';
 
-/** The most that the node lists at once. */
-const RETRIED_AT_ONCE = 200;
+/** The most that the node lists at once. Their ids fit one request. */
+const MOST_ITEMS = 200;
 
 /** Of the change that runs; null if none does. */
 let running = null;
@@ -52,8 +52,10 @@ const run = async (change, doneSoFar = () => '') => {
     running = null;
     document.body.classList.remove('busy');
     if (mayHaveChanged) changes.dispatchEvent(new Event('changed'));
-    // A keyboard user goes on from here if the button has disappeared with its item.
-    if (document.activeElement.disabled || !document.activeElement.offsetParent) $('outcome-close').focus();
+    // A keyboard user goes on from here if the button has disappeared with its item, or is about to with its cause.
+    if (document.activeElement.disabled || !document.activeElement.offsetParent || document.activeElement.closest('.causes')) {
+      $('outcome-close').focus();
+    }
   }
 };
 
@@ -66,17 +68,37 @@ const ids = items => items.map(item => item.id).join();
 export const canBeRetried = item => item.state === 'dead' || item.state === 'delayed'
   || item.state === 'ready' && Boolean(item.failure) && item.failure.queue !== item.queue;
 
-export const retryItems = (queue, items) => run(async () => {
-  const { states } = await post('retry-items', { queue, ids: ids(items) });
+export const canBeCancelled = item => ['ready', 'leased', 'delayed'].includes(item.state);
+
+export const canStartOver = item => canBeRetried(item) && Boolean(item.steps || item.progress);
+
+const subject = items => items.length === 1 ? `item ${items[0].id}` : counted(items.length, 'item');
+
+export const retryItems = (queue, items, path = 'retry-items') => run(async () => {
+  const { states } = await post(path, { queue, ids: ids(items) });
   return sentence(countOf(states, 'dead'), count => `Retried ${count}.`)
     + sentence(countOf(states, 'delayed'), count => `Made ${count} ready.`)
     + sentence(countOf(states, 'ready', 'leased'), count => `Unchanged, because ready or leased: ${count}.`) + gone(states);
 });
 
+export const retryFromStart = (queue, items) => {
+  if (running || !confirm(`Retry ${subject(items)} from the start? The checkpoints are deleted, and finished steps run again.`)) return;
+  retryItems(queue, items, 'retry-from-start');
+};
+
+export const cancelItems = (queue, items) => {
+  const question = `Cancel ${subject(items)}? A running handler stops at its next checkpoint. A cancelled job cannot be retried.`;
+  if (running || !confirm(question)) return;
+  run(async () => {
+    const { states } = await post('cancel-items', { queue, ids: ids(items) });
+    return sentence(countOf(states, 'ready', 'leased', 'delayed'), count => `Cancelled ${count}.`)
+      + sentence(countOf(states, 'dead'), count => `Unchanged, because dead: ${count}.`) + gone(states);
+  });
+};
+
 export const deleteItems = (queue, items) => {
-  const what = items.length === 1 ? `item ${items[0].id}` : counted(items.length, 'item');
   const warning = items.some(item => item.state === 'leased') ? ' A worker that holds one loses its lease.' : '';
-  if (running || !confirm(`Delete ${what} permanently?${warning}`)) return;
+  if (running || !confirm(`Delete ${subject(items)} permanently?${warning}`)) return;
   run(async () => {
     const { states } = await post('delete-items', { queue, ids: ids(items) });
     return sentence(states.length - countOf(states, null), count => `Deleted ${count}.`) + gone(states);
@@ -92,7 +114,7 @@ const retryWhatFits = async (queue, items, retried) => {
   for (let sent = 0; sent < items.length;) {
     const step = items.slice(sent, sent + most);
     try {
-      retried(countOf((await post('retry-items', { queue, ids: ids(step) })).states, 'dead'));
+      retried(countOf((await post('retry-items', { queue, ids: ids(step) })).states, 'dead', 'delayed'));
       sent += step.length;
     } catch (failure) {
       if (failure.status !== CONFLICT) throw failure;
@@ -114,7 +136,7 @@ export const retryAll = ({ queue, group, match }) => {
   run(async signal => {
     let from = null;
     do {
-      const page = await getItems({ queue, group, state: 'dead', match, from, count: RETRIED_AT_ONCE }, signal);
+      const page = await getItems({ queue, group, state: 'dead', match, from, count: MOST_ITEMS }, signal);
       await retryWhatFits(queue, page.items, count => { retried += count; });
       tell(`Retrying: ${counted(retried, 'item')} so far …`, 'Stop');
       from = page.next;
@@ -122,6 +144,47 @@ export const retryAll = ({ queue, group, match }) => {
     return total();
   }, () => retried ? total() : '');
 };
+
+/** Yields the jobs that a scan has counted for a cause, as many at a time as one request can name. */
+async function* countedJobs({ queue, causeId, sources }, signal) {
+  for (const [source, { count, lastAt }] of Object.entries(sources)) {
+    let left = count;
+    let from = null;
+    do {
+      const page = await get('failed-ids', { queue, source, cause: causeId, lastAt, from }, signal);
+      const jobs = page.ids.slice(0, left).map(id => ({ id }));
+      left -= jobs.length;
+      while (jobs.length) yield jobs.splice(0, MOST_ITEMS);
+      from = page.next;
+    } while (from && left);
+  }
+}
+
+/** Shows the count of a cause, and changes its jobs if the user confirms. `send` gets some jobs, and a function that counts changed ones. */
+const changeCause = (group, verb, participle, send) => {
+  const task = group.task ? ` of task '${visible(group.task)}'` : '';
+  const question = `${verb} ${counted(group.count, 'job')}${task} in queue '${visible(group.queue)}'?\n\n${visibleLine(group.cause)}`;
+  if (running || !confirm(question)) return;
+  let changed = 0;
+  const total = () => `${participle} ${counted(changed, 'job')}.`;
+  const showProgress = () => tell(`${participle} ${whole(changed)} of ${counted(group.count, 'job')} …`, 'Stop');
+  run(async signal => {
+    showProgress();
+    for await (const jobs of countedJobs(group, signal)) {
+      signal.throwIfAborted();
+      await send(jobs, count => { changed += count; });
+      showProgress();
+    }
+    return total() + (changed < group.count ? ` Left alone, because they have run again or are gone: ${whole(group.count - changed)}.` : '');
+  }, () => changed ? total() : '');
+};
+
+export const retryCause = group => changeCause(group, 'Retry', 'Retried', (jobs, changed) => retryWhatFits(group.queue, jobs, changed));
+
+export const deleteCause = group => changeCause(group, 'Permanently delete', 'Deleted', async (jobs, changed) => {
+  const { states } = await post('delete-items', { queue: group.queue, ids: ids(jobs) });
+  changed(states.length - countOf(states, null));
+});
 
 export const setPaused = (queue, paused) => run(async () => {
   await post(paused ? 'pause' : 'resume', { queue });

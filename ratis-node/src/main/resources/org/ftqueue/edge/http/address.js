@@ -1,5 +1,5 @@
 // What the page shows is in the fragment of its address, so that links, the back button and a reload work. A place has some of:
-// view, filter, queue, group, state, match, from, item, batch.
+// view, filter, queue, group, state, match, from, item, batch, show, task, cause.
 
 export const currentPlace = () => Object.fromEntries(new URLSearchParams(location.hash.slice(1)));
 

@@ -73,6 +73,36 @@ export const forms = (bytes, length) => {
 export const sizeNote = (bytes, length) =>
   counted(length, 'byte') + (bytes.length < length ? `, of which the first ${whole(bytes.length)} are shown` : '');
 
+/** Returns the tokens inside the array or object with this name at the top of a JSON object, each with its depth there. */
+const tokensIn = (tokens, name) => {
+  const inside = [];
+  let depth = 0;
+  let isWanted = false;
+  tokens.forEach((token, at) => {
+    if (token === '}' || token === ']') depth--;
+    if (depth === 1) isWanted = tokens[at - 2] === `"${name}"`;
+    if (depth > 1 && isWanted) inside.push([token, depth - 2]);
+    if (token === '{' || token === '[') depth++;
+  });
+  return inside;
+};
+
+const asCall = tokens => tokens.map(([token, depth], at) => {
+  if (token === ':') return depth ? ': ' : '=';
+  if (!depth && tokens[at + 1]?.[0] === ':') return token.replace(/^"([\p{L}\p{N}_]+)"$/u, '$1');
+  return token === ',' ? ', ' : token;
+}).join('');
+
+/** Returns the arguments of a task as they are written in a call, such as `(7, lang="de")`. Other JSON with a name is shown as it is. */
+export const argumentsOf = item => {
+  const bytes = bytesOf(item);
+  const isCut = bytes.length < item.length;
+  const tokens = decoded(bytes, isCut)?.match(TOKEN) ?? [];
+  if (!tokens.includes('"args"') && !tokens.includes('"kwargs"')) return preview(item);
+  const parts = ['args', 'kwargs'].map(name => asCall(tokensIn(tokens, name)));
+  return `(${visibleLine(parts.filter(Boolean).join(', '))}${isCut ? '…' : ')'}`;
+};
+
 /** Returns the beginning of an item's body as one line. */
 export const preview = item => {
   const bytes = bytesOf(item);

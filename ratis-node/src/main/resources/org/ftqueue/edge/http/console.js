@@ -3,6 +3,7 @@
 import { changes, closeOutcome } from './actions.js';
 import { currentPlace, href } from './address.js';
 import { batchesView } from './batches.js';
+import { failuresView } from './failures.js';
 import { itemView } from './item.js';
 import { silentNodes } from './nodes.js';
 import { queueView } from './queue.js';
@@ -23,9 +24,9 @@ let reads = new AbortController();
 let timer = 0;
 let asking = false;
 
-const NAMED_VIEWS = new Map([['workers', workersView], ['schedules', schedulesView], ['batches', batchesView]]);
+const NAMED_VIEWS = new Map([['failures', failuresView], ['workers', workersView], ['schedules', schedulesView], ['batches', batchesView]]);
 
-const viewOf = place => place.queue ? (place.item ? itemView : queueView) : NAMED_VIEWS.get(place.view) ?? queuesView;
+const viewOf = place => NAMED_VIEWS.get(place.view) ?? (place.queue ? (place.item ? itemView : queueView) : queuesView);
 
 const open = () => {
   if (!figures) return;
@@ -116,9 +117,7 @@ addEventListener('hashchange', () => {
   ask();
 });
 changes.addEventListener('changed', open);
-$('items-refresh').addEventListener('click', open);
-$('workers-refresh').addEventListener('click', open);
-$('schedules-refresh').addEventListener('click', open);
+['items', 'failures', 'workers', 'schedules'].forEach(name => $(`${name}-refresh`).addEventListener('click', open));
 $('live').addEventListener('change', () => $('live').checked ? ask() : clearTimeout(timer));
 document.addEventListener('visibilitychange', () => { if (!document.hidden && $('live').checked) ask(); });
 onSecretEntered(() => {

@@ -2,11 +2,11 @@
 import { moveGroup, purgeGroup, setGroupPaused } from './actions.js';
 import { currentPlace, href } from './address.js';
 import { cell } from './items.js';
+import { keyed, patch } from './patch.js';
 import { Failure, get } from './requests.js';
 import { $, counted, make, named, say, whole } from './text.js';
 
 let asking = null;
-let shown = '';
 let latest = null;
 
 /** A limit of the group comes first: it stays when the other causes end. */
@@ -37,9 +37,7 @@ const row = (group, [cause, isHeld], queue) => make('tr', {},
 const show = ({ groups, more }, queue, wanted, level) => {
   const causes = groups.map(group => obstacle(group, groups, queue));
   const label = level >= 6 ? queue.label : null;
-  const now = JSON.stringify([groups, causes, label]);
-  if (now !== shown) $('groups').tBodies[0].replaceChildren(...groups.map((group, at) => row(group, causes[at], label)));
-  shown = now;
+  patch($('groups').tBodies[0], groups.map((group, at) => keyed(JSON.stringify(group.group), row(group, causes[at], label))));
   $('groups').hidden = !groups.length;
   say($('groups-news'), more ? `These are the ${groups.length} largest. The search finds any other by its name.`
     : groups.length ? '' : wanted ? 'This group has neither items nor overrides.' : 'No group has items or overrides.');

@@ -1,11 +1,14 @@
-// The view of one item: its record, result, last failure, body and attributes.
-import { canBeRetried, deleteItems, retryItems } from './actions.js';
+// The view of one item: its record, progress, steps, result, last failure, body and attributes. It follows a job until that has ended.
+import { canBeCancelled, canBeRetried, cancelItems, canStartOver, deleteItems, retryFromStart, retryItems } from './actions.js';
 import { href } from './address.js';
 import { batchLink } from './batches.js';
-import { bytesOf, forms, sizeNote } from './body.js';
-import { get, reportIn, upgradeNote } from './requests.js';
+import { argumentsOf, bytesOf, forms, sizeNote } from './body.js';
+import { keyed, patch } from './patch.js';
+import { progressNodes } from './progress.js';
+import { CONFLICT, get, reportIn, upgradeNote } from './requests.js';
 import { $, describe, holderName, make, named, relative, say, timeOfDay, visibleLines, whole } from './text.js';
 
+/** The place that is shown, with its signal, its item once that is known, and whether the next update asks for it. */
 let shown = null;
 
 /** Returns an entry of a description list; false if the time is unknown. */
@@ -39,7 +42,27 @@ const showFailure = failure => {
     ['Failed in', queueLink(failure.queue)]]);
 };
 
-const show = item => {
+const showSteps = ({ progress, checkpoints = [] }) => {
+  patch($('item-progress'), progress ? progressNodes(progress) : []);
+  $('steps-part').hidden = !checkpoints.length;
+  patch($('steps').tBodies[0], checkpoints.map(({ name, value }) => keyed(name,
+    make('tr', {}, make('th', { scope: 'row' }, named(name)), make('td', {}, make('code', {}, visibleLines(value)))))));
+};
+
+/** Shows the parts that never change. */
+const showContent = item => {
+  $('item-call').hidden = !item.task;
+  $('item-task').replaceChildren(named(item.task ?? ''));
+  say($('item-arguments'), item.task ? argumentsOf(item) : '');
+  showBytes('body', item);
+  const attributes = Object.entries(item.attributes);
+  $('attributes-part').hidden = !attributes.length;
+  $('attributes').tBodies[0].replaceChildren(...attributes.map(([name, value]) =>
+    make('tr', {}, make('th', { scope: 'row' }, named(name)), make('td', {}, visibleLines(value)))));
+};
+
+const show = (item, level) => {
+  const cancelled = item.state === 'cancelled';
   const leased = item.state === 'leased';
   describe($('item-record'), [
     ['State', make('span', { className: item.state === 'dead' ? 'bad' : '' }, item.state)],
@@ -48,34 +71,54 @@ const show = item => {
     Boolean(item.batch) && ['Batch', batchLink(item.batch)],
     ['Deliveries', whole(item.deliveries)],
     time('Pushed', item.pushedAt),
-    time('Done', item.doneAt),
+    time(cancelled ? 'Cancelled' : 'Done', item.doneAt),
     leased && ['Holder', ...holderName(item.holder)],
     time('Taken', item.holder?.since),
     time(leased ? 'Lease expires' : 'Due', item.dueAt),
     time('Expires', item.expiresAt)]);
-  showFailure(item.failure);
-  showBytes('body', item);
+  showSteps(item);
+  showFailure(cancelled ? null : item.failure);
   $('result-part').hidden = !item.result;
   if (item.result) showBytes('result', item.result);
-  const attributes = Object.entries(item.attributes);
-  $('attributes-part').hidden = !attributes.length;
-  $('attributes').tBodies[0].replaceChildren(...attributes.map(([name, value]) =>
-    make('tr', {}, make('th', { scope: 'row' }, named(name)), make('td', {}, visibleLines(value)))));
-  $('item-delete').hidden = item.state === 'done';
+  $('item-delete').hidden = cancelled || item.state === 'done';
+  $('item-cancel').hidden = level < 6 || !canBeCancelled(item);
+  $('item-restart').hidden = !canStartOver(item);
   $('item-retry').hidden = !canBeRetried(item);
   say($('item-retry'), item.state === 'delayed' ? 'Run now' : 'Retry');
 };
 
-const load = async (place, level, signal) => {
-  say($('item-news'), 'Asking the node …');
-  const [item] = (await get(level < 4 ? 'items' : 'item-status', { queue: place.queue, id: place.item }, signal)).items;
-  say($('item-news'), item ? '' : 'This item is not in the queue or among its dead letters. It may be done, deleted or moved.');
-  if (!item) return;
-  shown = { queue: place.queue, item };
-  show(item);
-  $('item').hidden = $('item-actions').hidden = false;
+/** A job that ends while the user reads it stays on the page, dimmed. */
+const showGone = isGone => {
+  $('item').classList.toggle('gone', isGone);
+  $('item-actions').hidden = isGone;
 };
 
+const load = async (own, level) => {
+  const [item] = (await get(level < 4 ? 'items' : 'item-status', { queue: own.queue, id: own.id }, own.signal)).items;
+  say($('item-news'), item ? '' : 'This item is not in the queue or among its dead letters. It may be done, deleted or moved.');
+  showGone(!item);
+  if (!item) return;
+  $('item').hidden = false;
+  if (!own.item) showContent(item);
+  show(item, level);
+  own.item = item;
+  own.isDue = canBeCancelled(item);
+};
+
+const renew = async (own, level) => {
+  own.isDue = false;
+  try {
+    await load(own, level);
+  } catch (failure) {
+    if (failure.status === CONFLICT) showGone(true);
+    // An outage or an election passes.
+    own.isDue = failure.status === 0 || failure.status >= 500;
+    reportIn($('item-news'))(failure);
+  }
+};
+
+$('item-restart').addEventListener('click', () => retryFromStart(shown.queue, [shown.item]));
+$('item-cancel').addEventListener('click', () => cancelItems(shown.queue, [shown.item]));
 $('item-retry').addEventListener('click', () => retryItems(shown.queue, [shown.item]));
 $('item-delete').addEventListener('click', () => deleteItems(shown.queue, [shown.item]));
 
@@ -87,7 +130,11 @@ export const itemView = {
     $('item-queue').href = href({ ...place, item: null });
     $('item-title').replaceChildren(named(place.item));
     $('item').hidden = $('item-actions').hidden = true;
-    say($('item-news'), upgradeNote(figures, 'Finding an item by its id needs'));
-    if (figures.level >= 3) load(place, figures.level, signal).catch(reportIn($('item-news')));
+    say($('item-news'), upgradeNote(figures, 'Finding an item by its id needs') || 'Asking the node …');
+    shown = { queue: place.queue, id: place.item, signal, item: null, isDue: figures.level >= 3 };
+  },
+
+  update(figures) {
+    if (shown.isDue) renew(shown, figures.level);
   },
 };

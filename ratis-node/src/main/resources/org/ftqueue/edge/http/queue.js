@@ -1,12 +1,16 @@
-// The view of one queue: its figures and their last hour, pause and resume, and its items.
+// The view of one queue: whether it keeps up, then its overview or a list of its items.
 import { changes, setPaused } from './actions.js';
+import { showBriefCauses } from './causes.js';
 import { charts, OF_ONE_QUEUE } from './chart.js';
 import { openFirstItem, updateFirstItem } from './first-item.js';
 import { openGroup, showGroups } from './groups.js';
-import { openItems } from './items.js';
+import { showHeadline } from './headline.js';
+import { isOverview, openItems } from './items.js';
 import { showKeepDone } from './keep-done.js';
-import { figureClass, FIGURES, figureText } from './queues.js';
+import { renewBars } from './progress.js';
+import { figureClass, figureText } from './queues.js';
 import { Failure, get, upgradeNote } from './requests.js';
+import { showTasks } from './tasks.js';
 import { $, bytes, describe, duration, make, say, visible, whole } from './text.js';
 
 /** The figures of console.json are up to a second old, and a follower can lag. After a change, the cluster is asked for so long. */
@@ -17,16 +21,20 @@ const STUCK_MILLIS = 30000;
 
 const showCharts = charts($('queue-charts'), OF_ONE_QUEUE);
 let label = '';
+let place = {};
 let signal = null;
 let asking = null;
 let changedMillis = -Infinity;
 let paused = false;
 
+/** The signal of a view whose secret was refused. Asking again would only fill the node's log. */
+let refused = null;
+
 const diagnosis = queue => {
   if (queue.paused) return 'This queue is paused. It accepts pushes and delivers nothing; existing leases stay valid.';
   if (queue.forDeadLetters || queue.oldestReadyMillis < STUCK_MILLIS || queue.popsPerSecond !== 0) return '';
   if (queue.failureRatio === 1) return 'Every recent attempt has failed. Retrying and Dead show why.';
-  if (queue.fair) return `An item has been ready for ${duration(queue.oldestReadyMillis)}, and none was finished in the last 10 seconds. If no limit holds the groups below, check that the workers run.`;
+  if (queue.fair) return `An item has been ready for ${duration(queue.oldestReadyMillis)}, and none was finished in the last 10 seconds. If no limit holds its groups, check that the workers run.`;
   if (queue.rate && !queue.leased) return `This queue delivers at most ${queue.rate}, so ready items wait for their turn. If none leaves in that time, check that its workers run.`;
   return `An item has been ready for ${duration(queue.oldestReadyMillis)}, and none was finished in the last 10 seconds. `
     + (queue.leased ? 'The leased items show which workers are busy.' : 'Check that its workers run.')
@@ -45,6 +53,7 @@ const OUTCOMES = [
   { title: 'Dead-lettered', value: queue => queue.deadLettered, format: whole, isBad: true },
   { title: 'Dropped', value: queue => queue.dropped, format: whole, isBad: true },
   { title: 'Kept as done', value: queue => queue.done, format: whole },
+  { title: 'Cancelled', value: queue => queue.cancelled ?? null, format: whole },
 ];
 
 const entries = (figures, queue) =>
@@ -52,20 +61,23 @@ const entries = (figures, queue) =>
 
 const show = (queue, level) => {
   paused = queue.paused;
-  $('queue-figures').hidden = false;
+  $('headline').hidden = false;
+  $('overview').hidden = $('overview-end').hidden = level >= 3 && !isOverview(place);
+  showHeadline(queue);
   $('pause').hidden = level < 3;
   say($('pause'), paused ? 'Resume queue' : 'Pause queue');
   say($('queue-news'), diagnosis(queue));
   describe($('figures'), [
-    ...entries(FIGURES, queue),
     ...(queue.settings ?? []).map(setting => settingFigure(setting, queue)),
     queue.fair && ['Groups', whole(queue.groups)],
     ['Bytes', bytes(queue.bytes)],
     ['Id', String(queue.id)]]);
-  $('outcomes').hidden = $('queue-charts').lastElementChild.hidden = level < 4;
+  $('outcomes').parentElement.hidden = $('queue-charts').lastElementChild.hidden = level < 4;
   describe($('outcomes'), entries(OUTCOMES, queue));
   showKeepDone(queue);
-  showGroups(queue, signal, level);
+  showGroups(isOverview(place) || place.group ? queue : null, signal, level);
+  // Only a fair queue can move or purge one group.
+  $('move-form').classList.toggle('unavailable', !queue.fair);
   showCharts(queue.id);
   if (level < 3) updateFirstItem(queue);
 };
@@ -77,23 +89,34 @@ const showCommands = (queue, level) => {
 };
 
 const showNothing = why => {
-  $('queue-figures').hidden = $('pause').hidden = true;
+  $('headline').hidden = $('overview').hidden = $('overview-end').hidden = $('pause').hidden = true;
+  say($('verdict'), '');
+  showTasks(null);
+  showBriefCauses(null);
   showKeepDone(null);
   showGroups(null);
   say($('queue-news'), why);
 };
 
-/** Asks for a queue that console.json lacks or may have in an old state. That needs a secret and the right to read. */
-const askCluster = async (listed, level) => {
+/**
+ * Asks for the tasks of the queue, and for its figures unless those of console.json are current. That needs a secret and the right to
+ * read. `listed` is the queue in console.json, if it is there.
+ */
+const askCluster = async (listed, isCurrent, level) => {
   const own = signal;
   if (asking === own) return;
   asking = own;
   try {
     const queue = await get('queue', { queue: label }, own);
-    show(listed ? { ...queue, failureRatio: listed.failureRatio, forDeadLetters: listed.forDeadLetters } : queue, level);
+    if (listed) Object.assign(queue, { failureRatio: listed.failureRatio, forDeadLetters: listed.forDeadLetters });
+    if (!isCurrent) show(queue, level);
+    showTasks(queue);
+    if (level >= 4 && isOverview(place)) showBriefCauses(queue, own);
   } catch (failure) {
     if (own.aborted) return;
     if (!(failure instanceof Failure)) throw failure;
+    if (failure.status === 401 || failure.status === 403) refused = own;
+    if (isCurrent) return;
     // From level 3 on, the list of items fails alike and says why.
     if (listed) show(listed, level); else showNothing(level < 3 ? failure.message : '');
   } finally {
@@ -107,14 +130,16 @@ $('pause').addEventListener('click', () => setPaused(label, !paused));
 export const queueView = {
   element: $('queue-view'),
 
-  open(place, figures, newSignal) {
+  open(newPlace, figures, newSignal) {
+    place = newPlace;
     if (place.queue !== label) showNothing('');
     label = place.queue;
     signal = newSignal;
     say($('queue-title'), visible(label));
-    $('items-part').hidden = figures.level < 3;
+    $('items-part').hidden = $('queue-tabs').hidden = figures.level < 3;
     $('first-part').hidden = figures.level >= 3;
     say($('first-part').querySelector('.upgrade'), upgradeNote(figures, 'Lists of items, search, failures, retry by id and pause need'));
+    $('items-title').hidden = !isOverview(place);
     openGroup(place);
     if (figures.level < 3) openFirstItem(place); else openItems(place, figures, signal);
   },
@@ -122,7 +147,9 @@ export const queueView = {
   update(figures) {
     const listed = figures.queues.find(queue => queue.label === label);
     showCommands(listed, figures.level);
-    if (listed && performance.now() - changedMillis > STALE_MILLIS) show(listed, figures.level);
-    else askCluster(listed, figures.level);
+    const isCurrent = Boolean(listed) && performance.now() - changedMillis > STALE_MILLIS;
+    if (isCurrent) show(listed, figures.level);
+    if (!isCurrent || isOverview(place) && refused !== signal) askCluster(listed, isCurrent, figures.level);
+    renewBars($('items'), signal);
   },
 };

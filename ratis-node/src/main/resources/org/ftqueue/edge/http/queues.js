@@ -2,28 +2,28 @@
 import { href } from './address.js';
 import { charts, OF_ALL_QUEUES } from './chart.js';
 import { showNodes } from './nodes.js';
+import { isInUse } from './patch.js';
 import { listQueues, reportIn } from './requests.js';
 import { showSpace } from './space.js';
-import { $, counted, duration, make, rate, say, visible, whole } from './text.js';
+import { $, counted, duration, make, percent, rate, say, visible, whole } from './text.js';
 
 /** Most rows that a filter adds from beyond the hundred queues of console.json. */
 const MOST_FOUND = 100;
 const TYPING_MILLIS = 300;
 
-const percent = ratio => ratio > 0 && ratio < 0.01 ? '< 1 %' : `${Math.round(100 * ratio)} %`;
-
 /** The figures of a queue, under the titles of 'ftq queue show'. One with a state links to those items. */
-export const FIGURES = [
+const FIGURES = [
   { title: 'Ready', value: queue => queue.size, format: whole, state: 'ready' },
   { title: 'Oldest', value: queue => queue.size ? queue.oldestReadyMillis : null, format: duration, help: 'how long the oldest ready item has been ready' },
   { title: 'Dead', value: queue => queue.dead, format: whole, state: 'dead', isBad: true },
   { title: 'Failing', value: queue => queue.failureRatio ?? null, format: percent, state: 'retrying', isBad: true,
     help: 'share of the attempts that failed in the last 5 to 10 minutes' },
+  { title: 'Wait p95', value: queue => queue.waitP95Millis ?? null, format: duration, help: '95 % of the recent jobs were taken within this time' },
+  { title: 'Run p95', value: queue => queue.runP95Millis ?? null, format: duration, help: '95 % of the recent attempts ended within this time' },
   { title: 'Leased', value: queue => queue.leased, format: whole, state: 'leased' },
   { title: 'Delayed', value: queue => queue.delayed, format: whole, state: 'delayed' },
   { title: 'Pushes/s', value: queue => queue.pushesPerSecond ?? null, format: rate },
   { title: 'Pops/s', value: queue => queue.popsPerSecond ?? null, format: rate, help: 'items popped, acknowledged or moved away; from level 4 on, without dead-lettered ones' },
-  { title: 'Waiting', value: queue => queue.waiting, format: whole, help: 'consumers that wait at this node for an item' },
 ];
 
 export const figureText = (figure, queue) => figure.value(queue) === null ? '–' : figure.format(figure.value(queue));
@@ -70,8 +70,7 @@ const showRows = () => {
     if (!shown.has(id)) { row.remove(); rows.delete(id); }
   }
   const body = $('queues').tBodies[0];
-  // Rows stay in place while the user moves among them.
-  const still = body.contains(document.activeElement) || matchMedia('(hover)').matches && body.matches(':hover');
+  const still = isInUse(body);
   [...shown].forEach(([id, queue], at) => {
     const known = rows.get(id);
     const row = known || newRow(queue);

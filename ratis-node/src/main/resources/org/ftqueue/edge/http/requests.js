@@ -11,6 +11,9 @@ const FIGURES_TIMEOUT_MILLIS = 5000;
 const BUSY_MILLIS = 250;
 const BUSY_ATTEMPTS = 40;
 
+/** An election must not end a scan of many pages. */
+const UNAVAILABLE_ATTEMPTS = 4;
+
 /** The status of a request that the cluster has refused, such as for a full queue. */
 export const CONFLICT = 409;
 
@@ -37,6 +40,8 @@ const send = async (method, path, values, timeoutMillis) => {
   } finally {
     clearTimeout(timeout);
   }
+  // Behind a proxy, the page can come from a newer node than this answer.
+  if (answer.status === 404) text = 'This node runs an earlier version, which cannot do this. Use the console of an upgraded node.';
   if (!answer.ok) throw new Failure(answer.status, text, answer.headers.has('Retry-After'));
   return text;
 };
@@ -56,7 +61,7 @@ export const get = async (path, values, signal) => {
     try {
       return JSON.parse(await ask('GET', path, values).finally(() => signal.throwIfAborted()));
     } catch (failure) {
-      if (!failure.busy || attempt === BUSY_ATTEMPTS) throw failure;
+      if (attempt >= (failure.busy ? BUSY_ATTEMPTS : failure.status === 503 ? UNAVAILABLE_ATTEMPTS : 1)) throw failure;
       await new Promise(resume => setTimeout(resume, BUSY_MILLIS));
     }
   }

@@ -1,6 +1,11 @@
 // Formats figures, and puts the texts of users into the page. They go in as text only, never as markup.
+import { patch } from './patch.js';
 
+/** @type {(id: string) => HTMLElement} */
 export const $ = id => document.getElementById(id);
+
+/** @type {(id: string) => HTMLTableSectionElement} */
+export const tableBody = id => $(id).tBodies[0];
 
 const integers = new Intl.NumberFormat('en');
 const tenths = new Intl.NumberFormat('en', { minimumFractionDigits: 1, maximumFractionDigits: 1 });
@@ -25,7 +30,8 @@ export const visibleLines = text => escaped(text, '\\\n\t');
 
 export const whole = value => integers.format(value);
 export const counted = (count, noun) => `${whole(count)} ${noun}${count === 1 ? '' : 's'}`;
-export const rate = value => value === null ? '–' : value === 0 ? '0' : value < 10 ? tenths.format(value) : whole(Math.round(value));
+export const rate = value => value === null ? '–' : value === 0 ? '0' : value < 0.05 ? '< 0.1' : value < 10 ? tenths.format(value) : whole(Math.round(value));
+export const percent = ratio => ratio > 0 && ratio < 0.01 ? '< 1 %' : `${Math.round(100 * ratio)} %`;
 
 /** Returns a duration in the units of ftq. */
 export const duration = millis => {
@@ -78,5 +84,5 @@ export const holderName = holder => {
 };
 
 /** Fills a description list. Each entry is a term and the nodes of its value; false entries are left out. */
-export const describe = (list, entries) => list.replaceChildren(...entries.filter(Boolean)
+export const describe = (list, entries) => patch(list, entries.filter(Boolean)
   .map(([term, ...value]) => make('div', {}, make('dt', {}, term), make('dd', {}, ...value))));

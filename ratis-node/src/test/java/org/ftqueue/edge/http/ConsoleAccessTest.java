@@ -95,6 +95,11 @@ class ConsoleAccessTest {
         "POST, /move-items?queue=jobs&to=q2,         TAKE, PUSH",
         "GET,  /queue?queue=jobs,                    READ, READ",
         "GET,  /items?queue=jobs,                    READ, READ",
+        "GET,  /failures?queue=jobs&source=retrying, READ, READ",
+        "GET,  /failed-items?queue=jobs&source=dead, READ, READ",
+        "GET,  /failed-ids?queue=jobs&source=dead&cause=0123456789ab, READ, READ",
+        "POST, /cancel-items?queue=jobs&ids=1-0,     MANAGE, MANAGE",
+        "POST, /retry-from-start?queue=jobs&ids=1-0, MANAGE, MANAGE",
         "POST, /delete-items?queue=jobs&ids=1-0,     MANAGE, MANAGE",
         "POST, /retry-items?queue=jobs&ids=1-0,      MANAGE, MANAGE",
         "POST, /pause?queue=jobs,                    MANAGE, MANAGE",
@@ -218,6 +223,8 @@ class ConsoleAccessTest {
                 "/move-items?queue=jobs&to=q2",
                 "/delete-items?queue=jobs&ids=1-0",
                 "/retry-items?queue=jobs&ids=1-0",
+                "/cancel-items?queue=jobs&ids=1-0",
+                "/retry-from-start?queue=jobs&ids=1-0",
                 "/pause?queue=jobs",
                 "/resume?queue=jobs"
             })
@@ -246,6 +253,8 @@ class ConsoleAccessTest {
         "GET,  /items?queue=jobs",
         "POST, /delete-items?queue=jobs&ids=1-0",
         "POST, /retry-items?queue=jobs&ids=1-0",
+        "GET,  /failures?queue=jobs&source=dead",
+        "POST, /cancel-items?queue=jobs&ids=1-0",
         "POST, /pause?queue=jobs",
         "POST, /resume?queue=jobs"
     })

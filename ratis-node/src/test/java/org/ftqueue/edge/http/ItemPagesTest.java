@@ -198,6 +198,9 @@ class ItemPagesTest {
                 "/delete-items?queue=jobs          | 400 | the request names no ids",
                 "/delete-items?queue=jobs&ids=1-0, | 400 | not an item id",
                 "/delete-items?queue=gone&ids=1-0  | 409 | gone",
+                "/failures?queue=jobs&source=done  | 400 | a source is dead, ready or retrying",
+                "/failed-items?queue=jobs&source=dead&cause=x | 400 | not the id of a cause",
+                "/failed-ids?queue=jobs&source=dead&cause=0123456789ab&lastAt=now | 400 | lastAt is a time",
                 "/pause?queue=gone                 | 409 | gone"
             })
     void aWrongRequestIsToldWhatIsWrong(String target, int status, String text) {
@@ -217,6 +220,9 @@ class ItemPagesTest {
                 "/move-group?group=a&to=b&",
                 "/group-items?group=a&",
                 "/item-status?",
+                "/cancel-items?ids=1-0&",
+                "/retry-from-start?ids=1-0&",
+                "/failures?source=retrying&",
                 "/keep-done?time=1h&",
                 "/items?state=done&",
                 "/items?state=retrying&"

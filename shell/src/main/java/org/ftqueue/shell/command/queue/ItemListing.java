@@ -21,6 +21,7 @@ final class ItemListing {
     private final int bodyBytes;
     private long left;
     private boolean more;
+    private boolean fullPages;
     private Field position = Field.onlyData("position", Cell.ABSENT);
 
     /**
@@ -34,6 +35,12 @@ final class ItemListing {
         this.bodyBytes = bodyBytes;
     }
 
+    /** Reads full pages however small the count is, for a listing in which few items may be wanted. Returns this listing. */
+    ItemListing withFullPages() {
+        fullPages = true;
+        return this;
+    }
+
     /** Passes the items of one queue that pass the filter and are wanted to {@code pages}; never an empty list. */
     void list(QueueRef queue, ItemFilter filter, Predicate<QueuedItem> wanted, Consumer<List<QueuedItem>> pages) {
         Optional<ItemPage.Cursor> from = Optional.empty();
@@ -43,7 +50,7 @@ final class ItemListing {
                 return;
             }
             // One item more than is wanted shows whether the listing ends here.
-            int count = (int) Math.min(left, Query.MAX_PAGE - 1) + 1;
+            int count = fullPages ? Query.MAX_PAGE : (int) Math.min(left, Query.MAX_PAGE - 1) + 1;
             var query = new Query.Items(queue, filter, from, count, bodyBytes);
             Operations.Done done = read.apply(query);
             position = done.position();

@@ -32,6 +32,7 @@ import picocli.CommandLine.Parameters;
     QueueList.class,
     QueueShow.class,
     QueueItems.class,
+    QueueFailures.class,
     QueueStatus.class,
     QueuePush.class,
     QueuePop.class,

@@ -2,7 +2,9 @@ package org.ftqueue.shell.command.queue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
@@ -28,6 +30,14 @@ final class QueueDescriptions {
                         : Replies.details(done.applied()),
                 done,
                 either.newer());
+    }
+
+    /** Dead letters are ready items of the queue that has them, and only the options of other queues tell that it has any. */
+    static boolean isDeadLetterQueue(QueueDetails queue, Operations operations) {
+        Label label = queue.summary().label();
+        return label.toString().endsWith(".dead")
+                || allQueues(operations).stream()
+                        .anyMatch(other -> other.options().deadLetters().equals(Optional.of(label)));
     }
 
     /** Reads every queue that the caller may list. */

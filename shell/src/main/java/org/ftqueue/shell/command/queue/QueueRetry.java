@@ -9,9 +9,7 @@ import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand;
-import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.shell.environment.ExitCode;
@@ -113,7 +111,10 @@ final class QueueRetry extends ShellCommand implements DashedWords {
         Retries retries = new Retries(queue, shell, work.operations());
         work.run(failure -> PartialWork.repeatable(failure, retries.count, "item", "retried"), () -> {
             retries.ofListed(filter.in(ItemState.DEAD), item -> true);
-            if (retries.isDeadLetterQueue()) {
+            if (QueueDescriptions.isDeadLetterQueue(
+                    QueueDescriptions.describe(queue, work.operations()::readNow)
+                            .details(),
+                    work.operations())) {
                 retries.ofListed(
                         filter.in(ItemState.READY),
                         item -> item.failure()
@@ -158,16 +159,6 @@ final class QueueRetry extends ShellCommand implements DashedWords {
                     QueueOps.RETRY.decodeReply(done.applied().reply());
             count += Collections.frequency(before, Optional.of(ItemState.DEAD));
             withoutOrigin += Collections.frequency(before, Optional.of(ItemState.READY));
-        }
-
-        /** Dead letters are ready items of the queue that has them, and only the options of other queues tell that it has any. */
-        boolean isDeadLetterQueue() {
-            QueueDetails named =
-                    QueueDescriptions.describe(queue, operations::readNow).details();
-            Label label = named.summary().label();
-            return label.toString().endsWith(".dead")
-                    || QueueDescriptions.allQueues(operations).stream()
-                            .anyMatch(other -> other.options().deadLetters().equals(Optional.of(label)));
         }
 
         ExitCode print(Invocation shell) {

@@ -1,0 +1,108 @@
+// @ts-check
+// The table of failures by cause, and its short form on the page of a queue.
+import { deleteCause, retryCause } from './actions.js';
+import { href } from './address.js';
+import { listingsOf, pagesOf, refusalNote, Tally } from './failure-scan.js';
+import { cell, link, timeCell } from './items.js';
+import { keyed, patch } from './patch.js';
+import { reportIn } from './requests.js';
+import { $, counted, make, named, say, tableBody, visibleLine, whole } from './text.js';
+
+/** @typedef {import('./failure-scan.js').Group} Group */
+/** @typedef {import('./types.js').Queue} Queue */
+
+/** Opening a queue must stay cheap, so its page leaves a longer scan to the view of failures. */
+const BRIEF_PAGES = 6;
+const BRIEF_ROWS = 5;
+const RENEW_MILLIS = 10000;
+
+/**
+ * The last scan for the page of a queue.
+ * @type {{ signal: AbortSignal, renewAtMillis: number } | null}
+ */
+let brief = null;
+
+/** @type {(text: string, group: Group, action: (group: Group) => void) => HTMLElement} */
+const button = (text, group, action) => make('button', {
+  type: 'button', className: 'change', ariaLabel: `${text} ${counted(group.count, 'job')}: ${visibleLine(group.cause)}`,
+  onclick: () => action(group),
+}, text);
+
+/** @type {(group: Group, isComplete?: boolean, withQueue?: boolean) => HTMLElement} */
+const row = (group, isComplete, withQueue) => {
+  const { queue, task, causeId, exampleId, count } = group;
+  const retrying = group.sources.retrying?.count ?? 0;
+  return keyed(group.key, make('tr', {},
+    make('th', { scope: 'row', className: 'cause' },
+      make('a', { className: 'reason', href: href({ view: 'failures', queue, show: 'jobs', cause: causeId }) }, visibleLine(group.cause) || 'no message'),
+      make('div', { className: 'frame' },
+        ...task ? [make('span', { className: 'task' }, named(task)), ' · '] : [],
+        ...withQueue ? ['queue ', make('a', { href: href({ queue }) }, named(queue)), ' · '] : [],
+        'example\u00a0', make('a', { href: href({ queue, item: exampleId }) }, exampleId))),
+    cell(`number ${count > retrying ? '' : 'zero'}`, 'dead ', whole(count - retrying)),
+    cell(`number ${retrying ? '' : 'zero'}`, 'retrying ', whole(retrying)),
+    timeCell('first ', group.firstAt),
+    timeCell('last ', group.lastAt),
+    cell('buttons', '', ...isComplete ? [button('Retry', group, retryCause), button('Delete', group, deleteCause)] : [])));
+};
+
+/**
+ * Fills a table with groups of a tally. Only a complete count can be acted on.
+ * @type {(id: string, groups: Group[], isComplete?: boolean, withQueue?: boolean) => void}
+ */
+export const showCauses = (id, groups, isComplete, withQueue) => {
+  if (!tableBody(id)) $(id).append(/** @type {HTMLTemplateElement} */ ($('cause-columns')).content.cloneNode(true));
+  patch(tableBody(id), groups.map(group => row(group, isComplete, withQueue)));
+  $(id).hidden = !groups.length;
+};
+
+/**
+ * Returns a sentence about a complete tally, of which a table shows so many rows.
+ * @type {(tally: Tally, rows: number) => string}
+ */
+export const tallyNote = (tally, rows) => {
+  const causes = tally.groups().length;
+  return !causes ? 'No job is dead or waits for a retry.'
+    : `${counted(tally.jobs, 'job')} with ${tally.ungrouped ? 'over ' : ''}${counted(causes, 'cause')}${causes > rows ? `; these are the largest ${rows}` : ''}.`
+      + (tally.ungrouped ? ` In no group: ${counted(tally.ungrouped, 'job')}. 'ftq queue failures --match' narrows the scan.` : '');
+};
+
+/** @type {(queue: Queue, signal: AbortSignal) => Promise<void>} */
+const scanBriefly = async (queue, signal) => {
+  const tally = new Tally();
+  /** @type {string[]} */
+  const refusals = [];
+  let pages = 0;
+  let isComplete = true;
+  for await (const [listing, page] of pagesOf(listingsOf(queue, true), 'failures', {}, refusals, signal)) {
+    tally.add(listing, page.failures);
+    isComplete = ++pages < BRIEF_PAGES || !page.next;
+    if (!isComplete) break;
+  }
+  $('brief-part').hidden = !tally.jobs && !refusals.length && (isComplete || !queue.failed);
+  showCauses('brief', tally.groups().slice(0, BRIEF_ROWS), isComplete, false);
+  say($('brief-news'), (!isComplete ? `Only the first ${counted(tally.jobs, 'failed job')} are counted here.`
+    : tally.jobs ? tallyNote(tally, BRIEF_ROWS) : '') + refusalNote(refusals));
+  say($('all-failures'), isComplete ? 'All failures' : 'Count all');
+};
+
+/**
+ * Shows the largest causes of a queue, and renews them from time to time; nothing for null.
+ * @type {(queue: Queue | null, signal: AbortSignal) => Promise<void>}
+ */
+export const showBriefCauses = async (queue, signal) => {
+  if (!queue) {
+    $('brief-part').hidden = true;
+    showCauses('brief', []);
+    return;
+  }
+  if (brief?.signal === signal && performance.now() < brief.renewAtMillis) return;
+  const scan = { signal, renewAtMillis: Infinity };
+  brief = scan;
+  link('all-failures', href({ view: 'failures', queue: queue.label }));
+  await scanBriefly(queue, signal).catch(failure => {
+    if (!signal.aborted) $('brief-part').hidden = false;
+    reportIn($('brief-news'))(failure);
+  });
+  scan.renewAtMillis = performance.now() + RENEW_MILLIS;
+};

@@ -1,0 +1,25 @@
+// @ts-check
+// The types of the node's answers, for the type checker. No browser loads this file. A node before 0.6.0 leaves out the optional times.
+
+/**
+ * @typedef {Record<string, string | undefined>} Place the fragment of the address
+ * @typedef {{ level: number, queues: Queue[] }} Figures console.json
+ * @typedef {{ done: number, total: number | null, text: string }} Progress
+ * @typedef {{ id: string, queue: string, state: string, progress?: Progress, failure?: { reason: string, at: string | null } }} Item
+ *
+ * @typedef {{
+ *   task: string | null, perSecond: number, acknowledged: number, failed: number, runP50Millis: number | null, runP95Millis: number | null
+ * }} Task
+ *
+ * @typedef {{
+ *   id: number, label: string, paused: boolean, forDeadLetters: boolean,
+ *   size: number, leased: number, delayed: number, dead: number, failed: number, waiting: number, oldestReadyMillis: number,
+ *   pushesPerSecond: number | null, popsPerSecond: number | null, failureRatio?: number, drainMillis?: number | null, tasks?: Task[]
+ * } & Partial<Record<`${'wait' | 'run'}P${50 | 95 | 99}Millis`, number | null>>} Queue
+ *
+ * @typedef {{ count: number, firstAt: string | null, lastAt: string | null }} Counted
+ * @typedef {Counted & { causeId: string, task: string | null, cause: string, exampleId: string }} Cause the jobs of one cause in one page
+ * @typedef {{ failures: { failures: Cause[] }, 'failed-items': { items: Item[] } }} FailurePages the answers, by their paths
+ */
+
+export {};
