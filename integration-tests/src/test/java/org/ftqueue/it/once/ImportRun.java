@@ -117,7 +117,8 @@ public final class ImportRun implements AutoCloseable {
                 END $$
                 """);
         cluster.start("--nodes", "3");
-        cluster.command("queue", "create", "imports", "--keep-done", "1h");
+        cluster.command("queue", "create", "imports");
+        cluster.command("queue", "set", "imports", "--keep-done", "1h");
         cluster.command("queue", "create", "imported");
         job = cluster.client()
                 .pushForIds(IMPORTS, List.of(body), PushOptions.NONE)

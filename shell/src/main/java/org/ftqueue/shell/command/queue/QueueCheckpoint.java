@@ -12,6 +12,7 @@ import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.shell.command.work.OwnWorker;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
@@ -80,6 +81,12 @@ final class QueueCheckpoint extends ShellCommand implements DashedWords {
             tooLarge = Optional.of(String.valueOf(refused.getMessage()));
         } catch (IllegalArgumentException wrong) {
             throw Failure.usage(String.valueOf(wrong.getMessage()));
+        }
+        Optional<OwnWorker> worker =
+                OwnWorker.holding(lease, shell.environment().variables());
+        if (worker.isPresent()) {
+            worker.get().checkpoint(name, operands.get(2), pushes);
+            return ExitCode.APPLIED;
         }
         Operations operations = new Operations(shell);
         given.checkQueue(List.of(lease), operations);

@@ -1,10 +1,12 @@
 package org.ftqueue.shell.command.queue;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Progress;
+import org.ftqueue.shell.command.work.OwnWorker;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
@@ -61,6 +63,12 @@ final class QueueProgress extends ShellCommand implements DashedWords {
                 count("DONE", operands.get(1)),
                 operands.size() == 3 ? OptionalLong.of(count("TOTAL", operands.get(2))) : OptionalLong.empty(),
                 text);
+        Optional<OwnWorker> worker =
+                OwnWorker.holding(lease, shell.environment().variables());
+        if (worker.isPresent()) {
+            worker.get().progress(progress);
+            return ExitCode.APPLIED;
+        }
         Operations operations = new Operations(shell);
         given.checkQueue(List.of(lease), operations);
         Operations.Done done = operations.change(JobCommand.Checkpoint.of(lease, progress));
