@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Machine;
@@ -254,6 +255,32 @@ class JobTimesTest {
         assertThat(jobs().waitTime()).isEqualTo(all(2, 4));
         assertThat(jobs().attempts().runTime()).isEqualTo(all(2, 12));
         assertThat(jobs().attempts().failed()).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLateSqsDeleteHasTheRunTimeOfItsOwnDelivery(boolean dead) {
+        push("mail", PushOptions.NONE);
+        SqsReplies.Received slow = receive("a");
+        Lease lease = slow.deliveries().get(0).lease();
+        millis += 32_000;
+        apply(dead ? new QueueCommand.Reject(lease) : TAKE);
+        apply(new SqsCommands.SqsDelete(LABEL, List.of(new SqsCommands.Handle(slow.epoch(), lease, Optional.empty()))));
+
+        assertThat(jobs().attempts().runTime()).isEqualTo(all(1, 32_012));
+        assertThat(jobs().workers()).extracting(RecentJobs.Worker::name).containsExactly("sqs");
+    }
+
+    @Test
+    void aJobThatStopsAtACheckpointHasARunTimeAndNoOutcome() {
+        push("import", PushOptions.NONE);
+        Lease lease = takeAfter(0);
+        millis += 90_000;
+        apply(new QueueCommand.Transaction(List.of(
+                new JobCommand.Checkpoint(lease, "row", "7"), new GiveBack(lease, GiveBack.How.UNCOUNTED, 0, ""))));
+
+        assertThat(jobs().tasks())
+                .containsExactly(new RecentJobs.Task("import", new RecentJobs.Attempts(0, 0, 0, all(1, 90_000))));
     }
 
     private SqsReplies.Received receive(String token) {

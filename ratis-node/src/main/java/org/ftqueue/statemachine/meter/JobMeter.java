@@ -11,6 +11,7 @@ import org.ftqueue.api.QueuedItem.Holder;
 import org.ftqueue.api.RecentJobs;
 import org.ftqueue.statemachine.meter.QueueJobs.WorkerKey;
 import org.ftqueue.statemachine.queue.state.JobEvents;
+import org.ftqueue.statemachine.queue.state.JobEvents.Ending;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.jspecify.annotations.Nullable;
@@ -124,15 +125,15 @@ public final class JobMeter {
     }
 
     private void ended(Entry entry, JobEvents.Ended event) {
-        boolean expired = event.failed() && event.leaseEndNanos() <= entry.stampNanos();
+        boolean expired = event.ending() == Ending.FAILED && event.leaseEndNanos() <= entry.stampNanos();
         Take take = expired ? null : takeOf(event.holder());
         long runMillis = take == null ? Tally.NO_RUN_TIME : Math.max(0, entry.dayMillis() - take.dayMillis());
         QueueJobs queue = admit(event.queueId(), event.queue(), Math.max(0, runMillis));
         if (queue != null) {
-            queue.ended(spilled.taskOf(event), event.failed(), runMillis, nowNanos);
+            queue.ended(spilled.taskOf(event), event.ending(), runMillis, nowNanos);
         }
         if (queue != null && take != null) {
-            queue.settledBy(take.worker(), event.failed(), runMillis, nowNanos);
+            queue.settledBy(take.worker(), event.ending(), runMillis, nowNanos);
         }
         if (entry.own() && take != null) {
             series.of(event.queueId(), event.queue()).runTime().add(runMillis);

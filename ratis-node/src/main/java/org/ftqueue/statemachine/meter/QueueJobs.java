@@ -8,6 +8,7 @@ import org.ftqueue.api.RecentJobs;
 import org.ftqueue.api.RecentJobs.Task;
 import org.ftqueue.api.RecentJobs.Worker;
 import org.ftqueue.statemachine.machine.HeapSize;
+import org.ftqueue.statemachine.queue.state.JobEvents.Ending;
 
 /** The recent jobs of one queue. Times are on the node's monotonic clock. */
 final class QueueJobs {
@@ -56,23 +57,23 @@ final class QueueJobs {
     }
 
     /** Counts an attempt for the queue and for its task, whose name may be empty. */
-    void ended(String task, boolean failed, long runMillis, long nowNanos) {
+    void ended(String task, Ending ending, long runMillis, long nowNanos) {
         Tally tally = task.isEmpty() ? unnamed : tasks.get(task);
         if (tally == null) {
             tally = tasks.admits() ? tasks.add(task, new Tally(all.sinceNanos())) : unnamed;
         }
-        tally.add(failed, runMillis, nowNanos);
-        all.add(failed, runMillis, nowNanos);
+        tally.add(ending, runMillis, nowNanos);
+        all.add(ending, runMillis, nowNanos);
     }
 
     /** Counts an attempt for the worker that has settled it. */
-    void settledBy(WorkerKey worker, boolean failed, long runMillis, long nowNanos) {
+    void settledBy(WorkerKey worker, Ending ending, long runMillis, long nowNanos) {
         Tally tally = workers.get(worker);
         if (tally == null && workers.admits()) {
             tally = workers.add(worker, new Tally(nowNanos - TimeUnit.MILLISECONDS.toNanos(runMillis)));
         }
         if (tally != null) {
-            tally.add(failed, runMillis, nowNanos);
+            tally.add(ending, runMillis, nowNanos);
         }
     }
 

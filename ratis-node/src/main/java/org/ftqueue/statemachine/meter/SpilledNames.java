@@ -3,6 +3,7 @@ package org.ftqueue.statemachine.meter;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.ftqueue.statemachine.queue.state.JobEvents;
+import org.ftqueue.statemachine.queue.state.JobEvents.Ending;
 
 /** The tasks of the latest running jobs whose bodies went to disk. These tend to be the slow ones, whose names matter most. */
 final class SpilledNames {
@@ -26,7 +27,7 @@ final class SpilledNames {
             return attempt.task();
         }
         Job job = new Job(attempt.queueId(), attempt.number());
-        String name = attempt.failed() ? names.get(job) : names.remove(job);
+        String name = attempt.ending() == Ending.ACKNOWLEDGED ? names.remove(job) : names.get(job);
         return name == null ? "" : name;
     }
 

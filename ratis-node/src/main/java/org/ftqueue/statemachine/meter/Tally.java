@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.meter;
 
 import org.ftqueue.api.RecentJobs.Attempts;
+import org.ftqueue.statemachine.queue.state.JobEvents.Ending;
 
 /** The attempts that a queue, a task or a worker has ended in this period and the one before. Times are on the node's monotonic clock. */
 final class Tally {
@@ -11,12 +12,14 @@ final class Tally {
     private static final double FEWEST_SECONDS = 5;
 
     private static final double NANOS_PER_SECOND = 1e9;
-    private static final int OBJECT_BYTES = 64;
+    private static final int OBJECT_BYTES = 80;
 
     private final RecentDurations runTimes = new RecentDurations();
     private long ended;
+    private long acknowledged;
     private long failed;
     private long endedBefore;
+    private long acknowledgedBefore;
     private long failedBefore;
     private long sinceNanos;
     private long lastNanos;
@@ -26,9 +29,10 @@ final class Tally {
         this.sinceNanos = sinceNanos;
     }
 
-    void add(boolean hasFailed, long runMillis, long nowNanos) {
+    void add(Ending ending, long runMillis, long nowNanos) {
         ended++;
-        failed += hasFailed ? 1 : 0;
+        acknowledged += ending == Ending.ACKNOWLEDGED ? 1 : 0;
+        failed += ending == Ending.FAILED ? 1 : 0;
         lastNanos = nowNanos;
         if (runMillis != NO_RUN_TIME) {
             runTimes.add(runMillis);
@@ -38,8 +42,10 @@ final class Tally {
     /** Begins a period, and keeps only the one that began at this time. */
     void rotate(long keptFromNanos) {
         endedBefore = ended;
+        acknowledgedBefore = acknowledged;
         failedBefore = failed;
         ended = 0;
+        acknowledged = 0;
         failed = 0;
         sinceNanos = Math.max(sinceNanos, keptFromNanos);
         runTimes.rotate();
@@ -58,9 +64,13 @@ final class Tally {
     }
 
     Attempts attempts(long nowNanos) {
+        long allAcknowledged = acknowledged + acknowledgedBefore;
         long allFailed = failed + failedBefore;
         return new Attempts(
-                count() - allFailed, allFailed, perSecond(count(), nowNanos - sinceNanos), runTimes.percentiles());
+                allAcknowledged,
+                allFailed,
+                perSecond(allAcknowledged + allFailed, nowNanos - sinceNanos),
+                runTimes.percentiles());
     }
 
     static double perSecond(long count, long nanos) {

@@ -14,6 +14,7 @@ import org.ftqueue.api.RecentJobs;
 import org.ftqueue.api.RecentJobs.Percentiles;
 import org.ftqueue.statemachine.ReachableBytes;
 import org.ftqueue.statemachine.queue.state.JobEvents;
+import org.ftqueue.statemachine.queue.state.JobEvents.Ending;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,7 @@ class JobMeterTest {
                 new JobMeter.Entry(0, DAY_MILLIS, true),
                 List.of(
                         new JobEvents.Started(queue, label, 0, 0, 1),
-                        new JobEvents.Ended(queue, label, 0, false, task, holder, 1)));
+                        new JobEvents.Ended(queue, label, 0, Ending.ACKNOWLEDGED, task, holder, 1)));
     }
 
     private void pass(long millis) {
@@ -168,8 +169,9 @@ class JobMeterTest {
         for (int i = 0; i < 1_000; i++) {
             queue.arrivals.note(i, TimeUnit.SECONDS.toNanos(i));
             queue.started(random.nextInt(1_000), i, 0);
-            queue.ended("task" + i % 5, false, random.nextInt(1_000), 0);
-            queue.settledBy(new QueueJobs.WorkerKey("app" + i % 3, "w" + i % 3), false, random.nextInt(1_000), 0);
+            queue.ended("task" + i % 5, Ending.ACKNOWLEDGED, random.nextInt(1_000), 0);
+            queue.settledBy(
+                    new QueueJobs.WorkerKey("app" + i % 3, "w" + i % 3), Ending.ACKNOWLEDGED, random.nextInt(1_000), 0);
         }
 
         assertThat(queue.heldBytes()).isCloseTo(ReachableBytes.of(queue), withinPercentage(10));

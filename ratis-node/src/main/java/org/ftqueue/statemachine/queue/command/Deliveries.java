@@ -23,6 +23,7 @@ import org.ftqueue.statemachine.queue.items.Due;
 import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.DoneItems;
+import org.ftqueue.statemachine.queue.state.JobEvents.Ending;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
@@ -258,6 +259,9 @@ public final class Deliveries {
         } else if (back.how() == GiveBack.How.UNCOUNTED && !call.running().save(back.lease())) {
             // The count warns of jobs that never get further. One that stops at a checkpoint does.
             queues.totals().returnedUncounted();
+        } else if (back.how() == GiveBack.How.UNCOUNTED) {
+            QueueView queue = queues.existing(QueueRef.of(back.lease().queueId()));
+            queues.jobEvents().ended(queue.id(), queue.label(), item, item.holder(), Ending.STOPPED);
         }
         return new Result.Bytes(
                 ItemCodec.givenBack(giveBack(back, queues.write(back.lease().queueId()), item, call.stampNanos())));

@@ -58,7 +58,7 @@ public final class SqsDeletes {
         if (item == null || item.deliveries() < lease.delivery() || !keepsOrder(queue, item, lease)) {
             return NOT_DELETED;
         }
-        new DoneItems(queues).acknowledge(queues.write(queue), item, Optional.empty(), stampNanos);
+        new DoneItems(queues).acknowledgeDelivery(queues.write(queue), item, lease.delivery(), stampNanos);
         return Result.DONE;
     }
 

@@ -44,8 +44,27 @@ public record DoneItems(QueueTable queues) {
 
     /** Removes an item that its worker has finished, and returns whether it is kept. */
     public boolean acknowledge(Queue queue, StoredItem item, Optional<byte[]> result, long stampNanos) {
+        measure(queue, item, item.holder());
         queue.remove(item, Departure.ACKNOWLEDGED);
         return keep(queue, item, item.counted(), result, false, stampNanos);
+    }
+
+    /** Removes an item that the worker of this delivery has finished, also if it has failed or was delivered again since. */
+    public void acknowledgeDelivery(Queue queue, StoredItem item, int delivery, long stampNanos) {
+        boolean holds = item.leaseHolds() && delivery == item.deliveries();
+        measure(queue, item, holds ? item.holder() : lastFailedHolder(item));
+        queue.remove(item, Departure.ACKNOWLEDGED);
+        keep(queue, item, item.counted(), Optional.empty(), false, stampNanos);
+    }
+
+    /** Of the earlier deliveries, an item knows only the last that failed. */
+    private static byte[] lastFailedHolder(StoredItem item) {
+        StoredFailure failure = item.extras().failure();
+        return failure == null ? StoredItem.NOBODY : failure.holder();
+    }
+
+    private void measure(Queue queue, StoredItem item, byte[] holder) {
+        queues.jobEvents().ended(queue.id(), queue.label(), item, holder, JobEvents.Ending.ACKNOWLEDGED);
     }
 
     /** Removes an item that is cancelled. */
@@ -56,6 +75,7 @@ public record DoneItems(QueueTable queues) {
 
     /** Removes a dead letter that a worker of its source has finished after all, in one of so many deliveries. */
     public void acknowledgeDead(Queue deadLetters, StoredItem item, Queue source, int deliveries, long stampNanos) {
+        measure(source, item, lastFailedHolder(item));
         deadLetters.remove(item, Departure.ACKNOWLEDGED);
         deadLetters.ledger().creditAcknowledgement(item.extras(), source.ledger());
         keep(source, item, deliveries, Optional.empty(), false, stampNanos);
@@ -114,6 +134,7 @@ public record DoneItems(QueueTable queues) {
             acknowledge(queue, item, Optional.empty(), stampNanos);
             return;
         }
+        measure(queue, item, item.holder());
         queue.remove(item, Departure.ACKNOWLEDGED);
         queue.ledger().evicted(queue.settings().keepDoneMillis() == 0 ? 0 : 1);
     }

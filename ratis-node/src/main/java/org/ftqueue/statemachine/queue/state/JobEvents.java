@@ -19,6 +19,14 @@ public final class JobEvents {
     /** Something that happened in one queue. */
     public sealed interface Event {}
 
+    /** How an attempt has ended. */
+    public enum Ending {
+        ACKNOWLEDGED,
+        FAILED,
+        /** Its worker gave it back at a checkpoint. It has a run time, but no outcome. */
+        STOPPED
+    }
+
     /** The items from this number on came to the queue with this entry or later. */
     public record Arrived(int queueId, long number) implements Event {}
 
@@ -31,7 +39,7 @@ public final class JobEvents {
     public record Started(int queueId, Label queue, long number, long readyNanos, long balance) implements Event {}
 
     /**
-     * An attempt was acknowledged or has failed.
+     * An attempt has ended.
      *
      * @param task empty if the item is no task, or its body is on disk
      * @param holder as in {@link StoredItem}
@@ -39,7 +47,7 @@ public final class JobEvents {
      */
     @SuppressWarnings("ArrayRecordComponent") // Events are never compared.
     public record Ended(
-            int queueId, Label queue, long number, boolean failed, String task, byte[] holder, long leaseEndNanos)
+            int queueId, Label queue, long number, Ending ending, String task, byte[] holder, long leaseEndNanos)
             implements Event {}
 
     /** The body of a leased task went to disk. */
@@ -83,17 +91,10 @@ public final class JobEvents {
         }
     }
 
-    void departed(int queueId, Label queue, StoredItem item, Departure cause) {
-        if (collecting && cause == Departure.ACKNOWLEDGED) {
-            events.add(
-                    new Ended(queueId, queue, item.number(), false, taskOf(item), item.holder(), item.readyAtNanos()));
-        }
-    }
-
-    void failed(int queueId, Label queue, StoredItem item) {
+    /** Adds an {@link Ended} for the attempt of this holder. */
+    public void ended(int queueId, Label queue, StoredItem item, byte[] holder, Ending ending) {
         if (collecting) {
-            events.add(
-                    new Ended(queueId, queue, item.number(), true, taskOf(item), item.holder(), item.readyAtNanos()));
+            events.add(new Ended(queueId, queue, item.number(), ending, taskOf(item), holder, item.readyAtNanos()));
         }
     }
 

@@ -388,7 +388,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     /** Counts an attempt that has failed. */
     public void countFailure(StoredItem item) {
-        context.jobs.failed(id, label, item);
+        context.jobs.ended(id, label, item, item.holder(), JobEvents.Ending.FAILED);
         ledger.attemptFailed();
     }
 
@@ -446,7 +446,6 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     private void depart(StoredItem item, Departure cause) {
         ledger.depart(cause, item);
-        context.jobs.departed(id, label, item, cause);
         if (context.watcher.watchesItems() && !holdsDone()) {
             context.watcher.itemLeft(id, idOf(item));
         }
