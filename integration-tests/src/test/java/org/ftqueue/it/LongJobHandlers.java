@@ -120,7 +120,7 @@ final class LongJobHandlers {
                             case "cursor" -> "seq 3; send checkpoint a 1";
                             case "floods" -> "seq 1500; send checkpoint a 1";
                             case "garbles" -> "send checkpoint a one";
-                            case "bloats" -> "send checkpoint a " + "1".repeat(70_000) + "; true";
+                            case "bloats" -> ftq + "a " + "1".repeat(70_000) + "; true";
                             case "yields" ->
                                 "kill " + ProcessHandle.current().pid() + "; " + ftq + "a 1; send checkpoint b 2; true";
                             case "lasts" -> "send checkpoint a 1; exec sleep 1000";

@@ -146,13 +146,18 @@ final class HeldItem {
             boolean cancelled = Answers.isCancelled(refusal);
             tell(cancelled ? listener -> listener.cancelled(item) : listener -> listener.lost(item));
             call.interrupt();
+            if (saves.isWaiting()) {
+                restartTimeout();
+            }
             saves.end(new JobInterruptedError(cancelled ? "the job was cancelled" : "the job's lease was lost"));
         }
     }
 
     // ---- while the handler runs
 
+    /** Also for a handler that outlasts its run, so that it is reported if it is stuck. */
     void restartTimeout() {
+        timer.cancel();
         startedNanos = loop.client().dispatcher().nowNanos();
         timer = thread.schedule(loop.options().limit().toMillis(), this::takesTooLong);
     }
@@ -343,6 +348,7 @@ final class HeldItem {
         timer = thread.schedule(WorkLoop.GRACE_MILLIS, () -> {
             call.interrupt();
             pendingGiveBack.run();
+            restartTimeout();
         });
         saves.end(why);
     }

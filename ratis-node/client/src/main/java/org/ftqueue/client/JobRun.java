@@ -74,7 +74,7 @@ public final class JobRun {
     }
 
     boolean isInTransaction() {
-        return open != null || inFrameworkTransaction.getAsBoolean();
+        return inFrameworkTransaction.getAsBoolean();
     }
 
     /** Runs may overlap, and jobs may share an output, so each run begins at a random number. */
@@ -86,7 +86,7 @@ public final class JobRun {
     }
 
     /**
-     * Begins to record what any thread adds to the item. Returns empty if another part is open.
+     * Begins to record what any thread adds to the item, except in other steps. Returns empty if another part is open.
      *
      * @param identity equal for parts that do the same work
      * @param gated whether the gate of {@link WorkItem#passResultsThrough} still applies
@@ -103,7 +103,9 @@ public final class JobRun {
 
     boolean bypassesGate() {
         Part part = open;
-        return part != null && !part.gated;
+        return part != null
+                && !part.gated
+                && item.output().isRecording(item.output().scope());
     }
 
     /** A recording. Closing it drops its output, unless {@link #keep} was called. */
@@ -137,9 +139,8 @@ public final class JobRun {
             MergedPushes.forCheckpoint(item.output().commands());
             MergedPushes.requireSendable(item.acknowledgement());
             List<QueueCommand> commands = MergedPushes.of(item.output().commandsSince(before));
-            Optional<byte[]> result = item.output().result();
             serial = commands.isEmpty() ? 0 : nextSerial();
-            return new Output(commands, result.equals(before.result()) ? Optional.empty() : result, serial);
+            return new Output(commands, item.output().resultSince(before), serial);
         }
 
         /** Adds the output of an earlier run, without the commands if a checkpoint has stored them. */

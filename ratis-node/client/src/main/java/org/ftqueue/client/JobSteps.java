@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
@@ -37,6 +38,9 @@ final class JobSteps {
 
         void report(Progress progress);
     }
+
+    /** Bounds the wait of a stop for the steps of other threads, since one of them may wait for this thread. */
+    private static final long LONGEST_PAUSE_SECONDS = 10;
 
     private final WorkItem item;
     private final PendingOutput output;
@@ -95,18 +99,18 @@ final class JobSteps {
     }
 
     void checkpoint(String name, @Nullable String json) {
-        requireAllowed(name);
+        Scope scope = output.scope();
+        requireAllowed(name, scope);
         if (stepNames.contains(name)) {
             throw usedTwice(name);
         }
-        Scope scope = output.scope();
-        save(checked(name, json), entry -> scope.isWithin(entry.owner()));
+        save(checked(name, json), scope::isWithin);
         checkpointNames.add(name);
         stopIf(stopsAfter.test(name));
     }
 
     String step(String name, Callable<@Nullable String> work) throws Exception {
-        requireAllowed(name);
+        requireAllowed(name, output.ownScope());
         if (checkpointNames.contains(name) || !stepNames.add(name)) {
             throw usedTwice(name);
         }
@@ -115,12 +119,12 @@ final class JobSteps {
             return value;
         }
         stopIf(false);
-        failIf(item.wasInterrupted());
+        failIfInterrupted();
         Scope step = output.beginStep();
         try {
             String json = work.call();
-            requireAllowed(name);
-            value = save(checkedStep(name, json), entry -> entry.owner().equals(step));
+            requireAllowed(name, step);
+            value = save(checkedStep(name, json), step::equals);
         } finally {
             output.endStep(step, value != null);
             if (value == null) {
@@ -133,20 +137,22 @@ final class JobSteps {
 
     /** Throws {@link IllegalStateException} if an acknowledgement would overtake a step or a checkpoint. On the handler's thread. */
     void requireFinished() {
+        output.requireComplete();
         if (saving.isLocked() || output.hasStepOnAnotherThread()) {
             throw new IllegalStateException(
                     "the handler returned before its steps and checkpoints; a handler must wait for its tasks");
         }
     }
 
-    private void requireAllowed(String name) {
+    private void requireAllowed(String name, Scope scope) {
         if (output.isClosed()) {
             throw new IllegalStateException("checkpoint '" + name
                     + "' is not stored, since its handler has ended; a handler must wait for its tasks");
         }
         throwIfEnded();
         Checkpoints.requireUserName(name);
-        if (item.run().isInTransaction()) {
+        output.requireComplete();
+        if (output.isRecording(scope) || item.run().isInTransaction()) {
             throw new IllegalStateException(
                     "checkpoint or step '" + name + "' is inside a database transaction or a once, which could"
                             + " still roll back; put the transaction inside the step, or before the checkpoint");
@@ -158,14 +164,12 @@ final class JobSteps {
                 + "' is used twice in one run; give each step its own name, such as one with the number of its page");
     }
 
-    /** Returns the value when it is stored with these commands. */
-    private String save(Checkpoint checkpoint, Predicate<Entry> which) {
+    /** Returns the value when it is stored with the commands of these owners. */
+    private String save(Checkpoint checkpoint, Predicate<Scope> owners) {
         List<Checkpoint> values = new ArrayList<>(List.of(checkpoint));
         saving.lock();
         try {
-            await(holder().save(
-                            checkpoint.name(),
-                            takeRequest(values, which.or(entry -> entry.owner().hasFailed()))));
+            await(holder().save(checkpoint.name(), takeRequest(values, entry -> output.goesWith(owners, entry))));
             synchronized (stored) {
                 values.forEach(value -> stored.put(value.name(), value.json()));
             }
@@ -182,6 +186,7 @@ final class JobSteps {
             if (entries.isEmpty()) {
                 return values.get(0);
             }
+            BatchOrder.require(entries, output.entries(which.negate()));
             List<Long> serials = entries.stream()
                     .map(Entry::serial)
                     .filter(serial -> serial != 0)
@@ -212,7 +217,7 @@ final class JobSteps {
 
     private Checkpoint checked(String name, @Nullable String json) {
         // The work before it may have been cut short.
-        failIf(item.wasInterrupted() && Thread.currentThread().isInterrupted());
+        failIfInterrupted();
         try {
             return Checkpoint.of(item.lease(), name, Objects.requireNonNullElse(json, "null"));
         } catch (Checkpoints.TooLargeException tooLarge) {
@@ -221,15 +226,20 @@ final class JobSteps {
         }
     }
 
-    private void failIf(boolean interrupted) {
-        if (interrupted) {
+    private void failIfInterrupted() {
+        if (item.wasInterrupted()) {
             await(holder().fail(new JobInterruptedError("the handler was interrupted")));
         }
     }
 
-    /** A step that runs beside this thread would not be stored any more, so the last one to finish stops the run. */
+    /** Nothing is stored after a stop, so it waits until the steps of other threads have come to this point too. */
     private void stopIf(boolean kitInterrupts) {
-        if (kitInterrupts || (holder().isStopping() && !output.hasStepOnAnotherThread())) {
+        if (kitInterrupts || holder().isStopping()) {
+            try {
+                output.pause().await(kitInterrupts ? 0 : LONGEST_PAUSE_SECONDS, TimeUnit.SECONDS);
+            } catch (InterruptedException hurried) {
+                Thread.currentThread().interrupt();
+            }
             await(holder().handOver());
         }
     }

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Predicate;
 import org.ftqueue.api.QueueCommand;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +18,13 @@ final class PendingOutput {
     /** In the order in which they began. */
     private final List<Scope> openSteps = new ArrayList<>();
 
-    /** The handler's thread, and those that have begun steps. Any other thread works for a step, if one is open. */
-    private final Set<Thread> knownThreads = new HashSet<>();
+    private final Set<Thread> pausedThreads = new HashSet<>();
+    private final CountDownLatch allPaused = new CountDownLatch(1);
+    private @Nullable Thread handlerThread;
+    private @Nullable Mark recording;
+
+    /** A failed step has dropped a command of another thread, which may not have been its own. */
+    private boolean incomplete;
 
     private Optional<byte[]> result = Optional.empty();
     private long added;
@@ -29,6 +35,7 @@ final class PendingOutput {
         private final Thread thread = Thread.currentThread();
         private final @Nullable Scope parent;
         private volatile boolean failed;
+        private boolean ended;
 
         private Scope(@Nullable Scope parent) {
             this.parent = parent;
@@ -44,16 +51,20 @@ final class PendingOutput {
     }
 
     /** @param serial of the {@link JobRun.Output} that has recorded it; 0 if none has */
-    record Entry(long number, QueueCommand command, Scope owner, long serial) {}
+    record Entry(long number, QueueCommand command, Scope owner, Thread author, long serial) {}
 
-    /** A point to which the output can be reset. */
-    record Mark(long added, Optional<byte[]> result, Scope scope) {}
+    /** The beginning of a recording, which leaves out the steps that run beside it. */
+    record Mark(long added, Optional<byte[]> result, Scope scope, Thread thread) {
+        boolean covers(Entry entry) {
+            return entry.number >= added && entry.owner.equals(scope);
+        }
+    }
 
     /** Forgets everything. The caller's thread runs the handler. */
     synchronized void begin() {
         entries.clear();
         result = Optional.empty();
-        knownThreads.add(Thread.currentThread());
+        handlerThread = Thread.currentThread();
     }
 
     /** Notes that the handler has ended. */
@@ -66,7 +77,7 @@ final class PendingOutput {
     }
 
     synchronized void add(QueueCommand command) {
-        entries.add(new Entry(added++, command, scope(), 0));
+        entries.add(new Entry(added++, command, scope(), Thread.currentThread(), 0));
     }
 
     synchronized void setResult(byte[] bytes) {
@@ -99,9 +110,17 @@ final class PendingOutput {
 
     // ---- steps
 
-    /** Returns the scope for which this thread works. Throws {@link IllegalStateException} if several are possible. */
+    /**
+     * Returns the scope for which this thread works. Another thread than the handler's, without a step of its own, is taken for a helper of
+     * the running step. Throws {@link IllegalStateException} if several are possible.
+     */
     synchronized Scope scope() {
-        if (openSteps.isEmpty() || knownThreads.contains(Thread.currentThread())) {
+        Thread current = Thread.currentThread();
+        if (recording != null && recording.thread.equals(current)) {
+            return recording.scope;
+        } else if (openSteps.isEmpty()
+                || current.equals(handlerThread)
+                || !ownScope().equals(wholeRun)) {
             return ownScope();
         }
         Scope newest = openSteps.get(openSteps.size() - 1);
@@ -111,7 +130,8 @@ final class PendingOutput {
         return newest;
     }
 
-    private Scope ownScope() {
+    /** Returns the innermost step that this thread has begun, or the whole run. */
+    synchronized Scope ownScope() {
         Scope innermost = wholeRun;
         for (Scope step : openSteps) {
             innermost = step.thread.equals(Thread.currentThread()) ? step : innermost;
@@ -120,17 +140,48 @@ final class PendingOutput {
     }
 
     synchronized Scope beginStep() {
-        knownThreads.add(Thread.currentThread());
         Scope step = new Scope(ownScope());
         openSteps.add(step);
         return step;
     }
 
-    /** Drops the commands that the step has not stored. Recorded ones belong to a committed effect, and go with any next save. */
+    /** Drops the commands of a step that has failed. Recorded ones belong to a committed effect, and stay. */
     synchronized void endStep(Scope step, boolean stored) {
+        step.ended = true;
         step.failed = !stored;
         openSteps.remove(step);
-        entries.removeIf(entry -> entry.owner.equals(step) && entry.serial == 0);
+        if (!stored) {
+            Predicate<Entry> dropped = entry -> entry.owner.equals(step) && entry.serial == 0 && !isUncommitted(entry);
+            incomplete |= entries.stream().filter(dropped).anyMatch(entry -> !entry.author.equals(step.thread));
+            remove(dropped);
+        }
+        releaseIfAllPaused();
+    }
+
+    synchronized void requireComplete() {
+        if (incomplete) {
+            throw new IllegalStateException(
+                    "another thread has pushed during a step that has failed, so the job must run again;"
+                            + " to catch the failure of a step, push only from its own thread");
+        }
+    }
+
+    /** Returns whether a save for these owners takes the entry. Any save takes what a step has left behind. */
+    synchronized boolean goesWith(Predicate<Scope> owners, Entry entry) {
+        return (entry.owner.ended || owners.test(entry.owner)) && !isUncommitted(entry);
+    }
+
+    /** Notes that this thread is ready for the run to stop. The latch opens when all threads with running steps are. */
+    synchronized CountDownLatch pause() {
+        pausedThreads.add(Thread.currentThread());
+        releaseIfAllPaused();
+        return allPaused;
+    }
+
+    private void releaseIfAllPaused() {
+        if (!pausedThreads.isEmpty() && openSteps.stream().allMatch(step -> pausedThreads.contains(step.thread))) {
+            allPaused.countDown();
+        }
     }
 
     synchronized boolean hasStepOnAnotherThread() {
@@ -139,24 +190,40 @@ final class PendingOutput {
 
     // ---- recordings
 
+    /** Begins a recording, which ends with {@link #bind} or {@link #reset}. One at a time. */
     synchronized Mark mark() {
-        return new Mark(added, result, scope());
+        recording = new Mark(added, result, scope(), Thread.currentThread());
+        return recording;
+    }
+
+    /** Returns whether this thread, which works for that scope, is inside a recording. */
+    synchronized boolean isRecording(Scope scope) {
+        return recording != null && (recording.scope.equals(scope) || recording.thread.equals(Thread.currentThread()));
+    }
+
+    private boolean isUncommitted(Entry entry) {
+        return recording != null && recording.covers(entry);
     }
 
     synchronized List<QueueCommand> commandsSince(Mark mark) {
-        return entries(entry -> entry.number >= mark.added).stream()
-                .map(Entry::command)
-                .toList();
+        return entries(mark::covers).stream().map(Entry::command).toList();
     }
 
-    /** Gives the commands since the mark one serial and one owner, so that they are stored together. */
+    /** Gives the recorded commands their serial. */
     synchronized void bind(Mark mark, long serial) {
         entries.replaceAll(entry ->
-                entry.number >= mark.added ? new Entry(entry.number, entry.command, mark.scope, serial) : entry);
+                mark.covers(entry) ? new Entry(entry.number, entry.command, entry.owner, entry.author, serial) : entry);
+        recording = null;
+    }
+
+    /** Returns the result that the recording has set. Inside a step it can set none. */
+    synchronized Optional<byte[]> resultSince(Mark mark) {
+        return mark.scope.equals(wholeRun) && !result.equals(mark.result) ? result : Optional.empty();
     }
 
     synchronized void reset(Mark mark) {
-        remove(entry -> entry.number >= mark.added);
-        result = mark.result;
+        remove(mark::covers);
+        result = resultSince(mark).isPresent() ? mark.result : result;
+        recording = null;
     }
 }

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.testing.InMemoryFtq;
@@ -103,6 +104,26 @@ class OnceWithCheckpointsTest {
         });
         assertThat(ftq.runDueJobsInterrupted()).isEqualTo(2);
         assertThat(ftq.texts("next")).containsExactly("committed");
+    }
+
+    @Test
+    void aStepBesideAnEffectStoresOnlyItsOwnPushes() {
+        ftq.client()
+                .work(
+                        "jobs",
+                        item -> item.step(
+                                "a",
+                                () -> Once.run(database, item, "book", connection -> {
+                                    item.push("next", "rolled back");
+                                    FutureTask<String> beside = new FutureTask<>(() -> item.step("b", () -> {
+                                        item.push("next", "beside");
+                                        return null;
+                                    }));
+                                    new Thread(beside).start();
+                                    throw new SQLException(beside.get());
+                                })));
+        ftq.runDueJobs();
+        assertThat(ftq.texts("next")).containsExactly("beside");
     }
 
     @Test

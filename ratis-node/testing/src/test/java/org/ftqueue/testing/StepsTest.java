@@ -9,10 +9,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.client.WorkHandler;
+import org.ftqueue.client.Worker;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,6 +29,7 @@ class StepsTest {
     private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
 
     private final InMemoryFtq ftq = new InMemoryFtq();
+    private final ExecutorService pool = Executors.newSingleThreadExecutor();
     private final List<String> steps = new ArrayList<>(List.of("a", "b", "c"));
     private final List<String> ran = new ArrayList<>();
     private final WorkHandler stepping = item -> {
@@ -29,8 +37,7 @@ class StepsTest {
         for (String name : steps) {
             item.step(name, () -> {
                 ran.add(name);
-                CompletableFuture.runAsync(() -> item.push("next", name), task -> new Thread(task).start())
-                        .join();
+                pool.submit(() -> item.push("next", name)).get();
                 return null;
             });
         }
@@ -44,6 +51,7 @@ class StepsTest {
 
     @AfterEach
     void close() {
+        pool.shutdownNow();
         ftq.close();
     }
 
@@ -91,6 +99,64 @@ class StepsTest {
                     return "1";
                 })))
                 .contains("twice");
+    }
+
+    @Test
+    void aThreadThatHasRunAStepCanHelpALaterOne() {
+        ftq.client().work("jobs", item -> {
+            pool.submit(() -> item.step("a", () -> null)).get();
+            item.step("b", () -> pool.submit(() -> item.push("next", "b"), "1").get());
+        });
+        ftq.runDueJobsUntil("b");
+        assertThat(ftq.texts("next")).containsExactly("b");
+    }
+
+    @Test
+    void aCaughtFailureDoesNotSilentlyDropThePushOfAnotherThread() {
+        assertThat(failureOf(item -> assertThatThrownBy(() -> item.step("optional", () -> {
+                    throw new Exception(pool.submit(() -> item.push("next", "b"), "on purpose")
+                            .get());
+                }))))
+                .contains("must run again");
+    }
+
+    @Test
+    void aStopBeginsNoStepAndLetsARunningOneFinish() {
+        CompletableFuture<Worker> worker = new CompletableFuture<>();
+        worker.complete(ftq.client().work("jobs", item -> {
+            Thread handler = Thread.currentThread();
+            CountDownLatch begun = new CountDownLatch(1);
+            var unused = pool.submit(() -> item.step("slow", () -> {
+                begun.countDown();
+                while (handler.getState() != Thread.State.TIMED_WAITING && !Thread.interrupted()) {
+                    Thread.onSpinWait();
+                }
+                return null;
+            }));
+            begun.await();
+            item.step("quick", () -> {
+                worker.join().stop();
+                return null;
+            });
+            item.step("late", () -> null);
+        }));
+        ftq.runDueJobs();
+        assertThat(ftq.items("jobs").get(0).checkpoints()).containsOnlyKeys("quick", "slow");
+    }
+
+    @Test
+    void aBatchThatAStepFillsMustBeOpenedInAStep() {
+        Label batch = Label.of("pages");
+        ftq.client().work("jobs", item -> {
+            item.openBatch(new BatchDefinition(batch, Label.of("next"), new byte[1]));
+            item.step("a", () -> {
+                item.push(new QueueCommand.Push(JOBS, List.of(new byte[1]), PushOptions.NONE.inBatch(batch)));
+                return null;
+            });
+        });
+        ftq.runDueJobs();
+        assertThat(ftq.deadLetters("jobs").get(0).failure().orElseThrow().reason())
+                .endsWith("open it in a step");
     }
 
     @Test

@@ -1,0 +1,112 @@
+package org.ftqueue.it.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.terminal.FtqCommand.Ended;
+import org.ftqueue.it.upgrade.Release;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Programs of {@code ftq work} with checkpoints. Their own {@code ftq} is not told where the cluster is. */
+class LongProgramsIT {
+    @RegisterExtension
+    static final Desk DESK = new Desk();
+
+    @TempDir
+    private Path directory;
+
+    private Ended work(String queue, String script) {
+        return DESK.inProcess()
+                .run(
+                        "work",
+                        queue,
+                        "--count",
+                        "1",
+                        "--backoff",
+                        "1ms",
+                        "--to",
+                        queue + "-out",
+                        "--lines",
+                        "-o",
+                        "json",
+                        "--",
+                        "env",
+                        "-u",
+                        "FTQ_CONNECT",
+                        "XDG_STATE_HOME=" + directory,
+                        "sh",
+                        "-ec",
+                        script,
+                        Distribution.ofSystemProperty()
+                                .home()
+                                .resolve("bin/ftq")
+                                .toString(),
+                        node());
+    }
+
+    private static String node() {
+        return DESK.cluster().addresses().get(0).toString();
+    }
+
+    private static void pushJob(String queue) {
+        DESK.inProcess().done("queue", "create", queue);
+        DESK.inProcess().done("queue", "create", queue + "-out");
+        DESK.inProcess().done("queue", "push", queue, "body");
+    }
+
+    @Test
+    void aWorkerOfTheLastReleaseGetsTheBodyAndLeavesTheCheckpoints() throws Exception {
+        pushJob("mixed");
+        Ended first = work(
+                "mixed",
+                "echo $FTQ_CHECKPOINTS; \"$0\" queue checkpoint mixed $FTQ_LEASE page 1 --push mixed-out pushed; echo dropped; exit 9");
+        assertThat(first.err()).contains("exit code 9");
+
+        Path log = directory.resolve("old.log");
+        ProcessBuilder old = new ProcessBuilder(
+                Release.V0_5_0
+                        .distribution(System.out::println)
+                        .home()
+                        .resolve("bin/ftq")
+                        .toString(),
+                "work",
+                "mixed",
+                "--connect",
+                node(),
+                "--count",
+                "1",
+                "--backoff",
+                "1ms",
+                "--",
+                "sh",
+                "-c",
+                "echo \"<$(cat)$FTQ_CHECKPOINTS>\"; exit 1");
+        old.environment().put("XDG_STATE_HOME", directory.toString());
+        old.redirectErrorStream(true).redirectOutput(log.toFile()).start().waitFor();
+        assertThat(Files.readString(log)).contains("<body>");
+
+        assertThat(work("mixed", "echo $FTQ_DELIVERY $FTQ_CHECKPOINTS").code()).isZero();
+        assertThat(DESK.inProcess()
+                        .done("queue", "pop", "mixed-out", "--count", "9")
+                        .lines())
+                .containsExactly("{}", "pushed", "3 {\"page\":1}");
+    }
+
+    @Test
+    void aCancellationEndsTheProgram() {
+        pushJob("unwanted");
+        Ended ended = work(
+                "unwanted",
+                "echo $FTQ_WORKER_SOCKET >&2; \"$0\" queue cancel unwanted $FTQ_ITEM --connect $1;"
+                        + " \"$0\" queue progress unwanted $FTQ_LEASE 1 2; sleep 1000");
+        assertThat(ended.out()).as(ended.err()).contains("\"outcome\":\"cancelled\"");
+        assertThat(ended.code()).isZero();
+        Path socket = Path.of(ended.err().lines().findFirst().orElseThrow());
+        assertThat(socket).hasFileName("socket");
+        assertThat(socket.getParent()).doesNotExist();
+    }
+}
