@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
             "FTQ_DELIVERY, FTQ_QUEUE, FTQ_GROUP and FTQ_BATCH if it has them, and FTQ_ATTR_NAME per attribute.",
             "FTQ_IDEMPOTENCY_KEY recognises a job that runs again; ids repeat in a new cluster.",
             "FTQ_DELIVERY counts from 1 and, unlike 'ftq queue take', leaves out uncounted deliveries.",
-            "A long job saves its state with 'ftq queue checkpoint' and FTQ_LEASE; its next run gets that state as",
+            "A long job saves its state with 'ftq queue checkpoint' and FTQ_LEASE; its next run gets it as",
             "JSON in FTQ_CHECKPOINTS. A checkpoint restarts --limit, and after Ctrl-C it ends the program.",
             "",
             "Exit code 1 if items failed until --count or --until-empty ended it, 5 if it may not take items,",
