@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
@@ -133,12 +132,14 @@ final class OnceSpeed {
     private Run rate(WorkHandler handler, int count) throws Exception {
         long before = rowsOf("orders");
         push(count);
-        long cpuNanos = cpuNanos();
+        long cpuNanos = ServerProcesses.allCpuNanos();
         long startNanos = System.nanoTime();
         client.work(WorkOptions.of(QUEUE).withParallel(WORKERS).withUntilEmpty(), handler)
                 .ended()
                 .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-        Run run = new Run(count * 1e9 / (System.nanoTime() - startNanos), (cpuNanos() - cpuNanos) / 1e3 / count);
+        Run run = new Run(
+                count * 1e9 / (System.nanoTime() - startNanos),
+                (ServerProcesses.allCpuNanos() - cpuNanos) / 1e3 / count);
         long written = rowsOf("orders") - before;
         if (written != count) {
             throw new IllegalStateException(count + " jobs have written " + written + " rows");
@@ -153,9 +154,9 @@ final class OnceSpeed {
                 Statement statement = connection.createStatement()) {
             rows = statement.executeUpdate("UPDATE ftq_once SET check_at_ms = 0, keep_ms = 0");
         }
-        long cpuNanos = cpuNanos();
+        long cpuNanos = ServerProcesses.allCpuNanos();
         awaitNoRows();
-        return (cpuNanos() - cpuNanos) / 1e3 / rows;
+        return (ServerProcesses.allCpuNanos() - cpuNanos) / 1e3 / rows;
     }
 
     /** Uses the pool, since a new connection would add to the CPU time. */
@@ -166,15 +167,6 @@ final class OnceSpeed {
             count.next();
             return count.getLong(1);
         }
-    }
-
-    private static long cpuNanos() {
-        return Stream.concat(
-                        Stream.of(ProcessHandle.current()),
-                        ProcessHandle.current().descendants())
-                .flatMap(process -> process.info().totalCpuDuration().stream())
-                .mapToLong(Duration::toNanos)
-                .sum();
     }
 
     private void push(int count) {

@@ -83,7 +83,7 @@ public final class OutcomeSpeed {
         }
     }
 
-    private OutcomeSpeed(OutageRun run, int pairs) {
+    OutcomeSpeed(OutageRun run, int pairs) {
         this.run = run;
         this.pairs = pairs;
     }
@@ -110,7 +110,7 @@ public final class OutcomeSpeed {
         System.exit(0);
     }
 
-    private static FtqClient connect(TestCluster cluster) {
+    static FtqClient connect(TestCluster cluster) {
         return FtqClient.connect(ClientOptions.of(cluster.addresses()).withDeadline(OutageRun.TIMEOUT));
     }
 
@@ -118,7 +118,7 @@ public final class OutcomeSpeed {
         return Pairs.turns(pairs) * (JOBS_OF_A_TURN + BULK_JOBS_OF_A_TURN);
     }
 
-    private void besideBaseline(Distribution baseline) throws IOException, InterruptedException {
+    void besideBaseline(Distribution baseline) throws IOException, InterruptedException {
         try (TestCluster other = TestCluster.start(baseline, ClusterSpec.ofThree());
                 FtqClient client = connect(other)) {
             compare(

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.Stream;
 
 /** What the kernel counts of servers, whatever system they belong to. */
@@ -27,6 +28,16 @@ final class ServerProcesses {
                     .mapToLong(device -> Long.parseLong(device[SECTORS_WRITTEN]) * SECTOR_BYTES)
                     .sum();
         }
+    }
+
+    /** Returns the CPU time of this process and of its descendants that still run. */
+    static long allCpuNanos() {
+        return Stream.concat(
+                        Stream.of(ProcessHandle.current()),
+                        ProcessHandle.current().descendants())
+                .flatMap(process -> process.info().totalCpuDuration().stream())
+                .mapToLong(Duration::toNanos)
+                .sum();
     }
 
     /** Memory that the process has now, in bytes. */
