@@ -164,7 +164,7 @@ public enum Mutant {
     TAKES_LATE_ACKS(
             "a late acknowledgement counts although another worker has the item",
             List.of(FaultKind.KILL_FOLLOWER),
-            new Patch("statemachine/queue/command/Deliveries.java", " || item.deliveries() != lease.delivery()", "")),
+            new Patch("statemachine/queue/state/QueueTable.java", " || item.deliveries() != lease.delivery()", "")),
 
     COUNTS_ONE_DELIVERY(
             "deliveries after the first are not counted",
@@ -295,10 +295,34 @@ public enum Mutant {
                     "Optional<byte[]> result, long stampNanos) {\n",
                     """
                     Optional<byte[]> result, long stampNanos) {
-                        if (held(lease) == null) {
+                        if (queues.held(lease) == null) {
                             lease = new Lease(lease.queueId(), lease.item(), lease.delivery() + 1);
                         }
                     """)),
+    KEEPS_STALE_CHECKPOINTS(
+            "a checkpoint is stored although another worker has the item",
+            List.of(FaultKind.KILL_FOLLOWER),
+            new Patch(
+                    "statemachine/queue/command/CheckpointCommands.java",
+                    "StoredItem item = queues.held(lease);",
+                    "StoredItem item = queues.read(lease.queueId()).tracked().get(lease.item());")),
+
+    PUSHES_WITHOUT_CHECKPOINT(
+            "a transaction stores its pushes, but only checks the lease of its checkpoint",
+            List.of(FaultKind.KILL_FOLLOWER),
+            new Patch(
+                    "statemachine/queue/command/CheckpointCommands.java",
+                    "-> save(checkpoint)",
+                    "-> save(call.running().save(checkpoint.lease()) ? checkpoint.dropped() : checkpoint)")),
+
+    FINISHES_CANCELLED_JOBS(
+            "a cancelled job keeps its lease, so its worker can still acknowledge it",
+            List.of(FaultKind.KILL_FOLLOWER),
+            new Patch(
+                    "statemachine/queue/command/ItemCommands.java",
+                    "if (!found.isDeadLetter()) {",
+                    "if (!found.isDeadLetter() && !found.item().leaseHolds()) {")),
+
     EXCEEDS_TENANT_LEASES(
             "a tenant gets one lease more than its limit",
             List.of(FaultKind.KILL_FOLLOWER),

@@ -38,7 +38,7 @@ final class Batch {
             switch (member.state) {
                 case PLANNED, READY, DELAYED, LEASED -> pending++;
                 case ACKNOWLEDGED, POPPED -> done++;
-                case DEAD, DELETED -> failed++;
+                case DEAD, DELETED, CANCELLED -> failed++;
             }
         }
         return new Counts(pending, done, failed);

@@ -88,6 +88,7 @@ final class BatchClaim extends Claim {
         Result.Fields expected = Result.Fields.NONE
                 .withAny("in", delivery.fields().get("in"))
                 .withAny("group", delivery.fields().get("group"))
+                .withAny("saved", delivery.fields().get("saved"))
                 .with("batch", batch.name)
                 .with("done", counts.done())
                 .with("failed", counts.failed());

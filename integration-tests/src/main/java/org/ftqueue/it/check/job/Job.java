@@ -1,9 +1,12 @@
 package org.ftqueue.it.check.job;
 
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Lease;
+import org.ftqueue.it.check.EventLine;
 import org.ftqueue.it.check.work.WorkEvent;
 
 /** One item of the {@link JobModel}, which alone changes it. */
@@ -18,7 +21,8 @@ final class Job {
         DEAD,
         ACKNOWLEDGED,
         POPPED,
-        DELETED;
+        DELETED,
+        CANCELLED;
 
         boolean isInQueue() {
             return this == READY || this == DELAYED || this == LEASED;
@@ -32,8 +36,13 @@ final class Job {
                 case LEASED -> shown == ItemState.READY || shown == ItemState.LEASED;
                 case DEAD -> shown == ItemState.DEAD;
                 case ACKNOWLEDGED -> shown == ItemState.DONE;
-                case PLANNED, POPPED, DELETED -> false;
+                case PLANNED, POPPED, DELETED, CANCELLED -> false;
             };
+        }
+
+        /** The same for the word of a status, which can also be {@code cancelled}. */
+        boolean canShowAs(String word) {
+            return word.equals("cancelled") ? this == CANCELLED : canShowAs(EventLine.state(word));
         }
 
         /** Returns whether a job of this state is in its queue or is a dead letter. */
@@ -55,13 +64,15 @@ final class Job {
     /** Empty unless the cluster has answered that it keeps the result. */
     Optional<Integer> result = Optional.empty();
 
+    /** Its checkpoints and its progress, by name. */
+    final Map<String, Integer> saved = new HashMap<>();
     /** The last lease that was given. */
     Optional<Lease> lease = Optional.empty();
 
     /** The lease does not expire before this time of the history. */
     long leasedUntilNanos;
 
-    /** Once it is acknowledged, it does not expire before this time. A node rounds that down to a millisecond. */
+    /** Once it is acknowledged or cancelled, it does not expire before this time. A node rounds that down to a millisecond. */
     long keptUntilNanos;
 
     Job(Tenant tenant, int value) {

@@ -37,6 +37,8 @@ public final class JobChecks {
         if (level.isAtLeast(Level.SIXTH)) {
             claims.add(new OneTenantClaim(model));
             claims.add(new ConversionClaim(model));
+            claims.add(new CheckpointClaim(model));
+            claims.add(new CancellationClaim(model));
         }
     }
 

@@ -7,9 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Lease;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.job.Job.State;
@@ -29,6 +31,8 @@ import org.ftqueue.it.check.work.WorkEvent;
 import org.ftqueue.it.check.work.WorkOperation;
 import org.ftqueue.it.check.work.WorkOperation.Acknowledge;
 import org.ftqueue.it.check.work.WorkOperation.ById;
+import org.ftqueue.it.check.work.WorkOperation.Cancel;
+import org.ftqueue.it.check.work.WorkOperation.Checkpoint;
 import org.ftqueue.it.check.work.WorkOperation.Delete;
 import org.ftqueue.it.check.work.WorkOperation.Extend;
 import org.ftqueue.it.check.work.WorkOperation.Purge;
@@ -36,6 +40,7 @@ import org.ftqueue.it.check.work.WorkOperation.Push;
 import org.ftqueue.it.check.work.WorkOperation.Read;
 import org.ftqueue.it.check.work.WorkOperation.Release;
 import org.ftqueue.it.check.work.WorkOperation.Retry;
+import org.ftqueue.it.check.work.WorkOperation.RetryFromStart;
 import org.ftqueue.it.check.work.WorkOperation.Settlement;
 import org.ftqueue.it.check.work.WorkOperation.Take;
 
@@ -134,6 +139,16 @@ final class JobModel {
             named(retry)
                     .filter(job -> job.state == State.DEAD || job.state == State.DELAYED)
                     .forEach(job -> change(job, State.READY));
+        } else if (operation instanceof RetryFromStart retry) {
+            restarted(event, retry).forEach(job -> {
+                job.saved.clear();
+                change(job, State.READY);
+            });
+        } else if (operation instanceof Cancel cancel) {
+            named(cancel).filter(job -> job.state.isInQueue()).forEach(job -> {
+                job.tenant.queue.cancelled++;
+                end(event, job, State.CANCELLED);
+            });
         } else if (operation instanceof MoveBack move) {
             List.copyOf(queue(move.queue()).deadLetters)
                     .subList(0, (int) event.number())
@@ -170,6 +185,17 @@ final class JobModel {
         }
     }
 
+    /** Returns the jobs that an applied retry starts again. Only its answer tells whether a delay had ended before. */
+    Stream<Job> restarted(WorkEvent event, RetryFromStart retry) {
+        List<Optional<ItemState>> found = ((Result.Found) event.answer().result()).states();
+        return IntStream.range(0, found.size())
+                .filter(i -> found.get(i)
+                        .filter(state -> state == ItemState.DEAD || state == ItemState.DELAYED)
+                        .isPresent())
+                .mapToObj(retry.ids()::get)
+                .flatMap(id -> job(id).stream());
+    }
+
     private Stream<Job> named(ById operation) {
         return operation.ids().stream().flatMap(id -> job(id).stream());
     }
@@ -200,9 +226,12 @@ final class JobModel {
     private void settle(WorkEvent event, Settlement settlement, Job job) {
         if (settlement instanceof Acknowledge acknowledge) {
             job.result = acknowledge.result().filter(result -> event.number() == 1);
-            job.keptUntilNanos = event.invoked() + TimeUnit.MILLISECONDS.toNanos(job.tenant.queue.keepDoneMillis - 1);
             job.tenant.queue.acknowledged++;
-            change(job, State.ACKNOWLEDGED);
+            end(event, job, State.ACKNOWLEDGED);
+        } else if (settlement instanceof Checkpoint checkpoint) {
+            if (!checkpoint.isProgress() || event.number() == 1) {
+                job.saved.put(checkpoint.name(), checkpoint.value());
+            }
         } else if (settlement instanceof Release release) {
             change(job, release.delayMillis() > 0 ? State.DELAYED : State.READY);
         } else if (settlement instanceof Extend extend) {
@@ -210,6 +239,12 @@ final class JobModel {
         } else {
             change(job, State.DEAD);
         }
+    }
+
+    private void end(WorkEvent event, Job job, State state) {
+        job.keptUntilNanos = event.invoked() + TimeUnit.MILLISECONDS.toNanos(job.tenant.queue.keepDoneMillis - 1);
+        job.saved.clear();
+        change(job, state);
     }
 
     private void change(Job job, State state) {

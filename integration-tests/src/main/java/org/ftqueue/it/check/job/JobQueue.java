@@ -28,6 +28,7 @@ final class JobQueue {
 
     long keepDoneMillis;
     long acknowledged;
+    long cancelled;
 
     JobQueue(int id) {
         this.id = id;

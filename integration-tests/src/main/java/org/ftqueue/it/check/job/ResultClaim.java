@@ -6,7 +6,6 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import org.ftqueue.api.Reason;
-import org.ftqueue.it.check.EventLine;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.JobOperation.ShowItem;
 import org.ftqueue.it.check.work.JobOperation.ShowQueue;
@@ -51,7 +50,7 @@ final class ResultClaim extends Claim {
                 || (event.isRejected(Reason.ITEM_GONE) && job.state.isStored())) {
             violated(event, job + " was not found");
         } else if (event.isRejected(Reason.ITEM_GONE)
-                && job.state == Job.State.ACKNOWLEDGED
+                && (job.state == Job.State.ACKNOWLEDGED || job.state == Job.State.CANCELLED)
                 && event.returned() < job.keptUntilNanos) {
             gone.computeIfAbsent(job.tenant.queue, queue -> new LinkedHashSet<>())
                     .add(job);
@@ -60,9 +59,12 @@ final class ResultClaim extends Claim {
 
     private void found(WorkEvent event, Job job, Result.Fields fields) {
         String state = fields.get("state").orElseThrow();
-        Result.Fields expected =
-                Result.Fields.NONE.with("state", state).with("value", job.value).withAny("result", job.result);
-        if (!job.state.canShowAs(EventLine.state(state)) || !fields.equals(expected)) {
+        Result.Fields expected = Result.Fields.NONE
+                .with("state", state)
+                .with("value", job.value)
+                .withAny("result", job.result)
+                .withAny("saved", fields.get("saved"));
+        if (!job.state.canShowAs(state) || !fields.equals(expected)) {
             violated(
                     event,
                     "expected " + job

@@ -112,7 +112,7 @@ public sealed interface JobOperation extends WorkOperation {
         }
     }
 
-    /** Answers {@code state}, {@code value} and any {@code result}. */
+    /** Answers {@code state}, {@code value} and any {@code result} and {@code saved}. */
     record ShowItem(int queue, ItemId id) implements Show {
         @Override
         public String toString() {
@@ -128,7 +128,7 @@ public sealed interface JobOperation extends WorkOperation {
         }
     }
 
-    /** Answers the counters {@code acknowledged} and {@code evicted}. */
+    /** Answers the counters {@code acknowledged}, {@code cancelled} and {@code evicted}. */
     record ShowQueue(int queue) implements Show {
         @Override
         public String toString() {

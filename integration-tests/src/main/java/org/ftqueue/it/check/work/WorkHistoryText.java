@@ -30,6 +30,8 @@ import org.ftqueue.it.check.work.JobOperation.ShowItem;
 import org.ftqueue.it.check.work.JobOperation.ShowQueue;
 import org.ftqueue.it.check.work.JobOperation.UnsetGroup;
 import org.ftqueue.it.check.work.WorkOperation.Acknowledge;
+import org.ftqueue.it.check.work.WorkOperation.Cancel;
+import org.ftqueue.it.check.work.WorkOperation.Checkpoint;
 import org.ftqueue.it.check.work.WorkOperation.Delete;
 import org.ftqueue.it.check.work.WorkOperation.Extend;
 import org.ftqueue.it.check.work.WorkOperation.Form;
@@ -39,6 +41,7 @@ import org.ftqueue.it.check.work.WorkOperation.Push;
 import org.ftqueue.it.check.work.WorkOperation.Reject;
 import org.ftqueue.it.check.work.WorkOperation.Release;
 import org.ftqueue.it.check.work.WorkOperation.Retry;
+import org.ftqueue.it.check.work.WorkOperation.RetryFromStart;
 import org.ftqueue.it.check.work.WorkOperation.SetPace;
 import org.ftqueue.it.check.work.WorkOperation.SetPaused;
 import org.ftqueue.it.check.work.WorkOperation.Take;
@@ -171,6 +174,9 @@ public final class WorkHistoryText {
                         number.applyAsInt(4),
                         option(words, "batch"),
                         option(words, "group"));
+            case "checkpoint" -> new Checkpoint(Lease.parse(words[1]), words[2], number.applyAsInt(3));
+            case "cancel" -> new Cancel(number.applyAsInt(1), EventLine.ids(words[2]));
+            case "restart" -> new RetryFromStart(number.applyAsInt(1), EventLine.ids(words[2]));
             case "close" -> new CloseBatch(words[1]);
             case "remove" -> new RemoveBatch(words[1]);
             case "move" -> new MoveBack(number.applyAsInt(1), number.applyAsInt(2), number.applyAsInt(3));

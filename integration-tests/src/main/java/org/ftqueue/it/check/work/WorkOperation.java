@@ -1,6 +1,7 @@
 package org.ftqueue.it.check.work;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -216,6 +217,57 @@ public sealed interface WorkOperation
             return "pace " + queue + " " + rate + " " + maxLeased;
         }
     }
+
+    // ---- from level 6 on, and only in a history of jobs
+
+    /** Stores a value with a leased job. Answers 1, or 0 for a progress that was dropped. */
+    record Checkpoint(Lease lease, String name, int value) implements Settlement {
+        /** The name under which a history has the progress. It is sent alone. */
+        public static final String PROGRESS = "progress";
+
+        public boolean isProgress() {
+            return name.equals(PROGRESS);
+        }
+
+        /** Returns the field {@code saved} of a job with these values, such as {@code a:5/b:7}; empty if there are none. */
+        public static Optional<String> field(Map<String, ?> values) {
+            return values.entrySet().stream()
+                    .map(each -> each.getKey() + ":" + each.getValue())
+                    .sorted()
+                    .reduce((left, right) -> left + "/" + right);
+        }
+
+        @Override
+        public String toString() {
+            return "checkpoint " + lease + " " + name + " " + value;
+        }
+    }
+
+    /** Ends the items that it finds ready, delayed or leased. */
+    record Cancel(int queue, List<ItemId> ids) implements ById {
+        public Cancel {
+            ids = List.copyOf(ids);
+        }
+
+        @Override
+        public String toString() {
+            return "cancel " + queue + " " + joined(ids);
+        }
+    }
+
+    /** As {@link Retry}, and drops the checkpoints of the items that it retries. */
+    record RetryFromStart(int queue, List<ItemId> ids) implements ById {
+        public RetryFromStart {
+            ids = List.copyOf(ids);
+        }
+
+        @Override
+        public String toString() {
+            return "restart " + queue + " " + joined(ids);
+        }
+    }
+
+    // ---- queries
 
     /** An ordered query. It changes nothing. */
     sealed interface Read extends WorkOperation permits ListItems, JobOperation.Show {}

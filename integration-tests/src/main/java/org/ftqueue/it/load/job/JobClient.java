@@ -15,6 +15,7 @@ import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.JobOptions;
 import org.ftqueue.it.check.work.WorkOperation;
 import org.ftqueue.it.check.work.WorkOperation.Acknowledge;
+import org.ftqueue.it.check.work.WorkOperation.Checkpoint;
 import org.ftqueue.it.check.work.WorkOperation.Push;
 import org.ftqueue.it.load.work.WorkClient;
 import org.ftqueue.it.load.work.WorkRecorder;
@@ -32,10 +33,15 @@ final class JobClient implements AutoCloseable {
         this.recorder = recorder;
     }
 
-    /** A queue may stall while the only good copy of a chunk is away. Such a take says nothing about turns, so it counts as refused. */
+    /**
+     * A queue may stall while the only good copy of a chunk is away. Such a take says nothing about turns, so it counts as refused.
+     * So does a checkpoint of an item in that chunk, whose lease stays valid.
+     */
     private static Outcome withoutStall(Outcome outcome) {
         return outcome instanceof Outcome.Rejected rejected
-                        && rejected.detail().equals(Optional.of(RejectionDetail.Obstacle.STALLED))
+                        && (rejected.detail().equals(Optional.of(RejectionDetail.Obstacle.STALLED))
+                                || (rejected.reason() == Reason.LEASE_LOST
+                                        && rejected.hint().contains("copy of chunk")))
                 ? Outcome.rejected(rejected.reason(), rejected.hint())
                 : outcome;
     }
@@ -94,6 +100,11 @@ final class JobClient implements AutoCloseable {
     /** Returns an acknowledgement with a result that no other one has. */
     Acknowledge newResult(Lease lease) {
         return new Acknowledge(lease, Optional.of(nextValue()));
+    }
+
+    /** Returns a checkpoint with a value that no other one has. */
+    Checkpoint newCheckpoint(Lease lease, String name) {
+        return new Checkpoint(lease, name, nextValue());
     }
 
     @Override

@@ -42,6 +42,9 @@ public final class JobLoad implements AutoCloseable {
         if (queues.hasTenants()) {
             scripts.add(new StandingTenants(client, queues));
         }
+        if (queues.hasLongJobs()) {
+            scripts.add(new StandingLongJobs(client, queues));
+        }
         scripts.forEach(Script::beforeFaults);
         if (queues.steersTenants()) {
             Conversions.begin(client, queues);

@@ -20,8 +20,10 @@ import org.ftqueue.it.check.work.JobOperation.ShowItem;
 import org.ftqueue.it.check.work.JobOperation.ShowQueue;
 import org.ftqueue.it.check.work.JobOperation.UnsetGroup;
 import org.ftqueue.it.check.work.WorkOperation;
+import org.ftqueue.it.check.work.WorkOperation.Cancel;
 import org.ftqueue.it.check.work.WorkOperation.Delete;
 import org.ftqueue.it.check.work.WorkOperation.Retry;
+import org.ftqueue.it.check.work.WorkOperation.RetryFromStart;
 import org.ftqueue.it.load.UserThreads;
 
 /** Reads results, batches and tenants, and changes them while the workers go on. Each of its commands is one row of a table. */
@@ -55,6 +57,10 @@ final class JobOperator implements UserThreads.User {
             add(3, random -> Optional.of(new ShowGroup(fair, JobQueues.anyTenant(random))));
             add(1, random -> Optional.of(anyOverrides(fair, random)));
             add(1, random -> Optional.of(new UnsetGroup(fair, JobQueues.anyTenant(random))));
+        }
+        if (queues.hasLongJobs()) {
+            add(4, random -> ids.any(random).map(id -> new Cancel(id.queueId(), List.of(id))));
+            add(4, random -> ids.any(random).map(id -> new RetryFromStart(id.queueId(), List.of(id))));
         }
         if (queues.steersTenants()) {
             JobQueues.Source fair = queues.shared();

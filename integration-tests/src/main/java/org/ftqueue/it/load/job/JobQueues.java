@@ -24,9 +24,17 @@ import org.ftqueue.it.check.work.JobOperation.OpenBatch;
  * @param standing  only {@link StandingJobs} use it
  * @param standingFair only {@link StandingTenants} use it
  * @param converted only {@link Conversions} use it
+ * @param standingLong only {@link StandingLongJobs} use it
  */
 record JobQueues(
-        Level level, Source plain, Source shared, int followUps, int standing, int standingFair, int converted) {
+        Level level,
+        Source plain,
+        Source shared,
+        int followUps,
+        int standing,
+        int standingFair,
+        int converted,
+        int standingLong) {
     /** Of each tenant without overrides. */
     static final int MAX_LEASED = 2;
 
@@ -54,12 +62,13 @@ record JobQueues(
                 creator.applyAsInt(FOLLOW_UPS),
                 creator.applyAsInt("jobs.standing"),
                 creator.applyAsInt("jobs.standing-fair"),
-                creator.applyAsInt("jobs.converted"));
+                creator.applyAsInt("jobs.converted"),
+                creator.applyAsInt("jobs.standing-long"));
         FtqClient library = client.work().library();
         for (int queue : queues.served()) {
             library.setOptions(QueueRef.of(queue), new QueueOptions(0, Optional.empty()))
                     .join();
-            boolean standing = queue == queues.standing || queue == queues.standingFair;
+            boolean standing = queue == queues.standing || queue == queues.standingFair || queue == queues.standingLong;
             client.work().require(new KeepDone(queue, standing ? KEEP_STANDING_MILLIS : KEEP_OTHERS_MILLIS));
         }
         if (queues.hasTenants()) {
@@ -74,6 +83,10 @@ record JobQueues(
         return level.isAtLeast(Level.FIFTH);
     }
 
+    boolean hasLongJobs() {
+        return level.isAtLeast(Level.SIXTH);
+    }
+
     boolean steersTenants() {
         return level.isAtLeast(Level.SIXTH);
     }
@@ -85,7 +98,7 @@ record JobQueues(
 
     /** Returns all but the dead-letter queues. */
     List<Integer> served() {
-        return List.of(plain.id(), shared.id(), followUps, standing, standingFair, converted);
+        return List.of(plain.id(), shared.id(), followUps, standing, standingFair, converted, standingLong);
     }
 
     Source anySource(SplittableRandom random) {

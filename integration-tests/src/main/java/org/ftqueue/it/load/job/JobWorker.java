@@ -15,16 +15,22 @@ import org.ftqueue.it.check.work.JobOperation.OpenBatch;
 import org.ftqueue.it.check.work.JobOptions;
 import org.ftqueue.it.check.work.WorkOperation;
 import org.ftqueue.it.check.work.WorkOperation.Acknowledge;
+import org.ftqueue.it.check.work.WorkOperation.Cancel;
+import org.ftqueue.it.check.work.WorkOperation.Checkpoint;
 import org.ftqueue.it.check.work.WorkOperation.Extend;
 import org.ftqueue.it.check.work.WorkOperation.Form;
 import org.ftqueue.it.check.work.WorkOperation.Push;
 import org.ftqueue.it.check.work.WorkOperation.Reject;
 import org.ftqueue.it.check.work.WorkOperation.Release;
+import org.ftqueue.it.check.work.WorkOperation.RetryFromStart;
 import org.ftqueue.it.check.work.WorkOperation.Take;
 import org.ftqueue.it.check.work.WorkOperation.Transaction;
 import org.ftqueue.it.load.UserThreads;
 
-/** Finishes most jobs with a result. It fails some, splits some into further members of their batch, and keeps some beyond their lease. */
+/**
+ * Finishes most jobs with a result. It fails some, splits some into further members of their batch, and keeps some beyond their lease.
+ * From level 6 on it saves checkpoints, also with a lease that it has lost.
+ */
 final class JobWorker implements UserThreads.User {
     private static final int SHORTEST_LEASE_MILLIS = 300;
     private static final int LONGEST_LEASE_MILLIS = 1_000;
@@ -48,18 +54,47 @@ final class JobWorker implements UserThreads.User {
     @Override
     public void step(SplittableRandom random) {
         while (!slow.isEmpty() && slow.element().untilNanos() < client.now()) {
-            settle(slow.remove().job(), random);
+            Result.Delivery job = slow.remove().job();
+            save(job, random);
+            settle(job, random);
         }
         int leaseMillis = random.nextInt(SHORTEST_LEASE_MILLIS, LONGEST_LEASE_MILLIS);
         Take take = new Take(
                 List.of(queues.followUps(), queues.anySource(random).id()), 1 + random.nextInt(3), leaseMillis, true);
         for (Result.Delivery job : client.work().take(take, wait)) {
+            if (random.nextInt(3) == 0) {
+                save(job, random);
+            }
             if (random.nextInt(8) == 0) {
                 slow.add(new Slow(job, client.now() + TimeUnit.MILLISECONDS.toNanos(random.nextInt(3 * leaseMillis))));
             } else {
                 settle(job, random);
             }
         }
+    }
+
+    private void save(Result.Delivery job, SplittableRandom random) {
+        if (!queues.hasLongJobs()) {
+            return;
+        }
+        Checkpoint checkpoint = client.newCheckpoint(
+                job.lease(), List.of("a", "b", Checkpoint.PROGRESS).get(random.nextInt(3)));
+        Optional<String> batch = job.fields().get("in");
+        boolean pushes = batch.isPresent() && !checkpoint.isProgress() && random.nextInt(3) == 0;
+        client.attempt(pushes ? new Transaction(List.of(checkpoint, member(batch.orElseThrow(), random))) : checkpoint);
+    }
+
+    /** Cancels or restarts the job, since the operator seldom meets a running one. Returns the acknowledgement that comes too late. */
+    private Acknowledge afterOperator(Result.Delivery job, SplittableRandom random) {
+        int queue = job.lease().queueId();
+        List<ItemId> id = List.of(job.id().orElseThrow());
+        if (random.nextBoolean()) {
+            client.attempt(new Cancel(queue, id));
+        } else {
+            client.attempt(new Release(job.lease(), SHORTEST_LEASE_MILLIS, Form.PLAIN));
+            client.attempt(new RetryFromStart(queue, id));
+        }
+        return client.newResult(job.lease());
     }
 
     private void settle(Result.Delivery job, SplittableRandom random) {
@@ -71,6 +106,7 @@ final class JobWorker implements UserThreads.User {
             case 2 -> new Extend(lease, SHORTEST_LEASE_MILLIS);
             case 3, 4 -> followUp ? new Acknowledge(lease) : new Reject(lease, Form.WITH_REASON);
             case 5, 6 -> split(job, random);
+            case 7 -> queues.hasLongJobs() ? afterOperator(job, random) : client.newResult(lease);
             default -> client.newResult(lease);
         };
         if (client.attempt(settlement).isEmpty()) {

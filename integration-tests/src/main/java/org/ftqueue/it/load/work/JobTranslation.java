@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.BatchInfo;
@@ -15,7 +16,9 @@ import org.ftqueue.api.GroupCommand.ResumeGroup;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Progress;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueOutcomes;
@@ -43,12 +46,13 @@ import org.ftqueue.it.check.work.JobOperation.UnsetGroup;
 import org.ftqueue.it.check.work.JobOptions;
 import org.ftqueue.it.check.work.WorkOperation;
 import org.ftqueue.it.check.work.WorkOperation.Acknowledge;
+import org.ftqueue.it.check.work.WorkOperation.Checkpoint;
 import org.ftqueue.it.check.work.WorkOperation.Transaction;
 import org.ftqueue.wire.queue.GroupOps;
 import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.QueueOps;
 
-/** The part of {@link WorkTranslation} for batches, unique keys, results and tenants. */
+/** The part of {@link WorkTranslation} for batches, unique keys, results, tenants and checkpoints. */
 final class JobTranslation {
     private static final List<String> FOLLOW_UP_ATTRIBUTES = List.of(
             BatchDefinition.NAME_ATTRIBUTE,
@@ -108,6 +112,19 @@ final class JobTranslation {
         return new QueueCommand.UnsetGroup(QueueRef.of(unset.queue()), Label.of(unset.group()));
     }
 
+    static QueueCommand checkpoint(Checkpoint checkpoint) {
+        return checkpoint.isProgress()
+                ? JobCommand.Checkpoint.of(
+                        checkpoint.lease(), new Progress(checkpoint.value(), OptionalLong.empty(), ""))
+                : JobCommand.Checkpoint.of(checkpoint.lease(), checkpoint.name(), Integer.toString(checkpoint.value()));
+    }
+
+    private static Optional<String> saved(QueuedItem item) {
+        Map<String, Object> values = new HashMap<>(item.checkpoints());
+        item.progress().ifPresent(progress -> values.put(Checkpoint.PROGRESS, progress.done()));
+        return Checkpoint.field(values);
+    }
+
     static PushOptions options(JobOptions job, PushOptions others) {
         PushOptions options = job.batch().map(Label::of).map(others::inBatch).orElse(others);
         return job.unique()
@@ -139,7 +156,8 @@ final class JobTranslation {
         } else if (show instanceof ShowItem) {
             QueuedItem item = JobOps.STATUS.decodeReply(reply);
             return Result.Fields.NONE
-                    .with("state", item.state().word())
+                    .with("state", item.stateWord())
+                    .withAny("saved", saved(item))
                     .with("value", WorkTranslation.value(item.body()))
                     .withAny("result", item.result().map(WorkTranslation::value));
         } else if (show instanceof ShowGroup) {
@@ -153,14 +171,20 @@ final class JobTranslation {
                     .orElse(Result.Fields.NONE);
         }
         QueueOutcomes outcomes = QueueOps.DESCRIBE.decodeReply(reply).outcomes();
-        return Result.Fields.NONE.with("acknowledged", outcomes.acknowledged()).with("evicted", outcomes.doneEvicted());
+        return Result.Fields.NONE
+                .with("acknowledged", outcomes.acknowledged())
+                .with("cancelled", outcomes.cancelled())
+                .with("evicted", outcomes.doneEvicted());
     }
 
-    /** Returns the {@code group} of a delivered item, the batch that it is {@code in}, and the attributes of a follow-up. */
+    /** Returns the {@code group} of a delivered item, the batch that it is {@code in}, its {@code saved} values, and the attributes of a follow-up. */
     static Result.Fields fields(QueuedItem item) {
         Map<String, String> attributes = new HashMap<>(item.attributes().values());
         attributes.keySet().retainAll(FOLLOW_UP_ATTRIBUTES);
-        return new Result.Fields(attributes).withAny("group", item.group()).withAny("in", item.batch());
+        return new Result.Fields(attributes)
+                .withAny("group", item.group())
+                .withAny("in", item.batch())
+                .withAny("saved", saved(item));
     }
 
     /** Returns how many results the applied operation has stored. */

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.Pushed;
@@ -62,6 +63,12 @@ final class WorkTranslation {
             return new QueueCommand.DeleteItems(QueueRef.of(delete.queue()), delete.ids());
         } else if (operation instanceof WorkOperation.Retry retry) {
             return new QueueCommand.RetryItems(QueueRef.of(retry.queue()), retry.ids());
+        } else if (operation instanceof WorkOperation.RetryFromStart retry) {
+            return new JobCommand.RetryFromStart(QueueRef.of(retry.queue()), retry.ids());
+        } else if (operation instanceof WorkOperation.Cancel cancel) {
+            return new JobCommand.Cancel(QueueRef.of(cancel.queue()), cancel.ids());
+        } else if (operation instanceof WorkOperation.Checkpoint checkpoint) {
+            return JobTranslation.checkpoint(checkpoint);
         } else if (operation instanceof WorkOperation.SetPaused change) {
             QueueRef queue = QueueRef.of(change.queue());
             return change.paused() ? new QueueCommand.Pause(queue) : new QueueCommand.Resume(queue);
@@ -108,6 +115,7 @@ final class WorkTranslation {
                     : new Result.Stored(pushed.ready(), pushed.ids());
         } else if (operation instanceof WorkOperation.Push
                 || operation instanceof WorkOperation.Purge
+                || operation instanceof WorkOperation.Checkpoint
                 || operation instanceof JobOperation.MoveBack
                 || operation instanceof JobOperation.SetTenantPaused
                 || operation instanceof WorkOperation.SetPaused) {

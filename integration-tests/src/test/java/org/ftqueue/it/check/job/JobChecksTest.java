@@ -127,6 +127,49 @@ class JobChecksTest {
     }
 
     @Test
+    void aJobHasTheCheckpointsOfItsValidLeases() {
+        String history = """
+                push 1 5 ids = 1 ids 1-0
+                take 1 1 1 ids = [1-0-1:5:1-0]
+                all checkpoint 1-0-1 a 6 + push 2 7 = 0
+                checkpoint 1-0-1 progress 3 = 0
+                take 1 1 900 ids = [1-0-2:5:1-0:(saved=a:6)]
+                all checkpoint 1-0-1 a 8 + push 2 9 = LEASE_LOST
+                release 1-0-2 900 = 0
+                show-item 1 1-0 = (saved=a:6;state=delayed;value=5)
+                restart 1 1-0 = found delayed
+                take 1 1 0 ids = [1-0-3:5:1-0]
+                take 2 9 0 ids = [2-0-1:7:2-0]
+                """;
+        Example example = new Example("Each checkpoint", history);
+        example.assertBrokenBy("LEASE_LOST", "0", "the checkpoint of a lost lease");
+        example.assertBrokenBy(":(saved=a:6)", "", "has saved a:6");
+        example.assertBrokenBy("a:6;", "a:8;", "has saved a:6");
+        example.assertBrokenBy("3 = 0", "3 = 1", "has saved a:6/progress:3");
+        example.assertBrokenBy("restart", "retry", "has saved a:6");
+        example.assertBrokenBy("found delayed", "found ready", "has saved a:6");
+        example.assertBrokenBy("3:5:1-0", "3:5:1-0:(saved=a:6)", "has saved nothing");
+        new Example(JOBS, history).assertBrokenBy("7:2-0", "7:2-0,2-1-1:9:2-1", "never pushed");
+    }
+
+    @Test
+    void aCancellationOrTheAcknowledgementWins() {
+        Example example = new Example("No job was both", """
+                push 1 5,6 ids = 2 ids 1-0,1-1
+                take 1 2 900 ids = [1-0-1:5:1-0,1-1-1:6:1-1]
+                ack 1-1-1 = 0
+                cancel 1 1-0,1-1 = found leased,none
+                ack 1-0-1 = LEASE_LOST
+                show-item 1 1-0 = (state=cancelled;value=5)
+                show-queue 1 = (acknowledged=1;cancelled=1;evicted=0)
+                """);
+        example.assertBrokenBy("LEASE_LOST", "0", "cancelled job 5 was acknowledged");
+        example.assertBrokenBy("none", "leased", "acknowledged job 6 was cancelled");
+        example.assertBrokenBy("state=cancelled", "state=done", "is shown as done");
+        example.assertBrokenBy("cancelled=1", "cancelled=2", "1 jobs were cancelled");
+    }
+
+    @Test
     void aTenantKeepsItsLimits() {
         Example example = new Example(LIMITS, """
                 fair 1 1 2 = 0
@@ -224,7 +267,7 @@ class JobChecksTest {
 
     @Test
     void anEmptyHistoryDecidesNothing() {
-        assertThat(findings("")).hasSize(8).allMatch(finding -> finding.verdict() instanceof Verdict.Undecided);
+        assertThat(findings("")).hasSize(10).allMatch(finding -> finding.verdict() instanceof Verdict.Undecided);
     }
 
     @Test

@@ -35,9 +35,16 @@ class JobLoadTest {
     @MethodSource("levels")
     void theScriptsAloneHaveEveryCase(Level level) throws Exception {
         assertThat(JobChecks.findings(history(level, 0), level))
-                .hasSize(level.isAtLeast(Level.SIXTH) ? 8 : level.isAtLeast(Level.FIFTH) ? 6 : 4)
+                .hasSize(level.isAtLeast(Level.SIXTH) ? 10 : level.isAtLeast(Level.FIFTH) ? 6 : 4)
                 .extracting(JobChecks.Finding::verdict)
                 .containsOnly(new Verdict.Passed());
+    }
+
+    @Test
+    void anUpgradeFromLevel5SendsNoCommandOfLongJobs() throws Exception {
+        assertThat(WorkHistoryText.write(history(Level.FIFTH, 100)))
+                .contains(" ack ")
+                .doesNotContain(" checkpoint ", " cancel ", " restart ");
     }
 
     @Test
@@ -50,7 +57,7 @@ class JobLoadTest {
         });
     }
 
-    private static WorkHistory history(Level level, int rounds) throws Exception {
+    static WorkHistory history(Level level, int rounds) throws Exception {
         SplittableRandom random = new SplittableRandom(Tier.seed());
         try (InMemoryFtq ftq = new InMemoryFtq()) {
             WorkRecorder recorder = new WorkRecorder(
