@@ -31,14 +31,8 @@ def retry_group(queue: Queue, group: str) -> Command[Page[int]]:
     `queue` is that queue or its dead-letter queue; neither need be fair. Otherwise as `purge_group`.
     """
     commands._label(group, "group")  # For a listing, None would mean all groups.
-    return _retry_page(queue, _listings.items(queue, state="dead", body_bytes=0, group=group), _retry_held(queue, group))
-
-
-def _retry_held(queue: Queue, group: str) -> Command[Page[int]]:
-    """The first ready items tell a dead-letter queue, so that the backlog of any other queue is not searched."""
-    first = _listings.items(queue, state="ready", body_bytes=0)
-    retry = _retry_page(queue, _listings.items(queue, state="ready", body_bytes=0, group=group), None)
-    return Command(first.encoded, lambda reply: Page([], retry if any(map(_is_dead_letter, first.decode(reply).rows)) else None))
+    held = _retry_page(queue, _listings.items(queue, state="ready", body_bytes=0, group=group), None)
+    return _retry_page(queue, _listings.items(queue, state="dead", body_bytes=0, group=group), held)
 
 
 def _is_dead_letter(item: QueuedItem) -> bool:
@@ -54,13 +48,15 @@ def _step(head: bytes, end: int = 0) -> Command[Page[int]]:
     return Command(head + struct.pack(">Q", end), decode)
 
 
-def _retry_page(queue: Queue, listing: Command[Page[QueuedItem]], at_end: Command[Page[int]] | None) -> Command[Page[int]]:
+def _retry_page(queue: Queue, listing: Command[Page[QueuedItem]], if_empty: Command[Page[int]] | None) -> Command[Page[int]]:
     def decode(reply: bytes) -> Page[int]:
         page = listing.decode(reply)
-        following = _retry_page(queue, page.next, at_end) if page.next else at_end
+        if not page.rows:
+            return Page([], _retry_page(queue, page.next, if_empty) if page.next else if_empty)
         ids = [item.id for item in page.rows if _is_dead_letter(item)]
-        if not ids:
-            return Page([], following)
+        if not ids:  # A page with only ordinary jobs shows that this is no dead-letter queue.
+            return Page([], None)
+        following = _retry_page(queue, page.next, None) if page.next else None
         retry = commands.retry(queue, *ids)
         return Page([], Command(retry.encoded, lambda states: Page([retry.decode(states).count("dead")], following)))
 

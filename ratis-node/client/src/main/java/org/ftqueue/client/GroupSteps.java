@@ -49,23 +49,18 @@ final class GroupSteps {
         });
     }
 
-    /** Retries a group's dead letters: those of the queue, and then those that it holds for other queues. */
-    CompletableFuture<Long> retry(QueueRef queue, Label group) {
-        retryPage(listing(queue, ItemFilter.ALL.in(ItemState.DEAD).inGroup(group)), () -> retryHeld(queue, group));
-        return total;
-    }
-
-    /** The first ready items tell a dead-letter queue, so that the backlog of any other queue is not searched. */
-    private void retryHeld(QueueRef queue, Label group) {
-        ItemFilter ready = ItemFilter.ALL.in(ItemState.READY);
-        after(client.query(ItemOps.ITEMS, listing(queue, ready)), first -> {
-            if (first.items().stream().anyMatch(GroupSteps::isDeadLetter)) {
-                retryPage(listing(queue, ready.inGroup(group)), () -> total.complete(count));
-            } else {
-                total.complete(count);
-            }
-        });
-    }
+/** Retries a group's dead letters: those of the queue, or if it has none, those that it holds for other queues. */
+CompletableFuture<Long> retry(QueueRef queue, Label group) {
+ItemFilter ofGroup = ItemFilter.ALL.inGroup(group);
+retryPage(listing(queue, ofGroup.in(ItemState.DEAD)), () -> {
+if (count == 0) {
+retryPage(listing(queue, ofGroup.in(ItemState.READY)), () -> total.complete(count));
+} else {
+total.complete(count);
+}
+});
+return total;
+}
 
     private static Query.Items listing(QueueRef queue, ItemFilter filter) {
         return new Query.Items(queue, filter, Optional.empty(), GroupStep.MAX_ITEMS, 0);
@@ -89,7 +84,8 @@ final class GroupSteps {
                     : client.call(ItemOps.RETRY, new QueueCommand.RetryItems(listing.queue(), ids));
             after(retried, states -> {
                 count += Collections.frequency(states, Optional.of(ItemState.DEAD));
-                page.next().map(listing::at).ifPresentOrElse(next -> retryPage(next, atEnd), atEnd);
+                // A page with only ordinary jobs shows that this is no dead-letter queue.
+page.next().filter(next -> !ids.isEmpty() || page.items().isEmpty()).map(listing::at).ifPresentOrElse(next -> retryPage(next, atEnd), atEnd);
             });
         });
     }
