@@ -23,12 +23,22 @@ record TenantReads(OutageRun run) {
 
     private record Filled(QueueRef queue, int id, int jobs) {}
 
-    /** Adds its rows. Blocks. */
-    void measure() {
+    /** Adds the row for a listing; {@code memory} describes the cluster. Blocks. */
+    void measureListing(String memory) {
         int between = run.scaled(50_000 / LISTED_JOBS);
         Filled small = fill("small", between);
         Filled large = fill("large", 10 * between);
-        compare("listing a tenant of " + LISTED_JOBS + " jobs", small, large, 100, this::list);
+        compare("listing a tenant of " + LISTED_JOBS + " jobs, " + memory, small, large, 500, this::list);
+        List.of(small, large)
+                .forEach(each -> run.client().destroy(each.queue(), false).join());
+    }
+
+    /** Adds the row for a result. Blocks. */
+    void measureResult() {
+        int between = run.scaled(50_000 / LISTED_JOBS);
+        Filled small = fill("small", between);
+        Filled large = fill("large", 10 * between);
+
         for (Filled each : List.of(small, large)) {
             for (int left = each.jobs(); left > 0; ) {
                 left -= TenantSpeed.finish(run.client(), each.queue(), 1_000).size();
@@ -77,14 +87,24 @@ record TenantReads(OutageRun run) {
     private void compare(
             String what, Filled small, Filled large, int reads, Function<Filled, CompletableFuture<?>> read) {
         double[] micros = new double[2];
+        double[] diskBytes = new double[2];
         for (int turn = -4; turn < 2 * PAIRS; turn++) {
             int side = Math.floorMod(turn + 1, 4) / 2;
+            double readBefore = run.meter().chunkReadBytes();
             double before = run.meter().cpuMicros();
             Batches.run(reads, 8, step -> read.apply(side == 0 ? small : large));
             micros[side] += turn < 0 ? 0 : (run.meter().cpuMicros() - before) / reads / PAIRS;
+            diskBytes[side] += turn < 0 ? 0 : (run.meter().chunkReadBytes() - readBefore) / reads / PAIRS;
         }
         run.row(
-                "%s, CPU time of all nodes | %,.0f µs among %,d jobs, %,.0f µs among %,d: **%.2f**",
-                what, micros[0], small.jobs(), micros[1], large.jobs(), micros[1] / micros[0]);
+                "%s, CPU time of all nodes | %,.0f µs among %,d jobs, %,.0f µs among %,d: **%.2f**; %,.0f and %,.0f bytes from disk",
+                what,
+                micros[0],
+                small.jobs(),
+                micros[1],
+                large.jobs(),
+                micros[1] / micros[0],
+                diskBytes[0],
+                diskBytes[1]);
     }
 }

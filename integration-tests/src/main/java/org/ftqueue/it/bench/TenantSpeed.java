@@ -42,8 +42,17 @@ public final class TenantSpeed {
 
     /** Prints a table. The arguments are a percentage of the full size, the number of pairs, and the flags of parts. */
     public static void main(String[] args) {
-        Predicate<String> runs =
-                Parts.chosen(args, "--backlog", "--many", "--rate", "--plain", "--late", "--quiet", "--reads");
+        Predicate<String> runs = Parts.chosen(
+                args,
+                "--backlog",
+                "--many",
+                "--rate",
+                "--plain",
+                "--late",
+                "--quiet",
+                "--reads",
+                "--list",
+                "--cold-list");
         List<Double> numbers = Parts.numbers(args);
         double scale = numbers.isEmpty() ? 1 : numbers.get(0) / 100;
         int pairs = numbers.size() > 1 ? Math.max(1, numbers.get(1).intValue()) : 32;
@@ -61,7 +70,13 @@ public final class TenantSpeed {
                 speed.behindBacklog();
             }
             if (runs.test("--reads")) {
-                new TenantReads(speed.run).measure();
+                new TenantReads(speed.run).measureResult();
+            }
+            if (runs.test("--list")) {
+                new TenantReads(speed.run).measureListing("default memory");
+            }
+            if (runs.test("--cold-list")) {
+                speed.listFromDisk();
             }
             if (runs.test("--quiet")) {
                 new QuietTenant(speed.run).measure();
@@ -124,6 +139,15 @@ public final class TenantSpeed {
                 5_000,
                 (from, to) ->
                         new QueueCommand.Push(queue, Collections.nCopies(to - from, new byte[JOB_BYTES]), options));
+    }
+
+    /** With the default memory, the smaller queue of {@link TenantReads} fits into the heap. */
+    private void listFromDisk() {
+        try (GroupWorkers cold = new GroupWorkers(
+                Distribution.ofSystemProperty(), ClusterSpec.ofThree().withItemMemory(1_024))) {
+            new TenantReads(new TenantSpeed(cold, run.scale(), pairs, run.table()).run)
+                    .measureListing("1 MiB for items");
+        }
     }
 
     // ---- behind a backlog

@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.queue.view;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -45,6 +46,7 @@ public final class ColdReader {
     private static final int LEAST_READ_BYTES = 2 << 10;
 
     private static final int MOST_AHEAD_BYTES = 256 << 10;
+    private static final long AHEAD_MILLIS = 50;
 
     /** A chunk was not to be had in time. It may also have been deleted since the queues were frozen. */
     public static final class Unavailable extends RuntimeException {
@@ -91,18 +93,34 @@ public final class ColdReader {
         return FailureNote.loaded(item, await(cold.chunk(), begun == null ? bodyOf(cold) : begun), store);
     }
 
-    /** Begins to read the first bodies for {@link #withBody}. Each read starts the next, which saves two changes of thread. */
-    void readAhead(Iterator<StoredItem> items, int count) {
-        CompletableFuture<?> previous = CompletableFuture.completedFuture(true);
+    /**
+     * Reads the bodies of the first items for {@link #withBody}, and returns all the items. Each read starts the next, and this thread
+     * waits only for the last, since waking a thread costs more than a read from the page cache.
+     */
+    private Iterator<StoredItem> readAhead(Iterator<StoredItem> items, int count) {
+        List<StoredItem> first = new ArrayList<>();
+        CompletableFuture<Boolean> start = new CompletableFuture<>();
+        CompletableFuture<?> last = start;
         long bytes = 0;
-        for (int left = count; left > 0 && bytes < MOST_AHEAD_BYTES && items.hasNext(); left--) {
-            if (items.next().body() instanceof ColdBody cold) {
-                CompletableFuture<byte[]> read = previous.thenCompose(done -> bodyOf(cold));
+        while (first.size() < count && bytes < MOST_AHEAD_BYTES && items.hasNext()) {
+            StoredItem item = items.next();
+            first.add(item);
+            if (item.body() instanceof ColdBody cold) {
+                CompletableFuture<byte[]> read = last.thenCompose(done -> bodyOf(cold));
                 ahead.put(cold, read);
-                previous = read.handle((body, failure) -> true);
+                last = read.handle((body, failure) -> true);
                 bytes += cold.storedBytes();
             }
         }
+        start.complete(true);
+        try {
+            last.get(AHEAD_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException slow) {
+            // Each body that is needed has its own timeout.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return byNumber(first.iterator(), items);
     }
 
     private CompletableFuture<byte[]> bodyOf(ColdBody cold) {
@@ -198,11 +216,13 @@ public final class ColdReader {
                 unready ? queue.tracked().from(Standing.UNREADY, number) : Collections.emptyIterator());
     }
 
-    /** The same for one group of a fair queue. */
-    Iterator<StoredItem> itemsFrom(GroupItems group, long number, boolean ready, boolean unready) {
+    /** The same for one group of a fair queue. It reads the bodies of up to {@code count} ready items ahead. */
+    Iterator<StoredItem> itemsFrom(GroupItems group, long number, int count, boolean ready, boolean unready) {
         return byNumber(
                 ready
-                        ? byNumber(group.ready(number), from(group.parts().toList(), number))
+                        ? byNumber(
+                                readAhead(group.ready(number), count),
+                                from(group.parts().toList(), number))
                         : Collections.emptyIterator(),
                 unready ? group.unready(number) : Collections.emptyIterator());
     }

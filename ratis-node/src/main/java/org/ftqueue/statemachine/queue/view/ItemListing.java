@@ -125,10 +125,8 @@ final class ItemListing {
         boolean ready = all || wants(ItemState.READY);
         boolean unready = all || wants(ItemState.LEASED) || wants(ItemState.DELAYED);
         var ofGroup = query.filter().group().flatMap(group -> GroupCommands.itemsOf(source, group));
-        if (ready) {
-            ofGroup.ifPresent(group -> reader.readAhead(group.ready(from), query.count()));
-        }
-        return ofGroup.map(group -> reader.itemsFrom(group, from, ready, unready))
+
+        return ofGroup.map(group -> reader.itemsFrom(group, from, query.count(), ready, unready))
                 .orElseGet(() -> reader.itemsFrom(source, from, ready, unready));
     }
 
