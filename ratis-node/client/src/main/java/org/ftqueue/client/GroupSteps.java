@@ -49,18 +49,18 @@ final class GroupSteps {
         });
     }
 
-/** Retries a group's dead letters: those of the queue, or if it has none, those that it holds for other queues. */
-CompletableFuture<Long> retry(QueueRef queue, Label group) {
-ItemFilter ofGroup = ItemFilter.ALL.inGroup(group);
-retryPage(listing(queue, ofGroup.in(ItemState.DEAD)), () -> {
-if (count == 0) {
-retryPage(listing(queue, ofGroup.in(ItemState.READY)), () -> total.complete(count));
-} else {
-total.complete(count);
-}
-});
-return total;
-}
+    /** Retries a group's dead letters: those of the queue, or if it has none, those that it holds for other queues. */
+    CompletableFuture<Long> retry(QueueRef queue, Label group) {
+        ItemFilter ofGroup = ItemFilter.ALL.inGroup(group);
+        retryPage(listing(queue, ofGroup.in(ItemState.DEAD)), () -> {
+            if (count == 0) {
+                retryPage(listing(queue, ofGroup.in(ItemState.READY)), () -> total.complete(count));
+            } else {
+                total.complete(count);
+            }
+        });
+        return total;
+    }
 
     private static Query.Items listing(QueueRef queue, ItemFilter filter) {
         return new Query.Items(queue, filter, Optional.empty(), GroupStep.MAX_ITEMS, 0);
@@ -85,7 +85,10 @@ return total;
             after(retried, states -> {
                 count += Collections.frequency(states, Optional.of(ItemState.DEAD));
                 // A page with only ordinary jobs shows that this is no dead-letter queue.
-page.next().filter(next -> !ids.isEmpty() || page.items().isEmpty()).map(listing::at).ifPresentOrElse(next -> retryPage(next, atEnd), atEnd);
+                page.next()
+                        .filter(next -> !ids.isEmpty() || page.items().isEmpty())
+                        .map(listing::at)
+                        .ifPresentOrElse(next -> retryPage(next, atEnd), atEnd);
             });
         });
     }

@@ -115,10 +115,8 @@ public final class ColdReader {
         start.complete(true);
         try {
             last.get(AHEAD_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException slow) {
-            // Each body that is needed has its own timeout.
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException | InterruptedException slow) {
+            // Each body that is needed has its own timeout. See await for an interrupt.
         }
         return byNumber(first.iterator(), items);
     }
