@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param unacknowledged the queue's leases minus its acknowledgements, those of the request included; only differences matter
  * @param items          how many items the request asks for
  * @param groups         for pushes to a fair queue, the part of these bytes that their groups would hold; otherwise null
- * @param advance for the pushes of a checkpoint, the job that can pay for them; otherwise null
+ * @param advance for a checkpoint and its pushes, the job that can pay for them; otherwise null
  */
 public record Claim(
         Purpose purpose,

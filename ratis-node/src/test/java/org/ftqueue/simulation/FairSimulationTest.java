@@ -28,8 +28,9 @@ class FairSimulationTest {
                 "before.readyCount() < after.readyCount()"),
         AN_EXPIRED_LEASE_LEAKS_ITS_PLACE(
                 "FairGroup.java",
-                "numbers, firstPart, partItems, unreadyNumbers, leased,",
-                "numbers, firstPart, partItems, unreadyNumbers, leased + (sign > 0 && item.leaseHolds() ? 1 : 0),"),
+                "Blockage after = blockageAfter(item.number());",
+                "Blockage after = blockageAfter(item.number());"
+                        + " int leased = this.leased + (sign > 0 && item.leaseHolds() ? 1 : 0);"),
         AN_EMPTY_GROUP_EVADES_ITS_RATE(
                 "FairGroup.java", "itemCount() == 0 && pace.equals(Pace.FREE)", "itemCount() == 0");
 

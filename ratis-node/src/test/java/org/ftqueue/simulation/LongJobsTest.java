@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.ftqueue.Slow;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Fairness;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
@@ -70,7 +71,8 @@ class LongJobsTest {
     @ParameterizedTest
     @EnumSource
     void aJobPushesAsMuchAsItWillFreeAndItsProgressIsDropped(Resource resource) {
-        FullCluster full = new FullCluster(resource);
+        FullCluster full =
+                new FullCluster(resource, QueueCommand.Configure.fairness(JOBS, Fairness.Change.NONE.withFair(true)));
         TakenItem job = taken(full.client.call(TAKE));
         Lease lease = job.lease();
         full.useHalfOfTheReserve(lease);
@@ -136,6 +138,8 @@ class LongJobsTest {
         Script.applied(full.client.call(Checkpoint.of(leases.get((int) saved), "row", "1000")));
         Script.applied(full.client.call(Checkpoint.of(leases.get((int) saved - 1), "a", "2".repeat(10_000))));
         Script.applied(full.client.call(Checkpoint.of(leases.get(0), "a", "2".repeat(10_000))));
+        full.world.pass(1_000);
+        Script.applied(full.client.call(Checkpoint.of(leases.get((int) saved), "a", "1".repeat(10_000))));
         long items = full.items();
         Script.applied(full.client.call(new Cancel(JOBS, List.of(ItemId.parse("1-0"), ItemId.parse("1-500")))));
         assertThat(full.items()).isEqualTo(items - 2);

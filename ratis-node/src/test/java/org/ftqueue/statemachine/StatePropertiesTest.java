@@ -47,6 +47,7 @@ class StatePropertiesTest {
         Set<Class<?>> applied = new HashSet<>();
         List<Class<?>> all = Stream.of(QueueCommand.class, ChatCommand.class, AccessCommand.class)
                 .flatMap(StatePropertiesTest::kinds)
+                .distinct()
                 .toList();
         // Each seed makes half of the kinds rare, so only the seeds of the third tier must have all.
         LongStream.of(Tier.seeds(100))

@@ -29,11 +29,15 @@ public record Reserve(Resource resource, long usedBytes, long sizeBytes, String 
             case GAPS -> disk || allowsUntil(Threshold.GAPS, claim);
             case FINISHING ->
                 !hasReached(Threshold.CHECKPOINTS)
-                        || (bytesOf(claim) <= Threshold.SMALL_CHECKPOINTS_SIZE.of(sizeBytes)
-                                && (disk || !hasReached(Threshold.SMALL_CHECKPOINTS)));
+                        || (bytesOf(claim) <= Threshold.SMALL_CHECKPOINTS_SIZE.of(sizeBytes) && allowsAnyCheckpoint());
             case FIRST_LEASES -> disk || !hasReached(Threshold.FIRST_LEASES);
             case FURTHER_LEASES, INDEXED_LEASES, CONVERSION, ANSWER, LOST_LEASE -> true;
         };
+    }
+
+    /** Returns whether at least some checkpoints may grow. */
+    public boolean allowsAnyCheckpoint() {
+        return resource == Resource.DISK || !hasReached(Threshold.SMALL_CHECKPOINTS);
     }
 
     /** Returns whether this claim is for leases that must keep pace with acknowledgements. A failed delivery takes space. */

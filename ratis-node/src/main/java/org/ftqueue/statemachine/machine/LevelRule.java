@@ -100,6 +100,9 @@ public enum LevelRule {
 
     /** The limit on the items of a group does not refuse a transaction that acknowledges an item of that group and queue. */
     RUNNING_JOB_PASSES_GROUP_LIMIT(Level.SIXTH, "the pushes of a job to its own full group"),
+    /** A queue above its limits accepts the pushes of a transaction that acknowledges as much there. Checkpoints can bring it above them. */
+    RESULTS_REPLACE_THEIR_JOBS(Level.SIXTH, "the pushes of a job to its own queue above its limits"),
+
     /** Schedules, batches and move tasks from before access control keep all rights. Before, they had none. */
     EARLIER_WORK_KEEPS_RIGHTS(Level.SIXTH, "a schedule, batch or SQS move task from before `access enable`"),
 

@@ -178,6 +178,19 @@ class CheckpointRulesTest extends LongJobScenario {
     }
 
     @Test
+    void aJobGoesOnWhenItsChunkHasReturned() {
+        push("job", NONE);
+        Lease lease = take();
+        loseAllChunks();
+        assertThat(report(lease)).isFalse();
+
+        queue.chunks.damaged.clear();
+        queue.tidyAndSpillAll();
+
+        save(lease, "a", "1");
+    }
+
+    @Test
     void aLostChunkHoldsNoRequestUp() throws IOException {
         ItemId id = push("job", NONE);
         Lease lease = take();
@@ -218,6 +231,7 @@ class CheckpointRulesTest extends LongJobScenario {
                 ids.stream().map(id -> Checkpoint.of(take(), "a", "1")).toList();
 
         assertRejected(new Transaction(List.copyOf(saves)), Reason.TOO_LARGE, "save fewer");
+        assertRejected(new Transaction(Collections.nCopies(5, saves.get(0))), Reason.TOO_LARGE, "save fewer");
         saves.forEach(save -> queue.apply(together(save, new Release(save.lease(), HOUR_MILLIS))));
         assertRejected(new RetryFromStart(JOBS, ids), Reason.LIMIT_EXCEEDED, "name fewer");
         queue.apply(new RetryFromStart(JOBS, ids.subList(0, 2)));
@@ -303,18 +317,23 @@ class CheckpointRulesTest extends LongJobScenario {
     }
 
     @Test
-    void itsPushesPassTheLimitsOfItsOwnQueueOnly() throws IOException {
+    void itsPushesPassTheLimitsOfItsOwnQueueAndGroupAndTheJobCanStillEnd() throws IOException {
         queue.apply(FairScenario.configuring(FairScenario.FAIR.withGroupMaxItems(1)));
         push("job", NONE.inGroup(GROUP));
         push("other tenant", NONE);
         Checkpoint save = Checkpoint.of(take(), "a", json(100));
         queue.apply(new SetLimits(new QueueLimits(9, 1, 1)));
 
-        queue.apply(together(save, pushing("a", NONE.inGroup(GROUP)), pushing("b", NONE)));
+        queue.apply(together(save, pushing("a", NONE.inGroup(GROUP)), pushing("b", NONE.inGroup(GROUP))));
 
         assertThat(queue.machine.itemCount()).isEqualTo(4);
         assertRejected(
                 together(save, new Push(QueueRef.of(THEN), List.of(new byte[2]))), Reason.LIMIT_EXCEEDED, "'then'");
+        assertRejected(together(save, pushing("c", NONE)), Reason.LIMIT_EXCEEDED, "the unnamed group");
+        QueueCommand last = pushing("last", NONE.inGroup(GROUP));
+        assertRejected(together(Checkpoint.of(save.lease(), HALF), last), Reason.LIMIT_EXCEEDED, "'jobs' holds");
+        assertRejected(together(new Acknowledge(save.lease()), last, last), Reason.LIMIT_EXCEEDED, "3 of 3");
+        queue.apply(together(new Acknowledge(save.lease()), last));
     }
 
     @Test

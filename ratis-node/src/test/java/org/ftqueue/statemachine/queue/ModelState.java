@@ -40,6 +40,10 @@ final class ModelState {
     final Map<Integer, ModelQueue> queues = new TreeMap<>();
     final ModelBatches batches = new ModelBatches(this);
     final List<ItemId> givenIds = new ArrayList<>();
+
+    /** By queue id, the size that the pushes of the running command may reach in any case. */
+    final Map<Integer, Size> floors = new TreeMap<>();
+
     QueueLimits limits = QueueLimits.DEFAULT;
     Level level = Level.NEWEST;
     int created;
@@ -76,21 +80,33 @@ final class ModelState {
         return queue;
     }
 
-    boolean fits(ModelQueue queue, List<ModelItem> added) {
-        return fits(queue, added.size(), ModelQueue.bytes(added));
+    record Size(long items, long bytes) {
+        static final Size NONE = new Size(0, 0);
     }
 
-    boolean fits(ModelQueue queue, long items, long bytes) {
-        return isWithin(queue.items.size() + items, limits.maxItemsPerQueue(), queue.settings.maxItems())
-                && fitsBytes(queue, bytes);
+    boolean fits(ModelQueue queue, List<ModelItem> added) {
+        return fits(queue, added.size(), ModelQueue.bytes(added), Size.NONE);
+    }
+
+    boolean fitsPush(ModelQueue queue, List<ModelItem> added) {
+        return fits(queue, added.size(), ModelQueue.bytes(added), floors.getOrDefault(queue.id, Size.NONE));
+    }
+
+    private boolean fits(ModelQueue queue, long items, long bytes, Size floor) {
+        long after = queue.items.size() + items;
+        return (after <= floor.items() || isWithin(after, limits.maxItemsPerQueue(), queue.settings.maxItems()))
+                && fitsBytes(queue, bytes, floor);
     }
 
     boolean fitsReplacement(ModelQueue queue, long moreBytes) {
-        return level.isAtLeast(Level.FIFTH) ? fitsBytes(queue, moreBytes) : fits(queue, 0, moreBytes);
+        return level.isAtLeast(Level.FIFTH)
+                ? fitsBytes(queue, moreBytes, floors.getOrDefault(queue.id, Size.NONE))
+                : fits(queue, 0, moreBytes, Size.NONE);
     }
 
-    private boolean fitsBytes(ModelQueue queue, long bytes) {
-        return isWithin(ModelQueue.bytes(queue.items) + bytes, limits.maxBytesPerQueue(), queue.settings.maxBytes());
+    private boolean fitsBytes(ModelQueue queue, long bytes, Size floor) {
+        long after = ModelQueue.bytes(queue.items) + bytes;
+        return after <= floor.bytes() || isWithin(after, limits.maxBytesPerQueue(), queue.settings.maxBytes());
     }
 
     private static boolean isWithin(long amount, long ofCluster, long ofQueue) {

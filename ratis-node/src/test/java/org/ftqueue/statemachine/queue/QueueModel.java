@@ -85,9 +85,6 @@ public final class QueueModel {
     /** Likewise the ids of their queues, with their groups. */
     private final Set<Map.Entry<Integer, Optional<Label>>> groupsOfWorker = new HashSet<>();
 
-    /** The ids of the queues in which the running command saves a job. */
-    private final Set<Integer> savedIn = new HashSet<>();
-
     /** An answer: the reply's bytes, or the reason of a refusal. */
     public record Expected(byte[] reply, Reason reason) {
         private static final Expected NOTHING = new Expected(new byte[0], null);
@@ -138,9 +135,17 @@ public final class QueueModel {
                     batchesOfWorker.add(item.batch);
                     groupsOfWorker.add(Map.entry(lease.queueId(), item.group));
                 });
+                held(lease)
+                        .filter(item -> state.level.isAtLeast(Level.SIXTH))
+                        .map(item -> state.queues.get(lease.queueId()))
+                        .ifPresent(queue -> state.floors.putIfAbsent(
+                                queue.id, new ModelState.Size(queue.items.size(), ModelQueue.bytes(queue.items))));
             } else if (step instanceof Checkpoint save) {
                 itemOf(save.lease()).ifPresent(item -> batchesOfWorker.add(item.batch));
-                held(save.lease()).ifPresent(item -> savedIn.add(save.lease().queueId()));
+                held(save.lease()).filter(item -> !save.isProgress()).ifPresent(item -> {
+                    groupsOfWorker.add(Map.entry(save.lease().queueId(), item.group));
+                    state.floors.put(save.lease().queueId(), new ModelState.Size(Long.MAX_VALUE, Long.MAX_VALUE));
+                });
             }
         }
     }
@@ -148,7 +153,7 @@ public final class QueueModel {
     void endCommand() {
         batchesOfWorker = null;
         groupsOfWorker.clear();
-        savedIn.clear();
+        state.floors.clear();
         state.followConversions();
         state.batches.endDue(this::step);
     }
@@ -310,14 +315,13 @@ public final class QueueModel {
             ItemId id = new ItemId(queue.id, queue.pushed + added.size(), era);
             added.add(new ModelItem(id, body, options.attributes(), state.dayMillis));
         }
-        if (waiting.isEmpty() && !state.fits(queue, added) && !savedIn.contains(queue.id)) {
+        if (waiting.isEmpty() && !state.fitsPush(queue, added)) {
             return Expected.refusal(Reason.LIMIT_EXCEEDED);
         } else if (dueDay > state.dayMillis + PushOptions.MAX_MILLIS) {
             return Expected.refusal(state.dayMillis == 0 ? Reason.NOT_YET : Reason.LIMIT_EXCEEDED);
         } else if (waiting.isPresent()) {
             return merge(queue, waiting.get(), added.get(0), options, forIds);
         } else if (!queue.turns.admits(options.group(), added.size())
-                && !savedIn.contains(queue.id)
                 && !groupsOfWorker.contains(Map.entry(queue.id, options.group()))) {
             return Expected.refusal(Reason.LIMIT_EXCEEDED);
         }
@@ -345,10 +349,7 @@ public final class QueueModel {
         long moreBytes = duplicate.bytes() - waiting.bytes();
         if (options.batch().isPresent() && itsBatch.isPresent() && !itsBatch.equals(options.batch())) {
             return Expected.refusal(Reason.BATCH_CONFLICT);
-        } else if (options.replace()
-                && moreBytes > 0
-                && !state.fitsReplacement(queue, moreBytes)
-                && !savedIn.contains(queue.id)) {
+        } else if (options.replace() && moreBytes > 0 && !state.fitsReplacement(queue, moreBytes)) {
             return Expected.refusal(Reason.LIMIT_EXCEEDED);
         } else if (options.replace()) {
             waiting.setContent(duplicate.body, duplicate.attributes);

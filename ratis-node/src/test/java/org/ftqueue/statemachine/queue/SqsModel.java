@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
@@ -98,11 +99,14 @@ final class SqsModel {
             require(item != null && item.state == ItemState.READY, receive, "gets a message that is not ready");
             taken.add(item);
             model.records.machineShowed(delivery.item());
-            // SQS programs do not see batches.
+            // SQS programs see neither batches nor checkpoints.
             int batch = item.batch;
+            Checkpoints saved = item.saved;
             item.batch = 0;
+            item.saved = Checkpoints.NONE;
             TakenItem expected = model.lease(queue, item, receive.worker(), leaseMillis);
             item.batch = batch;
+            item.saved = saved;
             FollowingModel.requireSame(receive, List.of(delivery.item()), List.of(expected.item()));
             require(delivery.lease().equals(expected.lease()), receive, "gets another lease");
         }

@@ -48,7 +48,7 @@ public final class AdmissionControl implements EntryAdmission.Source {
         this.conversions = new ConversionAdmission(state);
         this.refusals = new Refusals(state, clock);
         this.log = new LogAdmission(state, refusals, new AtomicLong());
-        this.reserves = new ReserveAdmission(state, refusals, new LeaseWindows(clock), new JobAdvances());
+        this.reserves = new ReserveAdmission(state, refusals, new LeaseWindows(clock), new JobAdvances(clock));
         this.sessions = new SessionAdmission(self, state, new AnswerShortage(clock));
     }
 

@@ -9,31 +9,51 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the limits on the items and bytes of one queue. */
 final class Capacity {
+    /** A size up to which a queue accepts more, also if its limits are lower. */
+    record Floor(long items, long bytes) {
+        static final Floor NONE = new Floor(0, 0);
+        static final Floor UNLIMITED = new Floor(Long.MAX_VALUE, Long.MAX_VALUE);
+    }
+
     private Capacity() {}
+
+    static boolean isExceeded(QueueTable queues, QueueView queue) {
+        return queue.itemCount() > maxItems(queues, queue) || queue.bytes() > maxBytes(queues, queue);
+    }
 
     /** Returns null if so much more fits the queue. */
     static @Nullable Result refusal(QueueTable queues, QueueView queue, int added, long bytes) {
-        long maxItems =
-                lower(queues.limits().maxItemsPerQueue(), queue.settings().maxItems());
-        if (queue.itemCount() + added > maxItems) {
+        return refusal(queues, queue, added, bytes, Floor.NONE);
+    }
+
+    static @Nullable Result refusal(QueueTable queues, QueueView queue, int added, long bytes, Floor floor) {
+        long maxItems = maxItems(queues, queue);
+        if (queue.itemCount() + added > Math.max(maxItems, floor.items())) {
             return new Result.Rejected(
                     Reason.LIMIT_EXCEEDED,
                     RejectionHints.of(
                             new QueueFull(queue.label().toString(), false, queue.itemCount(), maxItems, added)));
         }
-        return bytesRefusal(queues, queue, bytes);
+        return bytesRefusal(queues, queue, bytes, floor);
     }
 
     /** Returns null if so many more bytes fit the queue. */
-    static @Nullable Result bytesRefusal(QueueTable queues, QueueView queue, long bytes) {
-        long maxBytes =
-                lower(queues.limits().maxBytesPerQueue(), queue.settings().maxBytes());
-        if (queue.bytes() + bytes > maxBytes) {
+    static @Nullable Result bytesRefusal(QueueTable queues, QueueView queue, long bytes, Floor floor) {
+        long maxBytes = maxBytes(queues, queue);
+        if (queue.bytes() + bytes > Math.max(maxBytes, floor.bytes())) {
             return new Result.Rejected(
                     Reason.LIMIT_EXCEEDED,
                     RejectionHints.of(new QueueFull(queue.label().toString(), true, queue.bytes(), maxBytes, bytes)));
         }
         return null;
+    }
+
+    private static long maxItems(QueueTable queues, QueueView queue) {
+        return lower(queues.limits().maxItemsPerQueue(), queue.settings().maxItems());
+    }
+
+    private static long maxBytes(QueueTable queues, QueueView queue) {
+        return lower(queues.limits().maxBytesPerQueue(), queue.settings().maxBytes());
     }
 
     private static long lower(long ofCluster, long ofQueue) {

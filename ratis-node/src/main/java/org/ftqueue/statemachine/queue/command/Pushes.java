@@ -97,8 +97,13 @@ public final class Pushes {
         } else if (!queue.kind().usesList()) {
             return push(call, push, NO_LARGE_ATTRIBUTES, false);
         }
-        Result refusal = Capacity.refusal(queues, queue, push.items().size(), bytes(push.items()));
-        if (refusal != null && !call.running().saveIn(queue)) {
+        Result refusal = Capacity.refusal(
+                queues,
+                queue,
+                push.items().size(),
+                bytes(push.items()),
+                call.running().floorOf(queue));
+        if (refusal != null) {
             return refusal;
         }
         queue.push(push.items(), ItemExtras.NONE, call.stampNanos());
@@ -165,8 +170,9 @@ public final class Pushes {
                 queue,
                 count,
                 bytes(push.items())
-                        + (long) count * (large.length + options.attributes().storedBytes()));
-        if (refusal != null && !call.running().saveIn(queue)) {
+                        + (long) count * (large.length + options.attributes().storedBytes()),
+                call.running().floorOf(queue));
+        if (refusal != null) {
             return refusal;
         }
         if (options.key().isPresent() && !queues.follows(LevelRule.KEYS_EXPIRE_BY_TIMER)) {

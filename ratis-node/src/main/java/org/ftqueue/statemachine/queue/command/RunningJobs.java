@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine.queue.command;
 
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,78 +19,81 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The jobs that one transaction acknowledges or saves. Only their workers can shrink a full group, so their pushes must pass its limit. A
- * checkpoint frees no place, so its pushes pass all limits on the items of the job's own queue.
+ * checkpoint frees no place, so its pushes also pass the limits of the job's queue.
  */
 public final class RunningJobs {
 
     /** Of a request that is no transaction. */
-    static final RunningJobs NONE = new RunningJobs(Collections.emptySet(), Collections.emptyMap());
+    static final RunningJobs NONE = new RunningJobs();
 
     private record Member(int queueId, @Nullable Label group) {}
 
-    private final Set<Member> members;
+    private final Set<Member> members = new LinkedHashSet<>();
+    private final Set<Lease> saved = new LinkedHashSet<>();
+    private final Map<Integer, Capacity.Floor> floors = new TreeMap<>();
+    private long copiedBytes;
 
-    /** The length of each item that gets a checkpoint, in bytes, by the id of its queue. */
-    private final Map<Integer, Map<Long, Integer>> saved;
-
-    private RunningJobs(Set<Member> members, Map<Integer, Map<Long, Integer>> saved) {
-        this.members = members;
-        this.saved = saved;
-    }
+    private RunningJobs() {}
 
     /** Must be called before the first step. */
     static RunningJobs of(QueueTable queues, List<QueueCommand> steps) {
-        boolean passesGroups = queues.anyFair() && queues.follows(LevelRule.RUNNING_JOB_PASSES_GROUP_LIMIT);
-        RunningJobs jobs = new RunningJobs(new LinkedHashSet<>(), new TreeMap<>());
+        RunningJobs jobs = new RunningJobs();
         for (QueueCommand step : steps) {
             if (step instanceof Checkpoint checkpoint) {
-                jobs.addSaved(queues, checkpoint.lease());
-            } else if (passesGroups && step instanceof QueueCommand.Settlement settlement) {
+                jobs.addSaved(queues, checkpoint);
+            } else if (step instanceof QueueCommand.Settlement settlement) {
                 jobs.addIfAcknowledged(queues, settlement);
             }
         }
         return jobs;
     }
 
-    private void addSaved(QueueTable queues, Lease lease) {
+    private void addSaved(QueueTable queues, Checkpoint checkpoint) {
+        Lease lease = checkpoint.lease();
         StoredItem item = queues.held(lease);
-        if (item != null) {
-            saved.computeIfAbsent(lease.queueId(), id -> new TreeMap<>())
-                    .put(item.number(), item.body().length());
+        copiedBytes += item == null ? 0 : item.body().length();
+        if (item != null && !checkpoint.isProgress()) {
+            saved.add(lease);
+            members.add(new Member(lease.queueId(), item.extras().group()));
+            floors.put(lease.queueId(), Capacity.Floor.UNLIMITED);
         }
     }
 
     private void addIfAcknowledged(QueueTable queues, QueueCommand.Settlement settlement) {
-        Lease lease = settlement.lease();
-        QueueView queue = queues.read(lease.queueId());
-        StoredItem item = queue == null || queue.settings().fairness().groupMaxItems() == 0 ? null : queues.held(lease);
-        if (item != null && QueueOps.growth(settlement).kind() == Growth.Kind.FREES) {
-            members.add(new Member(lease.queueId(), item.extras().group()));
+        QueueView queue = queues.read(settlement.lease().queueId());
+        if (queue == null
+                || (queue.settings().fairness().groupMaxItems() == 0 && !Capacity.isExceeded(queues, queue))) {
+            return;
+        }
+        StoredItem item = queues.held(settlement.lease());
+        if (item == null || QueueOps.growth(settlement).kind() != Growth.Kind.FREES) {
+            return;
+        }
+        if (queues.follows(LevelRule.RUNNING_JOB_PASSES_GROUP_LIMIT)) {
+            members.add(new Member(queue.id(), item.extras().group()));
+        }
+        if (queues.follows(LevelRule.RESULTS_REPLACE_THEIR_JOBS)) {
+            floors.putIfAbsent(queue.id(), new Capacity.Floor(queue.itemCount(), queue.bytes()));
         }
     }
 
     /** Returns whether the item of this lease gets a checkpoint. */
     boolean save(Lease lease) {
-        return saved.getOrDefault(lease.queueId(), Collections.emptyMap()).containsKey(lease.item());
+        return saved.contains(lease);
     }
 
-    /** Returns whether a push to this queue passes its limits on items and bytes. */
-    boolean saveIn(QueueView queue) {
-        return !saved.isEmpty() && saved.containsKey(queue.id());
+    /** Returns the size that pushes may give this queue, whatever its limits are. */
+    Capacity.Floor floorOf(QueueView queue) {
+        return floors.isEmpty() ? Capacity.Floor.NONE : floors.getOrDefault(queue.id(), Capacity.Floor.NONE);
     }
 
     /** Returns whether a push to this group passes its limit. */
     boolean include(QueueView queue, @Nullable Label group) {
-        return saveIn(queue) || (!members.isEmpty() && members.contains(new Member(queue.id(), group)));
+        return !members.isEmpty() && members.contains(new Member(queue.id(), group));
     }
 
-    /** Returns the length of all items that get a checkpoint, in bytes. */
-    long savedBytes() {
-        return saved.isEmpty()
-                ? 0
-                : saved.values().stream()
-                        .flatMap(items -> items.values().stream())
-                        .mapToLong(Integer::longValue)
-                        .sum();
+    /** Returns about how many bytes the checkpoints copy: each one its whole item. */
+    long copiedBytes() {
+        return copiedBytes;
     }
 }

@@ -42,10 +42,10 @@ public final class Transactions {
 
     private Result allOrNothing(Handler.Call call, List<QueueCommand> steps) {
         RunningJobs running = RunningJobs.of(queues, steps);
-        if (running.savedBytes() > MOST_UNSENT_BYTES) {
+        if (running.copiedBytes() > MOST_UNSENT_BYTES) {
             return new Result.Rejected(
                     Reason.TOO_LARGE,
-                    "the items that get checkpoints have more than " + MOST_UNSENT_BYTES
+                    "each checkpoint rewrites its item, and these come to more than " + MOST_UNSENT_BYTES
                             + " bytes; save fewer in one transaction");
         }
         TransactionWants wants = new TransactionWants(queues, cursor, call.stampNanos(), steps);

@@ -58,7 +58,7 @@ record UniquePushes(QueueTable queues, ItemStore store, RunningJobs running) {
         long ties = batchId == 0 ? extras.ties() : Ties.toBatch(batchId) | Ties.UNIQUE;
         if (options.replace()) {
             int moreBytes = stored.length - item.body().length();
-            Result refusal = moreBytes > 0 && !running.saveIn(queue) ? growthRefusal(queue, moreBytes) : null;
+            Result refusal = moreBytes > 0 ? growthRefusal(queue, moreBytes) : null;
             if (refusal != null) {
                 return refusal;
             }
@@ -73,7 +73,7 @@ record UniquePushes(QueueTable queues, ItemStore store, RunningJobs running) {
 
     private @Nullable Result growthRefusal(QueueView queue, int moreBytes) {
         return queues.follows(LevelRule.REPLACE_IGNORES_ITEM_LIMIT)
-                ? Capacity.bytesRefusal(queues, queue, moreBytes)
+                ? Capacity.bytesRefusal(queues, queue, moreBytes, running.floorOf(queue))
                 : Capacity.refusal(queues, queue, 0, moreBytes);
     }
 }

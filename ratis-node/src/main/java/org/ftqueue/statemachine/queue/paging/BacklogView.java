@@ -1,8 +1,10 @@
 package org.ftqueue.statemachine.queue.paging;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import org.ftqueue.api.ItemId;
@@ -10,6 +12,7 @@ import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.queue.delivery.Next;
 import org.ftqueue.statemachine.queue.delivery.ReadyItems;
+import org.ftqueue.statemachine.queue.items.ItemIndex;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.state.BatchTable;
 import org.ftqueue.statemachine.queue.state.ColdIds;
@@ -93,6 +96,19 @@ record BacklogView(
         return loads.finish(true);
     }
 
+    /** Returns a load of a leased item in the queue's missing chunk, whose job needs it for the next checkpoint. */
+    private List<Backlog.Load> missingLeased(QueueView queue) {
+        ItemIndex index = queue.tracked().onDisk();
+        for (Iterator<StoredItem> items = index.in(index.useOf(Objects.requireNonNull(queue.missingChunk())));
+                items.hasNext(); ) {
+            StoredItem item = items.next();
+            if (item.leaseHolds()) {
+                return bodies(queue, List.of(queue.idOf(item)));
+            }
+        }
+        return List.of();
+    }
+
     /** Returns a load of the first ready item that is on disk. */
     private List<Backlog.Load> first(QueueView queue) {
         Loads loads = new Loads(queue, store, chunks);
@@ -104,6 +120,9 @@ record BacklogView(
     public List<Backlog.Load> tidy(long mostBytes, int chunkBytes, long mostParts, IntPredicate busy, boolean mayGrow) {
         List<Backlog.Load> loads = new ArrayList<>();
         window.queues().stream().filter(ReadyItems::awaitsRepair).forEach(queue -> loads.addAll(first(queue)));
+        window.queues().stream()
+                .filter(queue -> queue.missingChunk() != null && !ReadyItems.awaitsRepair(queue))
+                .forEach(queue -> loads.addAll(missingLeased(queue)));
         // If all queues together exceed a limit, some window exceeds its share.
         loads.addAll(new TidyPlan(store, chunks, mostBytes, busy, mayGrow)
                 .loads(

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -28,12 +29,12 @@ final class Rewrites {
     /** The ids that were last asked for in each queue, the oldest queue first. */
     private final Map<Integer, List<ItemId>> asked = new LinkedHashMap<>();
 
-    void add(QueueView queue, List<StoredItem> items) {
-        if (waiting.size() < MOST_QUEUES || waiting.containsKey(queue.id())) {
-            Map<ItemId, Integer> ofQueue = waiting.computeIfAbsent(queue.id(), id -> new LinkedHashMap<>());
+    void add(int queueId, List<StoredItem> items, Function<StoredItem, ItemId> ids) {
+        if (waiting.size() < MOST_QUEUES || waiting.containsKey(queueId)) {
+            Map<ItemId, Integer> ofQueue = waiting.computeIfAbsent(queueId, id -> new LinkedHashMap<>());
             if (ofQueue.values().stream().mapToLong(Integer::longValue).sum() < SHARED_BYTES) {
                 items.forEach(item ->
-                        ofQueue.put(queue.idOf(item), RECORD_BYTES + item.body().length()));
+                        ofQueue.put(ids.apply(item), RECORD_BYTES + item.body().length()));
             }
         }
     }

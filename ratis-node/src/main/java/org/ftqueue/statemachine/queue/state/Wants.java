@@ -78,7 +78,7 @@ public final class Wants {
     public boolean needToRewrite(QueueView queue, List<StoredItem> items) {
         boolean waits = items.stream().anyMatch(StoredItem::isOnDisk);
         if (waits) {
-            rewrites.add(queue, items);
+            rewrites.add(queue.id(), items, queue::idOf);
         }
         return waits;
     }

@@ -163,6 +163,7 @@ public final class Claims {
         }
         QueueView queue = queues.existing(QueueRef.of(checkpoint.lease().queueId()));
         if (advance == null) {
+            fairResults.countAcknowledgement(queue);
             advance = new Claim.Advance(
                     queue.idOf(item), item.body().length() - item.extras().largeBytes(), addedBytes);
         }
@@ -178,7 +179,7 @@ public final class Claims {
     }
 
     private void claimFinishing(QueueView queue, long bytes) {
-        claims.add(new Claim(Purpose.FINISHING, queue.id(), bytes, bytes, 0, 0));
+        claims.add(new Claim(Purpose.FINISHING, queue.id(), bytes, bytes, 0, 0, null, advance));
     }
 
     private void claimGaps(QueueView queue) {
