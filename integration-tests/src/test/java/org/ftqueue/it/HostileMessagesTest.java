@@ -36,7 +36,8 @@ class HostileMessagesTest {
     @MethodSource("vocabularies")
     void everyWordOfTheBinaryServerIsThere(Class<?> vocabulary, List<?> words) {
         assertThat(words.stream().map(Object::getClass).collect(Collectors.<Class<?>>toSet()))
-                .containsExactlyInAnyOrderElementsOf(records(vocabulary).toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        records(vocabulary).distinct().toList());
     }
 
     /** Below a sealed interface. */

@@ -42,6 +42,8 @@ class DamagedMessagesTest {
     /** Names of fields. */
     private static final Set<String> LEASES = Set.of("lease", "ack", "reject");
 
+    private static final Map<String, String> TEXTS = Map.of("cursor", CURSOR, "parent", CURSOR, "value", "[1]");
+
     private static final Map<String, Long> LONGS = Map.of("acknowledged_through", 1L, "period_millis", 3_000L);
 
     private static final ByteString LOGIN =
@@ -56,6 +58,7 @@ class DamagedMessagesTest {
                         ItemRequests.class,
                         JobRequests.class,
                         GroupMessages.class,
+                        LongJobMessages.class,
                         WorkService.class,
                         ScheduleMessages.class)
                 .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
@@ -130,8 +133,7 @@ class DamagedMessagesTest {
     private static Object value(Message.Builder message, FieldDescriptor field) {
         return switch (field.getJavaType()) {
             case MESSAGE -> whole(message.newBuilderForField(field));
-            case STRING ->
-                field.getName().matches("cursor|parent") ? CURSOR : LEASES.contains(field.getName()) ? LEASE : TEXT;
+            case STRING -> LEASES.contains(field.getName()) ? LEASE : TEXTS.getOrDefault(field.getName(), TEXT);
             case BYTE_STRING -> LOGIN;
             case INT -> 3;
             case LONG -> LONGS.getOrDefault(field.getName(), 3L);
