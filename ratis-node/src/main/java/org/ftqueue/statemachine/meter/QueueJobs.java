@@ -9,6 +9,7 @@ import org.ftqueue.api.RecentJobs.Task;
 import org.ftqueue.api.RecentJobs.Worker;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.queue.state.JobEvents.Ending;
+import org.jspecify.annotations.Nullable;
 
 /** The recent jobs of one queue. Times are on the node's monotonic clock. */
 final class QueueJobs {
@@ -33,7 +34,18 @@ final class QueueJobs {
     private Peak peakBefore = Peak.NONE;
 
     /** Tells workers apart, as a listing of leased items does. */
-    record WorkerKey(String identity, String name) {}
+    record WorkerKey(String identity, String name) {
+        /** The generated methods go through method handles, which is slow without the C2 compiler. */
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof WorkerKey key && name.equals(key.name) && identity.equals(key.identity);
+        }
+
+        @Override
+        public int hashCode() {
+            return name.hashCode() ^ identity.hashCode();
+        }
+    }
 
     /** The first delivery of a period at which the queue was largest. */
     private record Peak(long balance, long nanos) {
