@@ -74,6 +74,7 @@ final class HeldItem {
 
     private boolean handled;
     private boolean overdue;
+    private boolean cancelled;
     private boolean resultRefused;
 
     /** Why the lease cannot be extended: the worker has lost its right. */
@@ -143,7 +144,7 @@ final class HeldItem {
     /** Ends a run whose extension, checkpoint or progress has got this refusal. */
     void leaseLost(Outcome refusal) {
         if (state == State.RUNNING) {
-            boolean cancelled = Answers.isCancelled(refusal);
+            cancelled = Answers.isCancelled(refusal);
             tell(cancelled ? listener -> listener.cancelled(item) : listener -> listener.lost(item));
             call.interrupt();
             if (saves.isWaiting()) {
@@ -255,6 +256,8 @@ final class HeldItem {
         saves.end();
         if (state == State.ENDING) {
             pendingGiveBack.run();
+        } else if (cancelled) {
+            loop.endAfter(saves.pushCommitted());
         }
     }
 
@@ -489,7 +492,8 @@ final class HeldItem {
     }
 
     /** The cluster makes the dead letter itself if a handler outlasts its timeout and then its last lease. */
-    private void tooLate(Throwable why, boolean cancelled) {
+    private void tooLate(Throwable why, boolean wasCancelled) {
+        cancelled = wasCancelled;
         if (cancelled) {
             tell(listener -> listener.cancelled(item));
             return;
@@ -526,6 +530,9 @@ final class HeldItem {
         extension.cancel();
         loop.tell(end);
         if (handled) {
+            if (cancelled) {
+                loop.endAfter(saves.pushCommitted());
+            }
             loop.settled(this);
         }
     }

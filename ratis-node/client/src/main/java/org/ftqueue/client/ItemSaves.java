@@ -2,6 +2,9 @@ package org.ftqueue.client;
 
 import static org.ftqueue.client.Answers.isRefused;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Progress;
@@ -21,6 +24,13 @@ final class ItemSaves implements JobSteps.Holder {
     /** The handler waits for it unless it is done. */
     private CompletableFuture<Void> waiting = CompletableFuture.completedFuture(null);
 
+    /** The entries of the saves that are certainly not stored, once {@link #inFlight} is done. */
+    private final List<PendingOutput.Entry> notSaved = new ArrayList<>();
+
+    /** So many of them, from the first, are in the last request. */
+    private int inRequest;
+
+    private CompletableFuture<Void> inFlight = CompletableFuture.completedFuture(null);
     private String name = "";
     private boolean advanced;
     private boolean ended;
@@ -34,12 +44,14 @@ final class ItemSaves implements JobSteps.Holder {
     }
 
     @Override
-    public CompletableFuture<Void> save(String checkpoint, QueueCommand request) {
+    public CompletableFuture<Void> save(JobSteps.Save save) {
+        thread.execute(() -> notSaved.addAll(save.entries()));
         return unlessEnded(() -> {
             if (held.beginSave()) {
-                name = checkpoint;
+                name = save.name();
+                inRequest = save.entries().size();
                 waiting = new CompletableFuture<>();
-                send(request);
+                send(save.request());
             }
         });
     }
@@ -116,7 +128,7 @@ final class ItemSaves implements JobSteps.Holder {
     /** Sends the waiting checkpoint, also after a refusal. Its lease stays valid, so a second execution would repeat its pushes. */
     void send(QueueCommand request) {
         if (!ended) {
-            var unused = (request instanceof QueueCommand.Transaction
+            inFlight = (request instanceof QueueCommand.Transaction
                             ? loop.requests().sendAtMostOnce(request, cluster)
                             : loop.requests().send(request, cluster))
                     .thenAccept(outcome -> answered(request, outcome))
@@ -124,7 +136,27 @@ final class ItemSaves implements JobSteps.Holder {
         }
     }
 
+    /** Sends the pushes of the effects that a cancelled job has committed, since no later run will. After the handler's end. */
+    CompletableFuture<Void> pushCommitted() {
+        return inFlight.thenCompose(answered ->
+                CompletableFuture.allOf(held.item().output().committed(notSaved).stream()
+                        .map(commands -> TraceContext.passOn(
+                                held.item().attributes(), new QueueCommand.Transaction(MergedPushes.of(commands))))
+                        .map(request -> loop.requests()
+                                .sendAtMostOnce(request, cluster)
+                                .thenAccept(outcome -> {
+                                    if (!(outcome instanceof Outcome.Applied)) {
+                                        loop.tell(listener -> LoggedWork.notPushed(
+                                                held.item(), Answers.failure(new Answer(Optional.empty(), outcome))));
+                                    }
+                                }))
+                        .toArray(CompletableFuture<?>[]::new)));
+    }
+
     private void answered(QueueCommand request, Outcome outcome) {
+        if (!(outcome instanceof Outcome.Rejected)) {
+            notSaved.subList(0, inRequest).clear();
+        }
         if (ended) {
             return;
         }

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class JobSteps {
     /** The worker's side. Its methods are for any thread and do not block; its futures complete also if the run has {@link #end ended}. */
     interface Holder {
-        /** Sends a request that sets this checkpoint, until it is stored or the run ends. One at a time. */
-        CompletableFuture<Void> save(String name, QueueCommand request);
+        /** Sends a checkpoint until it is stored or the run ends. One at a time. */
+        CompletableFuture<Void> save(Save save);
 
         /** Ends the run as if the handler had thrown this. */
         CompletableFuture<Void> fail(Throwable why);
@@ -38,6 +38,9 @@ final class JobSteps {
 
         void report(Progress progress);
     }
+
+    /** The request that stores the checkpoint with this name, and the entries of the output that it carries. */
+    record Save(String name, QueueCommand request, List<Entry> entries) {}
 
     /** Bounds the wait of a stop for the steps of other threads, since one of them may wait for this thread. */
     private static final long LONGEST_PAUSE_SECONDS = 10;
@@ -169,7 +172,7 @@ final class JobSteps {
         List<Checkpoint> values = new ArrayList<>(List.of(checkpoint));
         saving.lock();
         try {
-            await(holder().save(checkpoint.name(), takeRequest(values, entry -> output.goesWith(owners, entry))));
+            await(holder().save(takeRequest(values, entry -> output.goesWith(owners, entry))));
             synchronized (stored) {
                 values.forEach(value -> stored.put(value.name(), value.json()));
             }
@@ -180,11 +183,11 @@ final class JobSteps {
     }
 
     /** Removes the commands from the output, unless they do not fit. Adds their serials to {@code values}. */
-    private QueueCommand takeRequest(List<Checkpoint> values, Predicate<Entry> which) {
+    private Save takeRequest(List<Checkpoint> values, Predicate<Entry> which) {
         synchronized (output) {
             List<Entry> entries = output.entries(which);
             if (entries.isEmpty()) {
-                return values.get(0);
+                return new Save(values.get(0).name(), values.get(0), entries);
             }
             BatchOrder.require(entries, output.entries(which.negate()));
             List<Long> serials = entries.stream()
@@ -202,7 +205,7 @@ final class JobSteps {
             QueueCommand request = TraceContext.passOn(item.attributes(), new QueueCommand.Transaction(operations));
             MergedPushes.requireSendable(request);
             output.remove(which);
-            return request;
+            return new Save(values.get(0).name(), request, entries);
         }
     }
 

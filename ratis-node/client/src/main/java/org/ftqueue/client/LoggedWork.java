@@ -109,6 +109,13 @@ final class LoggedWork implements WorkListener {
                         + (stuck < parallel ? "" : ", so the worker takes no items; restart the process"));
     }
 
+    static void notPushed(WorkItem item, Throwable why) {
+        LOG.log(
+                Level.ERROR,
+                name(item) + " was cancelled after a once had committed, and its pushes have failed: "
+                        + why.getMessage());
+    }
+
     /** Logs a failure after which the item may be retried or a dead letter. */
     static void unheard(WorkItem item, Throwable why) {
         LOG.log(Level.WARNING, name(item) + " failed", why);

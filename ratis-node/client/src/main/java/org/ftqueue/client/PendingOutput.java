@@ -1,12 +1,16 @@
 package org.ftqueue.client;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ftqueue.api.QueueCommand;
 import org.jspecify.annotations.Nullable;
 
@@ -102,6 +106,15 @@ final class PendingOutput {
 
     synchronized List<QueueCommand> commands() {
         return entries.stream().map(Entry::command).toList();
+    }
+
+    /** Returns the commands of each committed effect that are left, also of a failed save. */
+    synchronized Collection<List<QueueCommand>> committed(List<Entry> notSaved) {
+        return Stream.concat(notSaved.stream(), entries.stream())
+                .filter(entry -> entry.serial != 0)
+                .collect(Collectors.groupingBy(
+                        Entry::serial, LinkedHashMap::new, Collectors.mapping(Entry::command, Collectors.toList())))
+                .values();
     }
 
     synchronized void remove(Predicate<Entry> which) {

@@ -63,7 +63,7 @@ final class WorkLoop {
     /** Handlers that have ended, and whose next items are taken in the requests that acknowledge their last ones. */
     private int exchanging;
 
-    /** Items that came too late and are being given back. */
+    /** Requests for items that are not held, such as those that came too late and are being given back. */
     private int late;
 
     private long left;
@@ -287,11 +287,7 @@ final class WorkLoop {
 
     private void begin(List<WorkItem> items) {
         if (stopping) {
-            late++;
-            requests.returnUntouched(items).thenRun(() -> {
-                late--;
-                next();
-            });
+            endAfter(requests.returnUntouched(items));
             return;
         }
         takes++;
@@ -305,6 +301,18 @@ final class WorkLoop {
     }
 
     // ---- for the items
+
+    /** Keeps the worker from ending until this future completes, on the client's thread. */
+    void endAfter(CompletableFuture<Void> request) {
+        late++;
+        request.exceptionally(this::broken)
+                .thenRunAsync(
+                        () -> {
+                            late--;
+                            next();
+                        },
+                        thread);
+    }
 
     Requests client() {
         return client;

@@ -16,6 +16,8 @@ import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pushes of an effect go once, whichever checkpoint or acknowledgement carries them. */
 class OnceWithCheckpointsTest {
@@ -138,6 +140,27 @@ class OnceWithCheckpointsTest {
         ftq.runDueJobs();
         assertThat(ftq.items("jobs").get(0).failure().orElseThrow().reason()).contains("inside a database transaction");
         assertThat(balance(database)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"progress", "checkpoint", "failure", "acknowledgement"})
+    void aCancelledJobPushesWhatItHasCommitted(String foundAt) {
+        ftq.client().work("jobs", item -> {
+            item.step("a", () -> once(item, "stored"));
+            once(item, "committed");
+            item.push("next", "dropped");
+            ftq.client().cancel(item.queue(), List.of(item.id())).join();
+            if (foundAt.equals("progress")) {
+                item.progress(1, 2);
+            } else if (foundAt.equals("failure")) {
+                failInDelivery(1, item);
+            }
+            if (!foundAt.equals("acknowledgement")) {
+                item.checkpoint("b", "1");
+            }
+        });
+        ftq.runDueJobs();
+        assertThat(ftq.texts("next")).containsExactly("stored", "committed");
     }
 
     @Test
