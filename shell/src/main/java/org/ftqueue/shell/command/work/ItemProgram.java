@@ -13,6 +13,7 @@ import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.shell.environment.Failures;
+import org.ftqueue.shell.environment.RunSocket;
 
 /**
  * Runs the program for an item: the item is its standard input, exit code 0 means that the work is done.
@@ -124,7 +125,7 @@ record ItemProgram(
                 item.group(),
                 item.batch(),
                 item.attributes());
-        variables.put(ItemVariables.LEASE, item.lease().toString());
+        variables.put(RunSocket.LEASE_VARIABLE, item.lease().toString());
         variables.put(ItemVariables.CHECKPOINTS, new Checkpoints(item.checkpoints()).toJson());
         variables.put(RunSocket.VARIABLE, socket.file().toString());
         ProgramRun run = program.start(item.bytes(), variables);

@@ -10,7 +10,6 @@ import org.ftqueue.api.Label;
 
 /** Makes the variables that tell a program about its item. No attribute or label can keep a program from starting. Thread-safe. */
 final class ItemVariables {
-    static final String LEASE = "FTQ_LEASE";
     static final String CHECKPOINTS = "FTQ_CHECKPOINTS";
 
     private static final String ATTRIBUTE = "FTQ_ATTR_";

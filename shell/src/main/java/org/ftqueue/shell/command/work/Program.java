@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.RunSocket;
 import org.ftqueue.shell.environment.SearchPath;
 
 /**

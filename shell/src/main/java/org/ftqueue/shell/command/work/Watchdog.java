@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.ftqueue.env.ChildProcesses;
+import org.ftqueue.shell.environment.RunSocket;
 
 /**
  * A shell that ends the runs of a worker that has died, since other workers will get their items. It learns of that death, however it

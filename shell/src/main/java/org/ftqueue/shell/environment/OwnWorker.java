@@ -1,4 +1,4 @@
-package org.ftqueue.shell.command.work;
+package org.ftqueue.shell.environment;
 
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
@@ -9,8 +9,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Progress;
-import org.ftqueue.shell.environment.ExitCode;
-import org.ftqueue.shell.environment.Failure;
 
 /**
  * The {@code ftq work} whose program runs this command. It stores checkpoints and progress for the command, so they use its cluster and
@@ -26,7 +24,7 @@ public final class OwnWorker {
     /** Returns the worker that these environment variables name, if it has this lease. */
     public static Optional<OwnWorker> holding(Lease lease, Map<String, String> variables) {
         return Optional.ofNullable(variables.get(RunSocket.VARIABLE))
-                .filter(socket -> !socket.isEmpty() && lease.toString().equals(variables.get(ItemVariables.LEASE)))
+                .filter(socket -> !socket.isEmpty() && lease.toString().equals(variables.get(RunSocket.LEASE_VARIABLE)))
                 .map(OwnWorker::new);
     }
 

@@ -1,4 +1,4 @@
-package org.ftqueue.shell.command.work;
+package org.ftqueue.shell.environment;
 
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
  * The Unix socket on which one run of a program hands its checkpoints and progress to the worker; {@link OwnWorker} is the other end. Only
  * the worker's user can reach it. A request is words with NUL between them, up to the end of the input. Confined to the run's thread.
  */
-final class RunSocket implements AutoCloseable {
-    static final String VARIABLE = "FTQ_WORKER_SOCKET";
-    static final String CHECKPOINT = "checkpoint";
-    static final String PROGRESS = "progress";
+public final class RunSocket implements AutoCloseable {
+    public static final String VARIABLE = "FTQ_WORKER_SOCKET";
+    public static final String LEASE_VARIABLE = "FTQ_LEASE";
+    public static final String CHECKPOINT = "checkpoint";
+    public static final String PROGRESS = "progress";
 
     /** Any other answer is an error message. */
-    static final String ACCEPTED = "ok";
+    public static final String ACCEPTED = "ok";
 
     /** More than any checkpoint has with its pushes, so a request that is cut here is too large. */
     private static final int MAX_BYTES = 2 << 20;
@@ -33,7 +34,7 @@ final class RunSocket implements AutoCloseable {
     private @Nullable SocketChannel caller;
 
     /** Listens in a new temporary directory whose name begins so. */
-    RunSocket(String prefix) throws IOException {
+    public RunSocket(String prefix) throws IOException {
         file = Files.createTempDirectory(prefix).resolve("socket");
         listener = listen(file);
     }
@@ -53,12 +54,13 @@ final class RunSocket implements AutoCloseable {
         }
     }
 
-    Path file() {
+    /** Returns the value for {@link #VARIABLE}. */
+    public Path file() {
         return file;
     }
 
     /** Returns the next request; empty if none has begun. Its sender waits until {@link #answer} or {@link #close}. */
-    Optional<List<String>> poll() throws IOException {
+    public Optional<List<String>> poll() throws IOException {
         SocketChannel next = listener.isPresent() ? listener.get().accept() : null;
         if (next == null) {
             return Optional.empty();
@@ -72,7 +74,8 @@ final class RunSocket implements AutoCloseable {
         }
     }
 
-    void answer(String text) {
+    /** Answers the last request, unless its sender has gone. */
+    public void answer(String text) {
         try (SocketChannel waiting = caller) {
             if (waiting != null) {
                 write(waiting, text);
