@@ -42,14 +42,21 @@ public final class FailureCause {
     private static final Pattern PROGRAM =
             Pattern.compile("(?:timeout [^:]*+: )?(?:exit code \\d++|it was terminated): ");
 
+    /** What a Python task puts before the error of its last attempt. The cause is the same as that of the earlier attempts. */
+    private static final Pattern LAST_ATTEMPT = Pattern.compile("the task has used its \\d++ deliveries; caused by ");
+
+    /** The first line of pydantic, which names the field in the second. */
+    private static final Pattern HEADING = Pattern.compile("\\d validation errors? for ");
+
     private static final Pattern ERROR = Pattern.compile("(?i)error|exception|^panic|^fatal");
 
     /** Applied before words are looked at. */
     private static final List<Rule> VALUES = List.of(
-            // An e-mail address; the query of a URL; a key in MySQL; a temporary file of Python.
+            // An e-mail address; the query of a URL; a key in MySQL; no number, and a temporary file, in Python.
             new Rule("@", "(?<![\\p{L}\\d._%+-])[\\p{L}\\d._%+-]++@[\\p{L}\\d-]++\\.[\\p{L}\\d.-]*\\p{L}", ANY),
             new Rule("?", "\\?[\\w%.\\[\\]-]++=[^\\s'\")]*+", "?" + ANY),
             new Rule("Duplicate entry '", "Duplicate entry '.*' for key", "Duplicate entry '" + ANY + "' for key"),
+            new Rule("with base 10: '", "with base 10: '[^']*+'", "with base 10: '" + ANY + "'"),
             new Rule("/tmp", "/tmp[a-z0-9_]{8}\\b", "/tmp" + ANY));
 
     private FailureCause() {}
@@ -78,7 +85,15 @@ public final class FailureCause {
     private static String mainLine(String reason) {
         Matcher program = PROGRAM.matcher(reason);
         if (!program.lookingAt()) {
-            return reason.lines().findFirst().orElse("");
+            Matcher last = LAST_ATTEMPT.matcher(reason);
+            String error = last.lookingAt() ? reason.substring(last.end()) : reason;
+            String first = error.lines().findFirst().orElse("");
+            return HEADING.matcher(first).find()
+                    ? error.lines()
+                            .limit(2)
+                            .filter(line -> !line.startsWith(" "))
+                            .collect(Collectors.joining(": "))
+                    : first;
         }
         return program.group()
                 + reason.substring(program.end())

@@ -89,6 +89,21 @@ class FailureCauseTest {
     }
 
     @Test
+    void theLastAttemptOfATaskHasTheCauseOfTheEarlierOnes() {
+        String error = "ValueError: invalid literal for int() with base 10: ";
+        assertThat(FailureCause.of("the task has used its 3 deliveries; caused by " + error + "'north'"))
+                .isEqualTo(FailureCause.of(error + "'south'"));
+    }
+
+    @Test
+    void aValidationErrorNamesItsFieldAndNotItsInput() {
+        assertThat(FailureCause.of("ValidationError: 1 validation error for User\nage\n  no integer [input_value='x']"))
+                .isEqualTo("ValidationError: # validation error for User: age");
+        assertThat(FailureCause.of("ValidationError: 1 validation error for User\n  Value error [input_value='x']"))
+                .isEqualTo("ValidationError: # validation error for User");
+    }
+
+    @Test
     void aCauseIsBounded() {
         assertThat(FailureCause.of(" \n")).isEmpty();
         assertThat(FailureCause.of("x" + "😀".repeat(5_000))).hasSize(FailureCause.MAX_LENGTH - 1);

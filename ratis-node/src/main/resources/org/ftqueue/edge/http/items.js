@@ -15,6 +15,9 @@ const STATES_OF_LEVEL_4 = ['retrying', 'done'];
 /** A stack frame, as the Java and Python workers write it. */
 const FRAME = /^at /;
 
+/** What a Python task puts before the error of its last attempt. It would push the error out of a row. */
+const LAST_ATTEMPT = /^the task has used its \d+ deliveries; caused by /;
+
 /** The page before each page that this tab has reached, both by their addresses. A cursor only leads forward. */
 const pageBefore = new Map();
 
@@ -73,7 +76,7 @@ export const bodyCell = (item, ...below) => cell('text', '',
  * last line often has the message.
  */
 export const shortReason = reason => {
-  const lines = reason.trim().split(/\n\s*/).map(line => line.trimEnd());
+  const lines = reason.replace(LAST_ATTEMPT, '').trim().split(/\n\s*/).map(line => line.trimEnd());
   const line = (className, text) => make('div', { className: `clamped ${className}` }, visibleLine(text));
   const frame = lines.slice(1).find(each => FRAME.test(each));
   if (frame && FRAME.test(lines.at(-1))) return [line('reason', lines.slice(0, lines.indexOf(frame, 1)).join(' ')), line('frame', frame)];
