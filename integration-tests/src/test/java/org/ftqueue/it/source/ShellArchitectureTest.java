@@ -49,7 +49,7 @@ class ShellArchitectureTest {
             commands("local", "command.backup", "command.cert", "command.cluster"),
             commands("node"),
             commands("outbox"),
-            commands("queue", "command.queue.load", "command.work", "jobfile"),
+            commands("queue", "command.queue.load", "jobfile"),
             commands("queue.load", "jobfile"),
             commands("schedule", "command.queue"),
             commands("sequencer", "command.cluster", "command.local"),
