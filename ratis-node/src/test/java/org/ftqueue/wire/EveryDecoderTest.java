@@ -48,6 +48,8 @@ class EveryDecoderTest {
             "ItemCodec.attributes",
             "ItemCodec.holder",
             "BatchCodec.definition",
+            // It reads only what a replica has written itself, as a part of an item.
+            "CheckpointField.in",
             "GroupCodec.overrides",
             "GroupCodec.settings",
             "QueueFields.items",

@@ -90,6 +90,20 @@ class CancelRulesTest extends LongJobScenario {
     }
 
     @Test
+    void anEarlierDeliveryHasOnlyLostItsLease() throws IOException {
+        ItemId id = push("job", NONE);
+        Lease stale = take();
+        after(HOUR_MILLIS);
+        Lease current = take();
+
+        cancel(id);
+        queue.restart();
+
+        assertRejected(new Acknowledge(stale), Reason.LEASE_LOST, "given to another worker");
+        assertRejected(new Acknowledge(current), Reason.LEASE_LOST, "was cancelled");
+    }
+
+    @Test
     void onlyTheLastThousandLeasesAreRemembered() throws IOException {
         queue.push("", 0, 1_001);
         List<LeasedItem> all = queue.take(1_001);

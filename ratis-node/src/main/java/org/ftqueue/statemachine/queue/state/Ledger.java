@@ -272,7 +272,7 @@ public final class Ledger {
         return new QueueOutcomes(acknowledged, failed, deadLettered, dropped, done, evicted, cancellations.count());
     }
 
-    /** Returns whether the item of a lost lease is known to be cancelled. */
+    /** Returns whether a cancellation is known to have ended this lease. */
     public boolean isCancelled(Lease lease) {
         return cancellations.include(lease);
     }
