@@ -3,16 +3,12 @@ package org.ftqueue.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.ftqueue.api.Item;
 import org.ftqueue.it.once.BookingRun;
 import org.ftqueue.it.once.BookingShop;
-import org.ftqueue.it.process.Distribution;
-import org.ftqueue.it.process.FileTree;
-import org.ftqueue.it.process.Python;
+import org.ftqueue.it.once.DjangoProject;
 import org.ftqueue.it.process.SharedCluster;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -53,15 +49,14 @@ class DjangoBookingIT {
     }
 
     private Shop copyWith(String once) throws IOException {
-        Path project = directory.resolve("shop");
-        FileTree.copy(Distribution.ofSystemProperty().home().resolve("conf/django"), project);
-        Path tasks = project.resolve("shop/tasks.py");
+        DjangoProject project = DjangoProject.copyOfShop(directory);
+        Path tasks = project.root().resolve("shop/tasks.py");
         assertThat(Files.readString(tasks)).containsOnlyOnce(ONCE);
         Files.writeString(tasks, Files.readString(tasks).replace(ONCE, once));
         return new Shop(project);
     }
 
-    private record Shop(Path project) implements BookingShop {
+    private record Shop(DjangoProject project) implements BookingShop {
         @Override
         public String queue() {
             return "default";
@@ -79,30 +74,12 @@ class DjangoBookingIT {
 
         @Override
         public void prepare(Database database) throws IOException, InterruptedException {
-            Process migrate =
-                    manage(database, "migrate").redirectErrorStream(true).start();
-            String printed = new String(migrate.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(migrate.waitFor()).as(printed).isZero();
+            project.migrate(database);
         }
 
         @Override
         public ProcessBuilder worker(Database database) {
-            return manage(database, "ftqueue_worker", "--parallel", "4", "--lease", "5s");
-        }
-
-        private ProcessBuilder manage(Database database, String... words) {
-            ProcessBuilder command = new ProcessBuilder(System.getProperty("ftq.django", "python3"), "-B", "manage.py");
-            command.command().addAll(List.of(words));
-            String server = "@127.0.0.1:" + database.port();
-            command.environment()
-                    .put(
-                            "FTQ_DATABASE_URL",
-                            database.postgres()
-                                    ? "postgresql://postgres" + server + "/postgres"
-                                    : "mysql://root" + server + "/shop");
-            command.environment()
-                    .put("PYTHONPATH", Python.project().resolve("src").toString());
-            return command.directory(project.toFile());
+            return project.manage(database, "ftqueue_worker", "--parallel", "4", "--lease", "5s");
         }
     }
 }
