@@ -28,8 +28,8 @@ class ExitIsSuccess:
             return False
         if self._item._interrupted or _is_from_signal_handler(raised):
             return False
-        if hasattr(raised, ROLLED_BACK):
-            raise PermanentFailureError(f"an exit with code 0 has rolled back a database transaction; {REMEDY}") from raised
+        if effect := getattr(raised, ROLLED_BACK, ""):
+            raise PermanentFailureError(f"an exit with code 0 {effect}; {REMEDY}") from raised
         self._item._run.exited = True
         return True
 

@@ -10,6 +10,7 @@ from .commands import Command, Queue
 
 _PLAIN_PUSH, _DELAYED_PUSH, _PUSH_FOR_IDS = 0x03, 0x08, 0x11
 _TAGGED_PUSHES = (0x10, _PUSH_FOR_IDS)
+OPEN_BATCH, CLOSE_BATCH = (0x22, 0x27), 0x23
 _KEY_TAG, _ATTRIBUTES_TAG, _GROUP_TAG, _UNIQUE_TAG, BATCH_TAG = 2, 4, 7, 8, 10
 
 
@@ -54,6 +55,16 @@ def in_batch(push: Push, batch: bytes) -> bytes:
     if delay or key:
         return bytes([_DELAYED_PUSH]) + target + (delay or bytes(8)) + sized(1, key) + (key_millis or bytes(8)) + bodies
     return bytes([_PLAIN_PUSH]) + target + bodies
+
+
+def overtaken_batch(sent: Sequence[Command[Any]], unsent: Sequence[Command[Any]]) -> str | None:
+    """Returns a batch that the sent commands fill before the unsent ones open it, or close before those fill it."""
+    for opcodes, changes, pushes in ((OPEN_BATCH, unsent, sent), ((CLOSE_BATCH,), sent, unsent)):
+        names = {Reader(each.encoded, 1).sized(1) for each in changes if each.encoded[0] in opcodes}
+        for each in pushes if names else ():
+            if (push := read_push(each.encoded)) and push.tags.get(BATCH_TAG) in names:
+                return push.tags[BATCH_TAG].decode()
+    return None
 
 
 def merged(steps: Sequence[Command[Any]], most: int) -> Sequence[Command[Any]]:

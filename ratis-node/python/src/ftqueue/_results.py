@@ -38,10 +38,19 @@ class Committed(NamedTuple):
     identity: tuple[str, str]
     serial: int
     commands: Sequence[Command[Any]]
+    #: Its step has failed afterwards. Any later step stores it, since that may keep later runs from reaching this call.
+    orphaned: bool = False
 
 
 class Block(list[Command[Any]]):
     """The unsent results of a run, of one of its steps, or of the function of `once`."""
+
+    #: Its step is with the worker, which stores it or ends the run.
+    sent = False
+    #: It has the push of a thread without a context.
+    guessed = False
+    #: Its work waits for the run to stop.
+    paused = False
 
     def __init__(self, outer: "Block | None" = None, step: str | None = None) -> None:
         super().__init__()
@@ -50,6 +59,11 @@ class Block(list[Command[Any]]):
         self.value: bytes | None = None
         #: The calls of `once` whose results are among these.
         self.committed: list[Committed] = []
+
+    def remove_committed(self, committed: Committed) -> None:
+        gone = set(map(id, committed.commands))
+        self[:] = [each for each in self if id(each) not in gone]
+        self.committed = [each for each in self.committed if each is not committed]
 
     def chain(self) -> list["Block"]:
         """Returns the run, the blocks around this one, and then this one."""
@@ -70,6 +84,10 @@ class Unstarted(NamedTuple):
 def current_task() -> object:
     """Returns None outside a task."""
     return asyncio.current_task() if asyncio._get_running_loop() else None
+
+
+def _has_context() -> bool:
+    return handled.get() is not None or _innermost.get() is not None
 
 
 class Results(Block):
@@ -93,8 +111,8 @@ class Results(Block):
         self.unstarted: dict[object, Unstarted] = {}
         #: The blocks that are open, oldest first. The list is replaced, and never changed.
         self.open: list[Block] = []
-        #: What `once` has committed in steps that then failed. The next checkpoint, step or acknowledgement stores it.
-        self.orphans: list[Committed] = []
+        #: A failed step has dropped the push of a thread that may not have worked for it.
+        self.incomplete = False
         #: Guards the contents of all blocks.
         self.lock = threading.RLock()
         self._serial = 0
@@ -107,7 +125,9 @@ class Results(Block):
         # Checked afterwards, so that a result is never both accepted and too late.
         if self.is_live():
             with self.lock:
-                self.current().append(push)
+                block = self.current()
+                block.append(push)
+                block.guessed |= not _has_context()
         return self._accepted(item_id)
 
     def set_value(self, item_id: str, value: bytes) -> Added:
@@ -144,16 +164,24 @@ class Results(Block):
         finally:
             with self.lock:
                 self.open = [each for each in self.open if each is not block]
-                self.orphans += block.committed
-                self.once_committed |= {each.identity: True for each in block.committed}
+                if step:
+                    self._inherit(block)
             _innermost.reset(token)
+
+    def _inherit(self, step: Block) -> None:
+        """Keeps what `once` has committed in a step that has failed, or all that was added while it was being stored."""
+        outer = self._by_context()
+        outer += step if step.sent else [command for each in step.committed for command in each.commands]
+        outer.committed += [each._replace(orphaned=True) for each in step.committed]
+        self.once_committed |= {each.identity: True for each in step.committed}
+        self.incomplete |= step.guessed and not step.sent
 
     def current(self) -> Block:
         """Returns the caller's block. A thread inherits no context, so it gets the innermost one, or a RuntimeError."""
         blocks = self.open
         if not blocks:
             return self
-        if handled.get() or _innermost.get() is not None:
+        if _has_context():
             return self._by_context()
         if not all(map(blocks[-1].is_within, blocks)):
             raise RuntimeError("several steps are running; push from the step's own thread, or use contextvars.copy_context")

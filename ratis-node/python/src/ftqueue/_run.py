@@ -19,10 +19,10 @@ ROLLED_BACK = "_ftqueue_rolled_back"
 CANCELLABLE = "cancellable"
 
 
-def note_rollback(raised: BaseException | None) -> None:
-    """Notes that this exception has rolled a transaction back. If it is an exit with code 0, its job becomes a dead letter."""
-    if isinstance(raised, SystemExit):
-        setattr(raised, ROLLED_BACK, True)
+def note_rollback(raised: BaseException | None, effect: str = "has rolled back a database transaction") -> None:
+    """Notes that this exception has undone work. If it is an exit with code 0, its job becomes a dead letter."""
+    if isinstance(raised, SystemExit) and not hasattr(raised, ROLLED_BACK):
+        setattr(raised, ROLLED_BACK, effect)
 
 
 def timeout_seconds(timeout: Duration) -> float:

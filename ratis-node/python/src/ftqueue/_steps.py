@@ -6,16 +6,23 @@ Each call is a coroutine. In a task the handler awaits it; elsewhere it blocks, 
 import asyncio
 import inspect
 import json
+import time
 from collections.abc import Callable, Coroutine, Iterable, Sequence
 from concurrent.futures import Future
 from typing import Any, NoReturn, Protocol
 
 from . import _checkpoints, _django_transactions, _task_bodies, _tracing, commands
+from ._once.database import resolved
 from ._progress import ProgressReports
+from ._pushes import overtaken_batch
 from ._results import Added, Block, Results, current_task, inside_once
-from ._run import Message, Run, RunEnds, Save, StepBegins, TimedOut, Verdict
+from ._run import Message, Run, RunEnds, Save, StepBegins, TimedOut, Verdict, note_rollback
 from .errors import JobInterrupted, PermanentFailureError
 from .items import Lease
+
+#: Bounds the wait of a stop for other steps, since one of them may wait for the stopped one.
+_LONGEST_PAUSE_SECONDS = 10
+_POLL_SECONDS = 0.02
 
 
 class Job(Protocol):
@@ -24,7 +31,7 @@ class Job(Protocol):
     id: str
     lease: Lease
     _saved: dict[str, bytes]
-    _interrupt_pending: bool
+    _interrupted: bool
     _results: Results
     _run: Run
 
@@ -37,6 +44,8 @@ class Steps:
         self.progress = ProgressReports(item._run)
         #: Whether each name of this run is that of a step.
         self._names: dict[str, bool] = {}
+        #: The steps that the worker is storing. A task that is cancelled meanwhile may call its step again.
+        self._storing: dict[str, Future[Verdict]] = {}
         #: What each further call raises, since the run is over.
         self._ending: BaseException | None = None
 
@@ -61,15 +70,22 @@ class Steps:
             raise self._ending
 
     def finish(self) -> None:
-        """For a handler that has returned: raises unless it is done, and leaves all unsent results to the acknowledgement."""
+        """For a handler that has returned: raises unless it is done."""
         self.raise_if_over()
+        self._require_complete()
         self._require_finished_within(self._results)
-        self._results += [command for each in self._results.orphans for command in each.commands]
-        self._results.orphans.clear()
+
+    def _require_complete(self) -> None:
+        if self._results.incomplete:
+            raise RuntimeError(
+                "another thread has pushed during a step that has failed, so the job must run again;"
+                " to catch the failure of a step, push only from its own thread"
+            )
 
     def _checked(self, name: str) -> str:
         self.raise_if_over()
         self._results._accepted(self._item.id)
+        self._require_complete()
         name = _checkpoints.checked_name(name)
         # A stand-in stores nothing, so nothing can be ahead of a transaction.
         if inside_once.get() or (self._run.receive and (self._run.in_transaction or _django_transactions.is_any_open())):
@@ -107,31 +123,38 @@ class Steps:
         block = self._results.current()
         if not all(each.step for each in block.chain()[1:]):
             raise _in_transaction(name)
-        self._stop_if(await self._await(self._save(name, value, block.chain())), block)
+        await self._stop_if(await self._await(self._save(name, value, block.chain())), block)
 
     async def _step(self, name: str, function: Callable[[], object]) -> Any:
-        if name not in self._item._saved:
-            with self._results.diverted(name) as block:
-                try:
-                    self._stop_if(await self._await(self._ask(StepBegins())), block)
-                    value = await self._call(name, function)
-                    self._require_finished_within(block)
-                    stored = self._save(self._checked(name), _value_of_step(name, value), [block])
-                except BaseException:
-                    del self._names[name]
-                    raise
-                stops = await self._await(stored)
-            # A task of the step may have pushed while the step was being stored.
-            for late in block:
-                if not any(late is each for committed in block.committed for each in committed.commands):
-                    self._results.add(self._item.id, late)
-            self._stop_if(stops, block)
+        try:
+            if name in self._storing:
+                await self._await(self._storing[name])
+            if name not in self._item._saved:
+                await self._run_step(name, function)
+        except BaseException:
+            del self._names[name]
+            raise
         return json.loads(self._item._saved[name])
 
+    async def _run_step(self, name: str, function: Callable[[], object]) -> None:
+        with self._results.diverted(name) as block:
+            await self._stop_if(await self._await(self._ask(StepBegins())), block)
+            value = await self._call(name, function)
+            self._require_finished_within(block)
+            self._storing[name] = self._save(self._checked(name), _value_of_step(name, value), [block])
+            block.sent = True
+            stops = await self._await(self._storing[name])
+            del self._storing[name]
+            await self._stop_if(stops, block)
+
     async def _call(self, name: str, function: Callable[[], object]) -> object:
-        value = function()
-        while self._is_async() and inspect.isawaitable(value):
-            value = await value
+        try:
+            value = function()
+            while self._is_async() and inspect.isawaitable(value):
+                value = await value
+        except SystemExit as raised:
+            note_rollback(raised, f"has ended step {name!r} before it was stored")
+            raise
         if isinstance(value, Added):
             return None
         if _task_bodies.is_undone(value):
@@ -150,9 +173,16 @@ class Steps:
         if excess := _checkpoints.excess({name: value}):
             self._end(PermanentFailureError(excess))
         with self._results.lock:
-            orphans = self._results.orphans
-            results = [command for each in (*(each.commands for each in orphans), *blocks) for command in each]
-            committed = [*orphans, *(each for block in blocks for each in block.committed)]
+            others = [each for each in (self._results, *self._results.open) if not any(each is block for block in blocks)]
+            orphans = [(block, each) for block in others for each in block.committed if each.orphaned]
+            results = [command for each in (*(each.commands for _, each in orphans), *blocks) for command in each]
+            committed = [*(each for _, each in orphans), *(each for block in blocks for each in block.committed)]
+            sent = set(map(id, results))
+            if results and (
+                batch := overtaken_batch(results, [each for block in others for each in block if id(each) not in sent])
+            ):
+                remedy = "open, fill and close a batch either all in steps, or all outside them"
+                raise PermanentFailureError(f"{name!r} would be stored before earlier calls for batch {batch!r}; {remedy}")
             save = Save(name, value, results, [each.serial for each in committed if each.serial and each.commands])
             checkpoints = [commands._checkpoint(self._item.lease, *each) for each in save.values(self._item._saved).items()]
             try:
@@ -160,17 +190,18 @@ class Steps:
             except ValueError as error:
                 raise ValueError(f"{name!r} has too many pushes: {error}; save more often") from None
             stored = self._ask(save)
-            orphans.clear()
+            for block, orphan in orphans:
+                block.remove_committed(orphan)
             for block in blocks:
                 block.clear()
-                block.committed.clear()
+                block.committed, block.guessed = [], False
             return stored
 
     def _ask(self, message: Message) -> Future[Verdict]:
         self.raise_if_over()
         self._results._accepted(self._item.id)
-        if self._item._interrupt_pending:
-            why = "the handler went on with its interrupt pending, so it may not be done"
+        if self._item._interrupted:
+            why = "the handler was interrupted before its checkpoint or step"
             self._end(InterruptedError(why), (JobInterrupted if self._run.withdrawn else TimedOut)(why))
         answer: Future[Verdict] = Future()
         answer.set_running_or_notify_cancel()
@@ -187,14 +218,23 @@ class Steps:
 
     async def _await(self, answer: Future[Verdict]) -> bool:
         """Returns whether the worker stops."""
+        if answer.done() and self._is_async():
+            # Other tasks and a cancellation get their turn, however fast the answer is.
+            await asyncio.sleep(0)
         verdict = await asyncio.wrap_future(answer) if self._is_async() else answer.result()
         self.raise_if_over()
         return verdict is True
 
-    def _stop_if(self, stops: bool, own: Block) -> None:
-        """Steps in other threads and tasks finish first, since their work would be lost. The last of them stops."""
-        if stops and all(map(own.is_within, self._results.open)):
-            self._end(JobInterrupted("the worker stops"))
+    async def _stop_if(self, stops: bool, own: Block) -> None:
+        """Nothing is stored after a stop, so it waits until the steps of other threads and tasks have come here too."""
+        if not stops:
+            return
+        for block in own.chain():
+            block.paused = True
+        deadline = time.monotonic() + _LONGEST_PAUSE_SECONDS
+        while not (self._ending or all(each.paused for each in self._results.open)) and time.monotonic() < deadline:
+            await resolved((asyncio.sleep if self._is_async() else time.sleep)(_POLL_SECONDS))
+        self._end(JobInterrupted("the worker stops"))
 
     def _end(self, cause: BaseException, raised: BaseException | None = None) -> NoReturn:
         self.raise_if_over()

@@ -212,7 +212,8 @@ class Worker:
                     self._ended(held, _TakenBackError("its handler did not finish"))
             if held.running and now > held.deadline:
                 self._time_out(held, now - held.deadline)
-            if now >= held.extend_at and not held.lost and not (held.running and (hangs or now > held.deadline + GRACE_SECONDS)):
+            given_up = held.running and (hangs or now > min(held.deadline, held.ending_at) + GRACE_SECONDS)
+            if now >= held.extend_at and not held.lost and not given_up:
                 held.extend_at = now + self._options.lease / 3
                 extend = commands.extend(held.item, self._options.lease)
                 extension = self._engine.execute(extend, lease_from=held.item._run.lease_from)

@@ -16,6 +16,7 @@ from ftqueue import (
     Item,
     Lease,
     OutcomeUnknownError,
+    Progress,
     Pushed,
     Reason,
     RejectedError,
@@ -129,6 +130,14 @@ class GoldenTest(unittest.TestCase):
         )
         transaction = commands.transaction([commands.ack(LEASE), commands.push(1, "42")])
         self.assertEqual(transaction.decode(golden("reply-transaction")), [None, Pushed(True, 1)])
+
+    def test_long_jobs(self):
+        ids = "3-1042", "1-7.9f3a1c2e"
+        self.assertEqual(commands.checkpoint(LEASE, "row", 7).encoded, golden("command-checkpoint"))
+        self.assertEqual(commands.cancel("jobs", *ids).encoded, golden("command-cancel"))
+        self.assertEqual(commands.retry("jobs", *ids, from_start=True).encoded, golden("command-retry-from-start"))
+        saved, ended = (commands.status(3, ids[0]).decode(golden(f"reply-item-{each}")) for each in ("checkpoints", "cancelled"))
+        self.assertEqual((saved.checkpoints, saved.progress, ended.state), ({"row": 7}, Progress(7, 9), "cancelled"))
 
     def test_schedules(self):
         cron = commands.add_schedule("report", "jobs", "42", cron="0 9 * * 1-5", zone="Europe/Berlin")

@@ -7,6 +7,7 @@ import gc
 import math
 import random
 import sqlite3
+import sys
 import threading
 import unittest
 import warnings
@@ -86,6 +87,9 @@ class StepsTest(unittest.TestCase):
             (lambda item: item.checkpoint(7, 7), "must be a str"),
             (lambda item: item.step("a", lambda: item.checkpoint("a", 1)), "twice"),
             (lambda item: item.step("a", lambda: item.result("x")), "after the step"),
+            (lambda item: item.step("a", sys.exit), "exit with code 0 has ended step 'a'"),
+            (lambda item: (item.open_batch("b", "q", ""), item.step("a", lambda: item.push("q", "", batch="b"))), "batch 'b'"),
+            (lambda item: (item.push("q", "", batch="b"), item.step("a", lambda: item.close_batch("b"))), "batch 'b'"),
             (lambda item: [item.checkpoint(name, "x" * 31_000) for name in "ab"], "too large"),
         ):
             with self.subTest(message):
@@ -127,6 +131,35 @@ class StepsTest(unittest.TestCase):
 
         output = testing.call(handler, "", interrupt_after="1")
         self.assertEqual((ran, texts(output), output.runs), ([20, 1, 40], ["1", "20", "40"], 2))
+
+    def test_a_stop_begins_no_further_step_of_a_busy_job(self):
+        runs = {}
+
+        async def handler(item):
+            async def one(number):
+                async with places:
+                    runs[number] = await item.step(str(number), lambda: asyncio.sleep(number % 3 / 1000, item.lease.delivery))
+
+            places = asyncio.Semaphore(4)
+            await asyncio.gather(*map(one, range(50)), return_exceptions=True)
+
+        testing.call(handler, "", interrupt_after="0")
+        self.assertEqual([runs[each] for each in range(50)], [1] * 4 + [2] * 46)
+
+    def test_a_step_that_is_cancelled_while_it_is_stored_can_be_called_again(self):
+        async def handler(item):
+            with suppress(asyncio.CancelledError):
+                await asyncio.create_task(item.step("a", lambda: asyncio.current_task().cancel() and 7))
+            item.result(str(await item.step("a", self.fail)))
+
+        self.assertEqual(testing.call(handler, "").result, b"7")
+
+    def test_a_failed_step_does_not_silently_drop_the_push_of_another_thread(self):
+        def handler(item):
+            with ThreadPoolExecutor(1) as pool, suppress(ZeroDivisionError):
+                item.step("a", lambda: pool.submit(item.push, "q", "a").result() or 1 / 0)
+
+        self.assertRaisesRegex(RuntimeError, "another thread has pushed", testing.call, handler, "")
 
     def test_the_pool_of_a_step_pushes_into_it_unless_that_is_ambiguous(self):
         both = threading.Barrier(2, timeout=LIMIT)
@@ -205,9 +238,10 @@ class WithOnceTest(unittest.TestCase):
                 with suppress(ZeroDivisionError):
                     item.step("step", lambda divisor=divisor: self.once(item, "a") or 1 / divisor)
                     break
+            item.push("q", "b")
 
         for divisors in ([0], [0, 0, 1]):
-            self.assertEqual(texts(testing.call(handler, "", interrupt_after=True)), ["a"], divisors)
+            self.assertEqual(texts(testing.call(handler, "", interrupt_after=True)), ["a", "b"], divisors)
 
     def test_a_cursor_cannot_be_ahead_of_its_transaction(self):
         with ThreadPoolExecutor(1) as pool:

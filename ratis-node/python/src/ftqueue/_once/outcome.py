@@ -5,13 +5,12 @@ from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from .. import _replies
-from .._pushes import BATCH_TAG, in_batch, read_push
+from .._pushes import BATCH_TAG, CLOSE_BATCH, OPEN_BATCH, in_batch, read_push
 from .._wire import MALFORMED, Reader, sized
 from ..commands import Command
 
 _FORMAT = 1
 _MOST_VALUE_BYTES = 1 << 20
-_OPEN_BATCH, _CLOSE_BATCH = (0x22, 0x27), 0x23
 
 _encode = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":")).encode
 
@@ -65,11 +64,11 @@ def decode(stored: bytes, batch: str | None) -> Outcome | None:
 def _step(encoded: bytes, former: bytes, batch: bytes) -> Command[Any]:
     if push := read_push(encoded):
         return push.command(in_batch(push, batch) if push.tags.get(BATCH_TAG) == former else encoded)
-    if encoded[0] in _OPEN_BATCH:
+    if encoded[0] in OPEN_BATCH:
         reader = Reader(encoded, 1)
         _name, _queue, _follow_up, _within = reader.sized(1), reader.sized(1), reader.sized(4), reader.take(8)
         if former and encoded[reader.at :].startswith(parent := sized(1, former)):
             encoded = encoded[: reader.at] + sized(1, batch) + encoded[reader.at + len(parent) :]
-    elif encoded[0] != _CLOSE_BATCH:
+    elif encoded[0] != CLOSE_BATCH:
         raise ValueError("a handler cannot add this command")
     return Command(encoded, _replies.changed)
