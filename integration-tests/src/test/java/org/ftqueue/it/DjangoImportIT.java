@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DjangoImportIT {
     /** Without the outbox, so that the checkpoints carry the tasks that the job enqueues. */
     private static final String SETTINGS = """
-            TASKS = {"default": {"BACKEND": "ftqueue.django.Backend", "QUEUES": ["imports", "imported"]}}
+            TASKS = {"default": {"BACKEND": "ftqueue.django.Backend", "QUEUES": []}}
             """;
 
     private static final String TASKS = """
@@ -72,7 +72,7 @@ class DjangoImportIT {
 
     private Site siteWith(String tasks) throws IOException {
         DjangoProject project = DjangoProject.copyOfShop(directory);
-        Files.writeString(project.root().resolve("shop/tasks.py"), tasks);
+        Files.writeString(project.root().resolve("shop/tasks.py"), tasks, StandardOpenOption.APPEND);
         Files.writeString(project.root().resolve("shop/settings.py"), SETTINGS, StandardOpenOption.APPEND);
         return new Site(project);
     }
