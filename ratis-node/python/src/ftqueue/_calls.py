@@ -24,7 +24,7 @@ def call(handler: Callable[[WorkItem], object], item: WorkItem) -> BaseException
         item._require_finished()
         require_no_interrupt(item)
     except BaseException as error:
-        item._flush_progress()
+        item._wind_down()
         return blame(item, error)
     finally:
         item._results.closed = True
@@ -43,8 +43,9 @@ async def await_handler(handler: Callable[[WorkItem], object], item: WorkItem) -
             with exit_is_success:
                 _require_done(item, await _awaited(result))
         item._require_finished()
-    except BaseException:
-        item._flush_progress()
+    except BaseException as raised:
+        if not isinstance(raised, GeneratorExit):
+            await item._wind_down()
         raise
     finally:
         item._results.closed = True

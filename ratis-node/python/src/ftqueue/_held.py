@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from . import _task_bodies
+from ._results import Committed
 from ._work_item import WorkItem
 from .commands import Command
 from .errors import Cancelled, Reason, RejectedError
@@ -31,6 +32,8 @@ class Held:
     started_at: float = 0
     #: Its newest checkpoint that the cluster has not answered. Each waits for the one before.
     saving: "asyncio.Task[None] | None" = None
+    #: The calls of `once` whose results no checkpoint has stored.
+    committed: Sequence[Committed] = ()
     has_saved: bool = False
     drops_progress: bool = False
     #: Decides how the item is settled, whatever the handler returns or raises.

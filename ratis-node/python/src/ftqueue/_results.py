@@ -11,7 +11,7 @@ from contextvars import ContextVar
 from typing import Any, NamedTuple
 
 from .commands import Command
-from .errors import WorkerFaultError
+from .errors import JobInterrupted, WorkerFaultError
 
 log = logging.getLogger("ftqueue")
 
@@ -113,6 +113,8 @@ class Results(Block):
         self.open: list[Block] = []
         #: A failed step has dropped the push of a thread that may not have worked for it.
         self.incomplete = False
+        #: A handler with steps has raised, or its run has ended. What it adds too late is no loss, as the job is not done.
+        self.abandoned = False
         #: Guards the contents of all blocks.
         self.lock = threading.RLock()
         self._serial = 0
@@ -208,6 +210,8 @@ class Results(Block):
     def _accepted(self, item_id: str) -> Added:
         if self._owner != os.getpid():
             why = "this is a copy of the item, as in a process pool; push in the handler itself, or use work(processes=N)"
+        elif self.closed and self.abandoned:
+            raise JobInterrupted("the run is over")
         elif self.closed:
             why = "its handler has ended; a handler must wait for its threads and tasks"
         else:

@@ -7,6 +7,7 @@ from contextvars import Context
 from typing import Any, NamedTuple, Protocol, TypeVar
 
 from . import _checkpoints, commands
+from ._results import Committed
 from .commands import Command, Duration
 from .errors import FtqError, JobInterrupted, PermanentFailureError
 from .records import Progress
@@ -111,7 +112,7 @@ class TimedOut(JobInterrupted):
     """The one interrupt that is a failure of the job."""
 
 
-Message = Save | StepBegins | RunEnds | Progress
+Message = Save | StepBegins | RunEnds | Progress | Committed
 #: Whether the worker stops; or what the handler must raise, since its run is over.
 Verdict = bool | BaseException
 #: Is called once for each message, on any thread, and does not block. For a Progress, that is when the next may follow.

@@ -9,10 +9,12 @@ from typing import Any, Protocol
 from . import _checkpoints, _tracing, commands
 from ._engine import Engine
 from ._excuses import stops
-from ._held import Held, is_cancelled, is_lost
+from ._held import Held, is_cancelled, is_lost, name_of
+from ._insisting import insist
+from ._results import Committed
 from ._run import Message, Reply, RunEnds, Save, TimedOut, Verdict
 from .commands import Command
-from .errors import FtqError, JobInterrupted, PermanentFailureError, Reason, RejectedError
+from .errors import FtqError, JobInterrupted, OutcomeUnknownError, PermanentFailureError, Reason, RejectedError
 from .items import Item
 from .records import Progress
 
@@ -50,6 +52,9 @@ class Saves:
             refuse_late(message, reply)
         elif isinstance(message, Progress):
             self._report(held, message, reply)
+        elif isinstance(message, Committed):
+            held.committed = [*held.committed, message]
+            reply(False)
         elif isinstance(message, Save) and not held.overdue:
             held.saving = self._worker._spawn(self._save_after(held.saving, held, message))
             held.saving.add_done_callback(partial(self._answer, held, reply))
@@ -59,6 +64,19 @@ class Saves:
             elif held.overdue:
                 held.end(InterruptedError("its next checkpoint or step came too late"), self._now())
             reply(self._verdict(held))
+
+    async def push_committed(self, held: Held) -> None:
+        """For a cancelled job: the writes of its calls of `once` stay, and no later run will make their pushes."""
+        for each in held.committed:
+            # Another thread's checkpoint can overtake the message, and one with an unknown outcome may have these pushes.
+            if not _checkpoints.has_serial(held.item._saved, each.serial):
+                try:
+                    if isinstance(held.ending, OutcomeUnknownError):
+                        raise held.ending
+                    await insist(self._engine, _tracing.transaction(each.commands), held.item, repeatable=False)
+                except FtqError as error:
+                    line = "once %r of the cancelled item %s has committed, but its pushes may be missing: %s"
+                    log.error(line, each.identity[1], name_of(held.item), error)
 
     async def _save_after(self, earlier: "asyncio.Task[None] | None", held: Held, save: Save) -> None:
         if earlier:
@@ -74,6 +92,7 @@ class Saves:
             held.end(_explained(error), self._now())
         else:
             item._saved.update(values)
+            held.committed = [each for each in held.committed if each.serial not in save.serials]
             item._run.restart_timeout(self._worker._timeout(held))
             held.has_saved, held.started_at = True, self._now()
 

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from . import _checkpoints, _tracing, commands
 from ._pushes import read_push
-from ._results import Added
+from ._results import Added, Committed
 from ._run import Message, Reply, RunEnds, Save, Verdict
 from ._work_item import WorkItem
 from .commands import Command
@@ -86,6 +86,7 @@ class SimulatedJob:
         self._saved = {_checkpoints.checked_name(name): _checkpoints.encode(name, value) for name, value in given.items()}
         self._options: dict[bytes, Mapping[str, Any]] = {}
         self._interrupted_at: set[object] = set()
+        self._committed: dict[int, Committed] = {}
         self._stopping = self._stopped = False
 
     def runs(self) -> Iterator[WorkItem]:
@@ -99,6 +100,8 @@ class SimulatedJob:
             item._run.receive, self._stopping, self._stopped = self._receive, False, False
             yield item
             if self._is_cancelled():
+                for serial, each in self._committed.items():
+                    self._push(() if _checkpoints.has_serial(self._saved, serial) else each.commands)
                 return
             if self._stopped:
                 continue
@@ -121,6 +124,8 @@ class SimulatedJob:
     def _receive(self, message: Message, reply: Reply) -> None:
         if isinstance(message, Progress):
             self.output.progress = message
+        elif isinstance(message, Committed):
+            self._committed[message.serial] = message
         elif isinstance(message, RunEnds):
             self._stopped = isinstance(message.cause, JobInterrupted)
         if self._is_cancelled():

@@ -20,7 +20,7 @@ from ._run import Message, Run, RunEnds, Save, StepBegins, TimedOut, Verdict, no
 from .errors import JobInterrupted, PermanentFailureError
 from .items import Lease
 
-#: Bounds the wait of a stop for other steps, since one of them may wait for the stopped one.
+#: Bounds the wait of a stop or a failure for other steps, which may in turn wait for the handler.
 _LONGEST_PAUSE_SECONDS = 10
 _POLL_SECONDS = 0.02
 
@@ -75,6 +75,16 @@ class Steps:
         self._require_complete()
         self._require_finished_within(self._results)
 
+    def wind_down(self) -> Any:
+        """For a handler that has raised: lets running steps finish, as those that `gather` leaves behind. In a task, await it."""
+
+        async def work() -> None:
+            await self._pause_until(lambda: not self._results.open)
+            self.progress.flush()
+
+        self._results.abandoned = True
+        return self._run_here(work())
+
     def _require_complete(self) -> None:
         if self._results.incomplete:
             raise RuntimeError(
@@ -107,10 +117,13 @@ class Steps:
             return await work()
 
         self._results.expect_start(work, call)
+        return self._run_here(checkpoint_or_step())
+
+    def _run_here(self, work: Coroutine[Any, Any, Any]) -> Any:
         if self._is_async():
-            return checkpoint_or_step()
+            return work
         try:
-            checkpoint_or_step().send(None)
+            work.send(None)
         except StopIteration as end:
             return end.value
         raise AssertionError("a blocking call has suspended")
@@ -138,6 +151,8 @@ class Steps:
 
     async def _run_step(self, name: str, function: Callable[[], object]) -> None:
         with self._results.diverted(name) as block:
+            if self._results.abandoned and block.outer is self._results:
+                raise JobInterrupted("the handler has failed")
             await self._stop_if(await self._await(self._ask(StepBegins())), block)
             value = await self._call(name, function)
             self._require_finished_within(block)
@@ -231,10 +246,13 @@ class Steps:
             return
         for block in own.chain():
             block.paused = True
-        deadline = time.monotonic() + _LONGEST_PAUSE_SECONDS
-        while not (self._ending or all(each.paused for each in self._results.open)) and time.monotonic() < deadline:
-            await resolved((asyncio.sleep if self._is_async() else time.sleep)(_POLL_SECONDS))
+        await self._pause_until(lambda: all(each.paused for each in self._results.open))
         self._end(JobInterrupted("the worker stops"))
+
+    async def _pause_until(self, condition: Callable[[], bool]) -> None:
+        deadline = time.monotonic() + _LONGEST_PAUSE_SECONDS
+        while not (self._ending or self._item._interrupted or condition()) and time.monotonic() < deadline:
+            await resolved((asyncio.sleep if self._is_async() else time.sleep)(_POLL_SECONDS))
 
     def _end(self, cause: BaseException, raised: BaseException | None = None) -> NoReturn:
         self.raise_if_over()

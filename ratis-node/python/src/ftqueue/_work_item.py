@@ -118,10 +118,9 @@ class WorkItem(Item):
         if self._run.steps:
             self._steps().finish()
 
-    def _flush_progress(self) -> None:
-        """Is called for a job that goes back. A done one keeps no progress."""
-        if self._run.steps and self._results.is_live():
-            self._steps().progress.flush()
+    def _wind_down(self) -> Any:
+        """Is called for a handler that has raised. In a task, await it."""
+        return self._steps().wind_down() if self._run.steps and self._results.is_live() else Added()
 
     def _inherited(self, options: Mapping[str, Any]) -> dict[str, Any]:
         return {"group": self.group} if self._same_group and self.group and options.get("group") is None else {}

@@ -354,6 +354,7 @@ class Worker:
         if not held.running:
             return
         held.running, held.item._results.closed = False, True
+        held.item._results.abandoned |= held.ending is not None
         held.item._run.receive = refuse_late
         self._stuck.pop(held, None)
         self._busy -= 1
@@ -406,6 +407,7 @@ class Worker:
         except FtqError as error:
             if is_cancelled(error):
                 log.info("item %s was cancelled", name_of(held.item))
+                await self._saves.push_committed(held)
                 return
             log.warning("item %s may be delivered again, and its results are dropped: %s", name_of(held.item), error)
             if held.overdue and is_lost(error):

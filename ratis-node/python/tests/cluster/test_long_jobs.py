@@ -4,7 +4,8 @@ import asyncio
 import multiprocessing
 import os
 import signal
-from contextlib import suppress
+import sqlite3
+from contextlib import closing, suppress
 
 import ftqueue
 from ftqueue import Cancelled, JobCancelledError, Progress, RejectedError, commands
@@ -120,6 +121,20 @@ class ThreadsTest(WithJob):
         with self.assertNoLogs("ftqueue", "WARNING"):
             self.work(handler, lease=1)
         self.assertEqual(self.outcomes(), {"cancelled": 1})
+
+    def test_a_cancellation_keeps_only_the_pushes_of_what_once_has_committed(self):
+        async def handler(job):
+            with closing(sqlite3.connect(":memory:")) as database:
+                ftqueue.create_once_table(database)
+                for part in "abc":
+                    job.item.once(database, part, lambda part=part: bool(job.item.push(self.results, part)))
+                    if part == "b":
+                        job.item.push(self.results, "dropped")
+                        self.client.cancel(self.jobs, self.id)
+                    await job.checkpoint("part", part)
+
+        self.work(handler)
+        self.assertEqual((self.client.pop(self.results, 9), self.outcomes()), ([b"a", b"b"], {"cancelled": 1}))
 
     def test_checkpoints_that_are_too_large_together_make_a_dead_letter(self):
         async def handler(job):

@@ -109,7 +109,7 @@ class StepsTest(unittest.TestCase):
             await item.step("outer", lambda: bool(item.step("a", self.fail))), self.fail()
 
         async def of_a_task(item):
-            asyncio.ensure_future(item.step("a", asyncio.Event().wait)), await asyncio.sleep(0)
+            asyncio.ensure_future(item.step("a", lambda: asyncio.sleep(0))), await asyncio.sleep(0)
 
         for handler in (at_the_end, in_a_loop, before_a_checkpoint, in_a_step, of_a_task):
             with self.subTest(handler.__name__), warnings.catch_warnings():
@@ -287,6 +287,20 @@ class UnknownOutcomeTest(WithEndlessQueue):
 
 
 class WaitsTest(WithEndlessQueue):
+    def test_a_step_that_gather_leaves_behind_is_stored_or_ends_quietly(self):
+        async def handler(item):
+            async def sibling():
+                while not getattr(item._results, until):  # noqa: ASYNC110
+                    await asyncio.sleep(0)
+                item.push("q", "a")
+
+            await asyncio.gather(item.step("sibling", sibling), item.step("fails", lambda: 1 / 0))
+
+        for until, pause, stored in (("closed", 0, 0), ("abandoned", LIMIT, 1)):
+            with mock.patch("ftqueue._steps._LONGEST_PAUSE_SECONDS", pause), self.assertNoLogs(level="ERROR"):
+                self.work_async(handler, count=1)
+            self.assertEqual((len(self.executed(CHECKPOINT)), len(self.executed(PUSH))), (stored, stored), until)
+
     def test_a_checkpoint_that_stays_refused_frees_its_handler_for_other_jobs(self):
         self.fake.script = lambda attempt: Reason.NO_SPACE if attempt.command[:1] == bytes([CHECKPOINT]) else None
         with mock.patch("ftqueue._refused_results._SHORTEST_SAVE_WAIT_SECONDS", 0.1):

@@ -95,7 +95,9 @@ class _Call:
             inside_once.reset(token)
         is_new, results.once_committed[identity] = identity not in results.once_committed, False
         unsent = found.steps if is_new and not _checkpoints.has_serial(item._saved, found.serial) else ()
-        results.add_committed(item.id, Committed(identity, found.serial, unsent))
+        results.add_committed(item.id, committed := Committed(identity, found.serial, unsent))
+        if unsent and found.serial:
+            item._run.send(committed)
         if is_new and found.result is not None:
             results.set_value(item.id, found.result)
         return json.loads(found.value)

@@ -71,14 +71,15 @@ class _Hook:
     """A commit hook that only tells whether its block has rolled back, since Django then drops it."""
 
     def __init__(self, connection: Any) -> None:
-        self._connection, self._committed = connection, False
+        self._committed = False
         connection.on_commit(self)
 
     def __call__(self) -> None:
         self._committed = True
 
-    def is_dropped(self) -> bool:
-        return not self._committed and not any(entry[1] is self for entry in self._connection.run_on_commit)
+    def is_dropped(self, waiting: set[int]) -> bool:
+        """`waiting` has the ids of the hooks that the connections still have."""
+        return not self._committed and id(self) not in waiting
 
 
 class _Django(Database):
@@ -114,8 +115,9 @@ class _Django(Database):
                 self.connection.run_on_commit.remove(entry)
                 entry[1]()
         self.has_run = True
+        waiting = {id(entry[1]) for each in connections.all(initialized_only=True) for entry in each.run_on_commit}
         for push, hooks in self.enqueued:
-            if not any(hook.is_dropped() for hook in hooks):
+            if not any(hook.is_dropped(waiting) for hook in hooks):
                 push()
 
     async def _driver(self) -> Any:
