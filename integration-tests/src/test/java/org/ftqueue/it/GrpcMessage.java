@@ -86,6 +86,8 @@ record GrpcMessage(String method, byte[] bytes) {
             case "cursor" -> "987654_3_3";
             // Also the name of an attribute.
             case "key" -> "nobody";
+            // Also that of a checkpoint, which must be JSON.
+            case "value" -> "1";
             case "lease", "ack", "reject" -> "987654-3-1";
             // A good one would be hashed for a good part of a second.
             case "password" -> "";

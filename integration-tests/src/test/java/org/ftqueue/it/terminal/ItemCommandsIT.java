@@ -112,7 +112,8 @@ class ItemCommandsIT {
     @Test
     void anUnknownIdIsOneLineAndDoesNotKeepTheOthers() throws IOException {
         String id = pushed("known", "a").get(0);
-        String line = "ftq: queue 'known' has no item 999-7; it is done, cancelled, deleted or in another queue";
+        String line =
+                "ftq: queue 'known' has no item 999-7; it is done, cancelled, deleted or in another queue, or the id is wrong";
         assertThat(run("queue items known 999-7 -o json")).isEqualTo(new FtqCommand.Ended(1, "", line + "\n"));
         assertThat(run("queue retry known " + id))
                 .isEqualTo(new FtqCommand.Ended(0, "0\n", "not retried, since ready already: " + id + "\n"));

@@ -30,7 +30,8 @@ public final class Nearest {
             Map.entry("length", "size"),
             Map.entry("count", "size"),
             Map.entry("ls", "list"),
-            Map.entry("cancel", "delete"),
+            Map.entry("stop", "cancel"),
+            Map.entry("abort", "cancel"),
             Map.entry("requeue", "retry"),
             Map.entry("redrive", "retry"),
             Map.entry("unpause", "resume"),
@@ -47,8 +48,14 @@ public final class Nearest {
 
     /** By command and option: the options that another command stands in for. */
     private static final Map<String, String> OTHER_COMMANDS = Map.of(
-            "ftq queue pause --group", "for one group, use 'ftq group pause LABEL KEY'",
-            "ftq queue resume --group", "for one group, use 'ftq group resume LABEL KEY'");
+            "ftq queue cancel --all",
+            "give ids; to delete all items, use 'ftq queue purge LABEL'",
+            "ftq queue cancel --group",
+            "give ids; to delete the items of one group, use 'ftq queue purge LABEL --group KEY'",
+            "ftq queue pause --group",
+            "for one group, use 'ftq group pause LABEL KEY'",
+            "ftq queue resume --group",
+            "for one group, use 'ftq group resume LABEL KEY'");
 
     private Nearest() {}
 

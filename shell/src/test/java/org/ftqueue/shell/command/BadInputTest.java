@@ -99,6 +99,8 @@ class BadInputTest {
             2 | DONE is '0.5'; give a whole number | queue progress q 1-0-1 0.5
             2 | TOTAL is '-1' | queue progress q 1-0-1 5 -1
             2 | which item? | queue cancel q
+            2 | use 'ftq queue purge LABEL' | queue cancel q --all
+            2 | did you mean 'cancel'? | queue stop q 1-0
             2 | or --every, such as --every 5m | schedule add s q x
             2 | such as '0 9 * * MON-FRI' | schedule add s --cron daily q x
             2 | --every has no time zone | schedule add s --every 1d --zone UTC q x

@@ -30,7 +30,7 @@ class NearestTest {
                 "que      | 'queue'",
                 "backups  | 'backup'",
                 "dequeue  | 'queue pop'",
-                "cancel   | 'queue delete'",
+                "cancel   | 'queue cancel'",
                 "redrive  | 'queue retry'",
                 "ls       | 'queue list'",
             })

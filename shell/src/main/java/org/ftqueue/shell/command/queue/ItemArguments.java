@@ -61,7 +61,8 @@ final class ItemArguments {
     /** Returns the line for ids that the queue does not have; at least one. */
     String notFound(List<ItemId> ids) {
         return "queue " + display() + (ids.size() == 1 ? " has no item " : " has none of the items ") + some(ids)
-                + (ids.size() == 1 ? "; it is" : "; they are") + " done, cancelled, deleted or in another queue";
+                + (ids.size() == 1 ? "; it is" : "; they are")
+                + " done, cancelled, deleted or in another queue, or the id is wrong";
     }
 
     /** Returns the first few ids, and how many follow. */
