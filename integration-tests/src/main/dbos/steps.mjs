@@ -1,8 +1,11 @@
+// @ts-check
 // The DBOS side of 'bench steps'. Each line of input is "JOBS AT_ONCE STEPS VALUE"; "done" is printed when these workflows have ended.
 import { createInterface } from "node:readline";
+// @ts-expect-error Only the benchmark downloads this package, so the lint cannot resolve it.
 import { DBOS } from "@dbos-inc/dbos-sdk";
 
 const job = DBOS.registerWorkflow(
+  /** @type {(steps: number, value: unknown) => Promise<void>} */
   async (steps, value) => {
     for (let step = 0; step < steps; step++) {
       await DBOS.runStep(async () => value, { name: `s${step}` });
