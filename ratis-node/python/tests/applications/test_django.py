@@ -127,6 +127,11 @@ class DjangoTest(WithProject):
             self.assertEqual((ends, done.return_value), ([("FAILED", JobCancelledError)] * 3, [7]))
             self.assertEqual((stopped.status, stopped.errors, backend.get_progress(stopped.id)), ("READY", [], Progress(1, 2)))
 
+    def test_an_interrupted_task_without_steps_sends_task_finished_as_in_0_5_0(self):
+        stopped = self.enqueue(shop.outlasts_the_grace)
+        self.assertIn("FAILED", self.work("--grace 0"))
+        self.assertEqual(stopped.status, "READY")
+
     def test_nothing_is_saved_inside_the_transaction_of_a_hook(self):
         self.client.configure(self.queue, max_deliveries=1)
         results = self.enqueue(shop.saves), self.enqueue(shop.saves_async)

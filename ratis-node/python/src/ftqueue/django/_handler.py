@@ -104,7 +104,8 @@ class Handler:
         try:
             self._store(self._hooks.run(call, limits_of(result.task), item, partial(_invoke, result)), result, item)
         except BaseException as error:
-            if not item._run.withdrawn:
+            # Receivers may pair the two signals, so only a long job, for which a stop is routine, leaves this one out.
+            if not (item._run.withdrawn and item._run.steps):
                 item._run.task_failed = True
                 self._finish(result, error)
             raise

@@ -141,6 +141,12 @@ async def cancels_itself_async():
 
 
 @task(takes_context=True)
+async def outlasts_the_grace(context):
+    os.kill(int(context.task_result.worker_ids[-1].rpartition(":")[2]), signal.SIGTERM)
+    await asyncio.sleep(1000)
+
+
+@task(takes_context=True)
 async def stops_its_worker(context):
     async def save_until_stopped():
         while True:
