@@ -249,6 +249,9 @@ class ConsoleJobsIT {
         report(lease, 20_000);
         page.await("#items progress[value='20000']", "");
         page.assertFitsEveryWindow("running");
+        page.await("#headline", "Failing–");
+        page.click("#items a", "acme");
+        assertThat(page.run("return document.activeElement.tagName;")).isEqualTo("H2");
         page.click(id.toString());
         page.run("(await find('#item-record a', 'imports')).focus();");
         client.call(JobOps.CHECKPOINT, Checkpoint.of(lease, "1", "12345678901234567890"))

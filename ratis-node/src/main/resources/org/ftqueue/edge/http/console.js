@@ -114,6 +114,8 @@ addEventListener('hashchange', () => {
   takeSecretFromAddress();
   closeOutcome();
   open();
+  // The link may have gone with its list.
+  if (document.activeElement === document.body) view?.element.querySelector('h2').focus({ preventScroll: true });
   ask();
 });
 changes.addEventListener('changed', open);

@@ -1,6 +1,7 @@
 // @ts-check
 // The top of a queue's page: whether it keeps up, in a word and in six figures.
 import { href } from './address.js';
+import { failureRatio } from './queues.js';
 import { $, counted, describe, duration, make, percent, rate, say, whole } from './text.js';
 
 /** @typedef {import('./types.js').Queue} Queue */
@@ -19,6 +20,7 @@ const verdict = queue => {
   const drain = queue.drainMillis ? `gone in ${duration(queue.drainMillis)}` : '';
   if (queue.paused) return ['Paused', '', '–'];
   if (queue.forDeadLetters) return ['Dead letters', '', drain || '–'];
+  if (!queue.size && !queue.leased && !queue.popsPerSecond && queue.recentAttempts === 0) return ['Idle', 'zero', 'none'];
   if (!queue.size) return ['Keeping up', 'good', 'none'];
   if (queue.oldestReadyMillis < BACKLOG_MILLIS) return [queue.popsPerSecond ? 'Keeping up' : '', 'good', drain || '–'];
   if (drain) return ['Catching up', '', drain];
@@ -40,7 +42,8 @@ export const showHeadline = queue => {
   const [word, className, drain] = verdict(queue);
   /** @type {(state: string, text: string, failures?: number) => HTMLElement} */
   const link = (state, text, failures) => make('a', { href: href({ queue: queue.label, state }), className: failures ? 'bad' : '' }, text);
-  const fails = (queue.failureRatio ?? 0) > FAILING_RATIO && !queue.paused && className !== 'bad';
+  const ratio = failureRatio(queue);
+  const fails = (ratio ?? 0) > FAILING_RATIO && !queue.paused && className !== 'bad';
   say($('verdict'), fails ? 'Many jobs fail' : word);
   $('verdict').className = `badge ${fails ? 'bad' : className}`;
   describe($('headline'), [
@@ -51,6 +54,6 @@ export const showHeadline = queue => {
     ['Leased', link('leased', whole(queue.leased)), below(counted(queue.waiting, 'idle consumer'))],
     percentiles('Wait time, p95', queue.waitP50Millis, queue.waitP95Millis, queue.waitP99Millis),
     percentiles('Run time, p95', queue.runP50Millis, queue.runP95Millis, queue.runP99Millis),
-    ['Failing', queue.failureRatio === undefined ? '–' : link('retrying', percent(queue.failureRatio), queue.failureRatio),
+    ['Failing', ratio === null ? '–' : link('retrying', percent(ratio), ratio),
       below('of recent attempts'), below(link('dead', `${whole(queue.dead)} dead`, queue.dead))]]);
 };

@@ -11,12 +11,15 @@ import { $, counted, duration, make, percent, rate, say, visible, whole } from '
 const MOST_FOUND = 100;
 const TYPING_MILLIS = 300;
 
+/** Returns null if no attempt has ended recently: 0 % would look healthy. */
+export const failureRatio = queue => queue.recentAttempts === 0 && !queue.failureRatio ? null : queue.failureRatio ?? null;
+
 /** The figures of a queue, under the titles of 'ftq queue show'. One with a state links to those items. */
 const FIGURES = [
   { title: 'Ready', value: queue => queue.size, format: whole, state: 'ready' },
   { title: 'Oldest', value: queue => queue.size ? queue.oldestReadyMillis : null, format: duration, help: 'how long the oldest ready item has been ready' },
   { title: 'Dead', value: queue => queue.dead, format: whole, state: 'dead', isBad: true },
-  { title: 'Failing', value: queue => queue.failureRatio ?? null, format: percent, state: 'retrying', isBad: true,
+  { title: 'Failing', value: failureRatio, format: percent, state: 'retrying', isBad: true,
     help: 'share of the attempts that failed in the last 5 to 10 minutes' },
   { title: 'Wait p95', value: queue => queue.waitP95Millis ?? null, format: duration, help: '95 % of the recent jobs were taken within this time' },
   { title: 'Run p95', value: queue => queue.runP95Millis ?? null, format: duration, help: '95 % of the recent attempts ended within this time' },
