@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.RecentJobs;
+import org.ftqueue.api.RecentJobs.Attempts;
 import org.ftqueue.api.RecentJobs.Task;
 import org.ftqueue.api.RecentJobs.Worker;
 import org.ftqueue.statemachine.machine.HeapSize;
@@ -131,10 +132,25 @@ final class QueueJobs {
         tasks.ranked()
                 .forEach(task ->
                         listed.add(new Task(task.getKey(), task.getValue().attempts(nowNanos))));
-        if (!listed.isEmpty() && unnamed.count() > 0) {
-            listed.add(new Task("", unnamed.attempts(nowNanos)));
+        Attempts others = othersThan(listed, nowNanos);
+        if (!listed.isEmpty() && (unnamed.count() > 0 || others.count() > 0)) {
+            listed.add(new Task("", others));
         }
         return listed;
+    }
+
+    /** The counts include tasks that have lost their places; the run times do not. */
+    private Attempts othersThan(List<Task> named, long nowNanos) {
+        Attempts total = all.attempts(nowNanos);
+        long acknowledged = total.acknowledged();
+        long failed = total.failed();
+        for (Task task : named) {
+            acknowledged -= task.attempts().acknowledged();
+            failed -= task.attempts().failed();
+        }
+        double perSecond = Tally.perSecond(acknowledged + failed, nowNanos - all.sinceNanos());
+        return new Attempts(
+                acknowledged, failed, perSecond, unnamed.attempts(nowNanos).runTime());
     }
 
     private List<Worker> listWorkers(long nowNanos) {

@@ -116,6 +116,10 @@ class JobMeterTest {
                 .startsWith("later", "earlier")
                 .endsWith("")
                 .hasSizeLessThanOrEqualTo(JobMeter.MOST_NAMES_OF_QUEUE + 1);
+        assertThat(recent(1).tasks().stream()
+                        .mapToLong(task -> task.attempts().count())
+                        .sum())
+                .isEqualTo(20_002);
     }
 
     @Test
