@@ -207,12 +207,16 @@ public final class StepSpeed {
         int third = BATCH * run.scaled(400);
         BulkJobs jobs = new BulkJobs(run.client(), "retries", BODY_BYTES);
         long pid = run.cluster().pid(run.cluster().awaitLeader());
+        DoubleSupplier counted = () -> run.meter().metric(run.cluster().awaitLeader(), "ftqueue_state_bytes");
         failAfterCheckpoint(jobs, third);
         long before = NodeMeter.liveHeapBytes(pid);
+        double countedBefore = counted.getAsDouble();
         failAfterCheckpoint(jobs, 2 * third);
         run.row(
-                "heap for each of %,d further retries that wait with 1 KB of checkpoints | %.0f bytes",
-                2 * third, (double) (NodeMeter.liveHeapBytes(pid) - before) / (2 * third));
+                "heap for each of %,d further retries that wait with 1 KB of checkpoints | %.0f bytes with the cache of the log, %.0f in the state",
+                2 * third,
+                (double) (NodeMeter.liveHeapBytes(pid) - before) / (2 * third),
+                (counted.getAsDouble() - countedBefore) / (2 * third));
         long delayed = run.client().details(jobs.queue()).join().delayed();
         if (delayed != 3L * third) {
             throw new IllegalStateException(delayed + " of " + 3L * third + " retries wait");
