@@ -16,6 +16,8 @@ public enum ItemState {
     /** It was acknowledged, and its queue keeps it. A listing has such items only if it asks for them. From level 4 on. */
     DONE(5);
 
+    private static final ItemState[] ALL = values();
+
     private final int code;
 
     ItemState(int code) {
@@ -34,7 +36,7 @@ public enum ItemState {
 
     /** Returns the state with this {@link #code}, if there is one. */
     public static Optional<ItemState> ofCode(int code) {
-        for (ItemState state : values()) {
+        for (ItemState state : ALL) {
             if (state.code == code) {
                 return Optional.of(state);
             }

@@ -196,7 +196,10 @@ public final class ItemCodec {
             Tags.putNonZero(out, EXPIRES_AT, expiresAtMillis);
             Tags.putNonEmpty(out, HOLDER, holder);
             Tags.putNonEmpty(out, FAILURE, failure);
-            group.ifPresent(name -> Tags.putNonEmpty(out, GROUP, name.utf8()));
+            // Under C1, a lambda that captures is a call into the JVM, so the code for each item has none.
+            if (group.isPresent()) {
+                Tags.putNonEmpty(out, GROUP, group.get().utf8());
+            }
             return out;
         }
     }
@@ -219,10 +222,10 @@ public final class ItemCodec {
         Tags tags = Tags.ofReply(in, lastKnownTag);
         int attributeBytes = in.u16("attribute bytes");
         int bodyBytes = in.count32("body bytes", length);
-        Optional<byte[]> itsResult = tags.get(
-                RESULT_BYTES,
-                "result",
-                field -> in.raw(field.count32("result bytes", AcknowledgeWith.MAX_RESULT_BYTES), "result"));
+        Optional<Integer> resultBytes = tags.get(
+                RESULT_BYTES, "result", field -> field.count32("result bytes", AcknowledgeWith.MAX_RESULT_BYTES));
+        Optional<byte[]> itsResult =
+                resultBytes.isEmpty() ? Optional.empty() : Optional.of(in.raw(resultBytes.get(), "result"));
         QueuedItem item = new QueuedItem(
                 id,
                 queue,
@@ -248,9 +251,11 @@ public final class ItemCodec {
     }
 
     private static ItemState state(int code, ItemState last) {
-        return ItemState.ofCode(code)
-                .filter(state -> code <= last.code())
-                .orElseThrow(() -> new WireException("state is " + code + ", 1 to " + last.code() + " is allowed"));
+        Optional<ItemState> state = ItemState.ofCode(code);
+        if (state.isEmpty() || code > last.code()) {
+            throw new WireException("state is " + code + ", 1 to " + last.code() + " is allowed");
+        }
+        return state.get();
     }
 
     /**

@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.queue.command;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Envelope;
@@ -122,7 +123,9 @@ public final class Takes {
             }
             // Each item is counted with a holder of its own, as it has after a snapshot.
             StoredItem leased = answer.marked(first.leasedUntil(
-                    untilNanos, storedMillis, taken == 0 || holder.length == 0 ? holder : holder.clone()));
+                    untilNanos,
+                    storedMillis,
+                    taken == 0 || holder.length == 0 ? holder : Arrays.copyOf(holder, holder.length)));
             if (first.extras().expires() && queues.follows(LevelRule.TTL_SURVIVES_UNCOUNTED_DELIVERY)) {
                 leased = leased.with(leased.extras().suspendedUntil(first.expiresAtNanos()));
             }
