@@ -43,7 +43,9 @@ public final class JobTimesCost {
         private final NodeMeter meter;
         private final QueueRef queue;
 
-        Side(ClusterSpec spec) {
+        Side(boolean measures) {
+            ClusterSpec spec =
+                    measures ? ClusterSpec.ofThree() : ClusterSpec.ofThree().with(ClusterSpec.Own.UNMEASURED_JOBS);
             cluster = TestCluster.start(Distribution.ofSystemProperty(), spec);
             client = FtqClient.connect(ClientOptions.of(cluster.addresses()).withDeadline(OutageRun.TIMEOUT));
             meter = new NodeMeter(cluster);
@@ -99,12 +101,16 @@ public final class JobTimesCost {
 
     /** Prints a table. The arguments are how often the clusters are started, and the number of pairs for each start. */
     public static void main(String[] args) {
-        int starts = args.length > 0 ? Integer.parseInt(args[0]) : 3;
-        int pairs = args.length > 1 ? Integer.parseInt(args[1]) : 40;
+        int starts = args.length > 0 ? Integer.parseInt(args[0]) : 4;
+        int pairs = args.length > 1 ? Integer.parseInt(args[1]) : 24;
         List<Pair> all = new ArrayList<>();
         for (int start = 0; start < starts; start++) {
-            try (Side with = new Side(ClusterSpec.ofThree());
-                    Side without = new Side(ClusterSpec.ofThree().with(ClusterSpec.Own.UNMEASURED_JOBS))) {
+            // The clusters take turns at starting first, so that this favours neither.
+            boolean measuresFirst = start % 2 == 1;
+            try (Side first = new Side(measuresFirst);
+                    Side second = new Side(!measuresFirst)) {
+                Side with = measuresFirst ? first : second;
+                Side without = measuresFirst ? second : first;
                 LOADS.forEach(load -> all.addAll(compare(load, with, without, pairs)));
                 with.requireTasks(TASKS);
                 without.requireTasks(0);
