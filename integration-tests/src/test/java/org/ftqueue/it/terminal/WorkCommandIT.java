@@ -372,7 +372,7 @@ class WorkCommandIT {
         Ended noDisk =
                 DESK.ftq().with("FTQ_CLI_OPTS", "-Djava.io.tmpdir=/dev/null").run("work", "tasks", "--", "cat");
         assertThat(noDisk.code()).isEqualTo(7);
-        assertThat(noDisk.err()).contains("the program cannot be run: /dev/null/ftq-work-");
+        assertThat(noDisk.err()).contains("the program cannot be run: /dev/null/ftq-run-");
         assertThat(ftq.run("queue", "size", "tasks").out()).isEqualTo("2\n");
         assertThat(ftq.run("work", "tasks", "cat").code()).isEqualTo(2);
         assertThat(ftq.run("work", "no-such-queue", "--", "cat").err()).contains("'ftq queue create no-such-queue'");
