@@ -1,5 +1,7 @@
 package org.ftqueue.it.protocol;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -44,22 +46,30 @@ public record LineChatServer(TestCluster cluster) implements ChatServer {
         return "line";
     }
 
-    private record Receiver(LineWire wire, String name) implements ChatReceiver {
+    private record Receiver(LineWire wire, String name, Deque<String[]> waited) implements ChatReceiver {
         Receiver(LineWire wire, String name, Optional<String> password) {
-            this(wire, name);
+            this(wire, name, new ArrayDeque<>());
             new LineChatUser(wire).logIn(name, password).value();
             // What waited comes only to those who ask.
             wire.write("6|");
+            // Until it is answered, a newer login could make this request fail.
+            for (String[] fields = wire.read(4); !fields[0].equals("end"); fields = wire.read(4)) {
+                waited.add(requireMessage(fields));
+            }
         }
 
         @Override
         public ChatMessage awaitMessage() {
-            String[] fields = next();
+            String[] fields = requireMessage(next());
+            wire.write("");
+            return message(fields);
+        }
+
+        private static String[] requireMessage(String[] fields) {
             if (!fields[0].equals("message")) {
                 throw new AssertionError("no message: " + String.join("|", fields));
             }
-            wire.write("");
-            return message(fields);
+            return fields;
         }
 
         @Override
@@ -75,8 +85,8 @@ public record LineChatServer(TestCluster cluster) implements ChatServer {
         private String[] next() {
             String[] fields;
             do {
-                fields = wire.read(4);
-            } while (fields[0].equals("end") || fields[0].equals("ok"));
+                fields = waited.isEmpty() ? wire.read(4) : waited.remove();
+            } while (fields[0].equals("ok"));
             return fields;
         }
 
