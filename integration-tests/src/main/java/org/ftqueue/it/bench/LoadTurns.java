@@ -45,6 +45,13 @@ final class LoadTurns implements AutoCloseable {
         return figures;
     }
 
+    /** Empties the queues of a load that only pushes, so that a long warm-up does not fill the disk. Blocks. */
+    void dropPushed() throws Exception {
+        if (load.backlog() == 0) {
+            ((Target.Purgeable) target).purge();
+        }
+    }
+
     private CompletableFuture<?> operate(int slot) {
         if (load.backlog() == 0) {
             return target.push(slot, item);

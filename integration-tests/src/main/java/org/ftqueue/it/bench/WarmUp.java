@@ -6,11 +6,11 @@ import java.util.List;
 final class WarmUp {
     private static final double RESTING_SHARE = 0.03;
     private static final int TURNS_IN_A_READING = 4;
-    private static final int MOST_READINGS = 60;
+    private static final int MOST_READINGS = 100;
 
     private WarmUp() {}
 
-    /** Blocks, and prints how many turns it took and the compilers' last share. After 240 turns it ends with any share. */
+    /** Blocks, and prints how many turns it took and the compilers' last share. After 400 turns it ends with any share. */
     static void untilCompilersRest(String name, LoadTurns load, double turnSeconds, List<Long> pids) throws Exception {
         double share = 1;
         int readings = 0;
@@ -20,6 +20,7 @@ final class WarmUp {
                 load.run(turnSeconds);
             }
             share = CompilerTime.of(pids).shareSince(before);
+            load.dropPushed();
         }
         System.out.printf(
                 "%s: after %d turns, the compilers take %.1f %% of the nodes' CPU time%n",
