@@ -5,7 +5,7 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * Calls two internal methods of Ratis 3.3.0 by reflection. Ratis has no public call that ends the initialization of a division, and its
+ * Calls three internal methods of Ratis 3.3.0 by reflection. Ratis has no public call that ends the initialization of a division, and its
  * public call that pauses elections is refused until then. The caller holds the division's monitor.
  */
 final class ElectionSwitches {
