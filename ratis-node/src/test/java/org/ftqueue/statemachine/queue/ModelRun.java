@@ -38,6 +38,8 @@ import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.StateMachine.Reading;
 import org.ftqueue.statemachine.queue.QueueModel.Expected;
 import org.ftqueue.statemachine.queue.paging.MachineProgress;
+import org.ftqueue.statemachine.queue.state.BacklogCommand;
+import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.ItemReplies;
 import org.ftqueue.wire.queue.ItemCodec;
@@ -77,6 +79,12 @@ final class ModelRun {
     void spillAtRandom() {
         spills = true;
         commands.lengthenItems();
+    }
+
+    /** Changes where items are stored, as a leader would. */
+    void page(BacklogCommand command) {
+        assertThat(machine.applyToBacklog(at, command.encode(new HeapItemStore())))
+                .isInstanceOf(Outcome.Applied.class);
     }
 
     /** The model knows the levels from 3 on. Only a run without entries can go down. */
@@ -304,6 +312,7 @@ final class ModelRun {
         byte[] snapshot = write(machine.freeze());
         machine = machine();
         machine.restore(new DataInputStream(new ByteArrayInputStream(snapshot)));
+        machine.restoreTime(stampNanos);
         assertThat(Arrays.equals(write(machine.freeze()), snapshot))
                 .as(about("snapshot"))
                 .isTrue();
@@ -317,9 +326,22 @@ final class ModelRun {
         return asked.getClass().getSimpleName();
     }
 
+    /** Describes only the first item that differs: a recursive comparison of long lists takes minutes. */
     private void assertSame(Object asked, List<QueuedItem> shown, List<QueuedItem> expected) {
-        if (!Arrays.equals(bytes(shown), bytes(expected))) {
-            assertThat(shown).as(about(asked)).usingRecursiveComparison().isEqualTo(expected);
+        if (Arrays.equals(bytes(shown), bytes(expected))) {
+            return;
+        }
+        for (int i = 0; i < Math.max(shown.size(), expected.size()); i++) {
+            List<QueuedItem> item = shown.stream().skip(i).limit(1).toList();
+            List<QueuedItem> wanted = expected.stream().skip(i).limit(1).toList();
+            if (!Arrays.equals(bytes(item), bytes(wanted))) {
+                assertThat(item)
+                        .as(
+                                "%s: item %d of %d, the model has %d",
+                                about(asked).get(), i + 1, shown.size(), expected.size())
+                        .usingRecursiveComparison()
+                        .isEqualTo(wanted);
+            }
         }
     }
 

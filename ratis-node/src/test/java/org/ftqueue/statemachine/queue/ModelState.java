@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -133,6 +134,7 @@ final class ModelState {
         for (ModelQueue queue : queues.values()) {
             if (queue.turns.isConverting()) {
                 queue.turns.unconverted = progress == null ? Unconverted.NONE : progress.unconverted(queue.id);
+                queue.turns.countedEarly = progress == null ? Set.of() : progress.countedEarly(queue.id);
                 queue.turns.noteWaits();
             }
         }

@@ -33,6 +33,9 @@ final class ModelTurns {
 
     Unconverted unconverted = Unconverted.NONE;
 
+    /** The numbers of the unconverted items that count for their groups already. They are not delivered either. */
+    Set<Long> countedEarly = Set.of();
+
     /** The groups that have ready items, the one with the longest wait first. */
     private final Set<Optional<Label>> waiting = new LinkedHashSet<>();
 
@@ -48,6 +51,7 @@ final class ModelTurns {
         paused.addAll(other.paused);
         waiting.addAll(other.waiting);
         unconverted = other.unconverted;
+        countedEarly = other.countedEarly;
         fullAtNanos.putAll(other.fullAtNanos);
     }
 
@@ -55,11 +59,11 @@ final class ModelTurns {
         return !unconverted.isEmpty();
     }
 
-    /** Returns the items that take part in the turns. */
+    /** Returns the items that count for their groups. */
     List<ModelItem> members() {
         return isConverting()
                 ? queue.items.stream()
-                        .filter(item -> !unconverted.has(item.number))
+                        .filter(item -> !unconverted.has(item.number) || countedEarly.contains(item.number))
                         .toList()
                 : queue.items;
     }

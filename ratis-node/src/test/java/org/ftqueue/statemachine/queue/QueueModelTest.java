@@ -27,6 +27,8 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.statemachine.machine.StateMachine;
+import org.ftqueue.statemachine.queue.state.BacklogCommand;
+import org.ftqueue.statemachine.queue.state.FairSteps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -243,6 +245,46 @@ class QueueModelTest {
         }
         run.listEverything();
         assertThat(seen).contains("expiry goes on");
+    }
+
+    /** The later items in that part count for their group, and are purged with it, but overtake no earlier item. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void itDoesSoWhenAPartOnDiskReachesBeyondAConversion(boolean purges) throws IOException {
+        TreeSet<String> seen = new TreeSet<>();
+        ModelRun run = scripted(seen);
+        Query groups = new Query.ListGroups(PagedQueue.JOBS, 2, Optional.empty());
+        run.apply(new QueueCommand.Create(Label.of("jobs")));
+        run.apply(FairScenario.pushing("a", 50, 8));
+        run.apply(FairScenario.expiring("b", FairSteps.MOST_STEPS, PagedQueue.HOUR_MILLIS));
+        run.apply(FairScenario.expiring("a", 1, PagedQueue.HOUR_MILLIS));
+        run.apply(FairScenario.pushing("a", 50, 8));
+        run.apply(PagedQueue.taking(3));
+        run.page(new BacklogCommand.SpillGroup(1, Label.of("a"), 1, 1_000, 1 << 20));
+
+        run.apply(FairScenario.configuring(FairScenario.FAIR));
+        assertThat(seen).contains("counted early");
+        run.read(groups);
+        run.restart();
+        run.read(groups);
+        run.apply(purges ? new PurgeGroup(PagedQueue.JOBS, Label.of("a"), GroupStep.FIRST) : PagedQueue.taking(1));
+        IntStream.range(0, 110).forEach(take -> run.apply(PagedQueue.taking(1)));
+        run.read(groups);
+        run.nextEntry(true, false);
+        run.read(groups);
+        run.listEverything();
+    }
+
+    @Test
+    void itDoesSoBetweenARestartAndTheNextEntry() throws IOException {
+        ModelRun run = scripted(new TreeSet<>());
+        while (run.model.state.nowNanos == 0) {
+            run.nextEntry(true, false);
+        }
+        run.apply(new QueueCommand.Create(Label.of("jobs")));
+        run.apply(FairScenario.expiring("a", 1, 500));
+        run.restart();
+        run.listEverything();
     }
 
     /** A command without a rule compiles, and stops every replica that applies it. {@link SqsPropertyTest} has those of SQS. */
