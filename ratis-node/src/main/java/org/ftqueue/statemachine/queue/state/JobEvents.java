@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.queue.state;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.ftqueue.api.Label;
 import org.ftqueue.statemachine.queue.store.ItemStore;
@@ -12,7 +13,13 @@ import org.ftqueue.wire.TaskName;
  * a transaction that is undone leaves nothing. Confined to the thread that applies entries.
  */
 public final class JobEvents {
+    private static final int ARRIVAL_SLOTS = 32;
+
     private final ItemStore store;
+
+    /** Ids of queues that have an {@link Arrived} in this entry. Two that share a slot may get more, which costs only time. */
+    private final int[] arrivedQueues = new int[ARRIVAL_SLOTS];
+
     private List<Event> events = new ArrayList<>();
     private boolean collecting;
 
@@ -69,19 +76,17 @@ public final class JobEvents {
     public List<Event> finish() {
         List<Event> collected = events;
         events = new ArrayList<>();
+        Arrays.fill(arrivedQueues, 0);
         collecting = false;
         return collected;
     }
 
     void arrived(int queueId, long number) {
         // A queue with a negative id holds done items.
-        if (collecting && queueId > 0 && !endsWithArrival(queueId)) {
+        if (collecting && queueId > 0 && arrivedQueues[queueId & (ARRIVAL_SLOTS - 1)] != queueId) {
+            arrivedQueues[queueId & (ARRIVAL_SLOTS - 1)] = queueId;
             events.add(new Arrived(queueId, number));
         }
-    }
-
-    private boolean endsWithArrival(int queueId) {
-        return !events.isEmpty() && events.get(events.size() - 1) instanceof Arrived last && last.queueId() == queueId;
     }
 
     /** Adds a {@link Started}. */
@@ -127,5 +132,6 @@ public final class JobEvents {
     /** Forgets all events but the first so many. */
     void truncate(int size) {
         events.subList(size, events.size()).clear();
+        Arrays.fill(arrivedQueues, 0);
     }
 }
