@@ -98,6 +98,8 @@
     <!-- Tag expressions that select the first tier of unit tests and of integration tests. Profiles select the other tiers. -->
     <test.unit>!slow &amp; !root &amp; !full</test.unit>
     <test.integration>smoke</test.integration>
+    <!-- Whether tests start processes with a CDS archive. Making it takes longer than it saves in the first tier. -->
+    <ftq.classes>false</ftq.classes>
     <!-- The tag of tests that this user cannot run. No test has the tag "nothing". -->
     <test.without>root</test.without>
     <!-- One test can be named while the modules before its own are built, too. -->
@@ -711,6 +713,7 @@
       <properties>
         <test.unit>(slow | root) &amp; !full</test.unit>
         <test.integration>!smoke &amp; !full</test.integration>
+        <ftq.classes>true</ftq.classes>
       </properties>
     </profile>
     <profile>
@@ -734,6 +737,7 @@
       </activation>
       <properties>
         <test.integration>!full</test.integration>
+        <ftq.classes>true</ftq.classes>
       </properties>
     </profile>
     <profile>
@@ -742,6 +746,7 @@
       <properties>
         <test.unit>!nothing</test.unit>
         <test.integration>!nothing</test.integration>
+        <ftq.classes>true</ftq.classes>
         <ftq.size>full</ftq.size>
         <ftq.sim.seeds>50000</ftq.sim.seeds>
         <ftq.sim.datagrams>28</ftq.sim.datagrams>

@@ -292,7 +292,7 @@
             <ftq.repository>${project.basedir}/..</ftq.repository>
             <ftq.home>${project.basedir}/../shell/target/ftqueue-${project.version}</ftq.home>
             <ftq.size>${ftq.size}</ftq.size>
-            <ftq.classes>true</ftq.classes>
+            <ftq.classes>${ftq.classes}</ftq.classes>
           </systemPropertyVariables>
           <environmentVariables>
             <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.ftqueue.Dice;
+import org.ftqueue.Slow;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many consumers share a backlog on disk, with next to no read-ahead, while each entry takes long. Waits are counted in entries. */
+@Slow
 class SlowLogTest {
     private static final Label LABEL = Label.of("jobs");
     private static final QueueRef JOBS = QueueRef.of(LABEL);

@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.ftqueue.Slow;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Attributes;
@@ -44,6 +45,7 @@ import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 
 /** What the record of an item says through its life, one story at a time. {@code QueueModelTest} has the random ones. */
+@Slow
 class ItemRecordsTest {
     private static final Duration HOUR = Duration.ofHours(1);
 

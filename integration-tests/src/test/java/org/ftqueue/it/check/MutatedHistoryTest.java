@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.ftqueue.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Random legal histories pass; each of them with one mutation is caught. */
+@Slow
 class MutatedHistoryTest {
     private static final long FIRST_SEED = Long.getLong("ftq.seed", 1);
     private static final int HISTORIES = 200;

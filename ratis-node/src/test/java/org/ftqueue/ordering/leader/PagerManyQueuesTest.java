@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.ftqueue.Slow;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.PushOptions;
@@ -19,6 +20,7 @@ import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 
 /** No task of the pager visits all queues, and it still finds the work in each of them. */
+@Slow
 class PagerManyQueuesTest extends PagerRig {
     /** A tick sees one window each for evictions, spills and tidying. */
     private static final int MOST_VISITS = 3 * Backlog.WINDOW_QUEUES + 256;

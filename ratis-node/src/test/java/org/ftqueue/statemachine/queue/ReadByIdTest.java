@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.ftqueue.Slow;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Counts the bytes that the status of an item on disk reads. The test's chunks check the CRC32C of each range. */
+@Slow
 class ReadByIdTest extends JobScenario {
     private final List<ItemId> ids = new ArrayList<>();
 

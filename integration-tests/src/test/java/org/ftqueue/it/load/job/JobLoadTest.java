@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.ftqueue.Slow;
 import org.ftqueue.Tier;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The load of jobs and its checks, against the real state machine in memory. */
+@Slow
 class JobLoadTest {
     static Stream<Level> levels() {
         return Level.KNOWN.stream().filter(level -> level.isAtLeast(Level.FOURTH));
