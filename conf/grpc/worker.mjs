@@ -1,22 +1,18 @@
 // @ts-check
 // A worker for Node. It takes jobs from one queue, and pushes each result to another in one transaction with the acknowledgement.
+// Your code goes into handler.mjs.
 //   npm ci
 //   node worker.mjs 127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:7403 orders receipts
+import { once } from "node:events";
 import { hostname } from "node:os";
+import { Worker } from "node:worker_threads";
 import { applied, Session } from "./session.mjs";
 
 /** @typedef {{lease: string, item: {id: string, item: Buffer, deliveries: number}}} Taken */
 
 const LEASE_MILLIS = 30_000;
-
-/**
- * Your work. It can run twice for one job, but only one result is stored. If it throws, the job is retried later.
- * @param {string} body
- * @returns {Promise<string>}
- */
-async function handle(body) {
-  return `receipt for order ${JSON.parse(body).order}`;
-}
+const STOP_MILLIS = 10_000;
+const MAX_REFUSED = 100_000;
 
 const [addresses, from, to] = process.argv.slice(2);
 if (!to) {
@@ -25,17 +21,45 @@ if (!to) {
 }
 const session = new Session(addresses.split(","));
 let stopping = false;
+let busy = false;
+let stored = 0;
+/** @type {Map<string, number>} for each job whose result was refused, the value of 'stored' at the first time */
+const refused = new Map();
+
+/** @param {unknown} cause */
+function crash(cause) {
+  console.error("handler.mjs has ended:", cause);
+  process.exit(1);
+}
+const handler = new Worker(new URL("handler.mjs", import.meta.url)).on("error", crash).on("exit", crash);
+await once(handler, "message");
+
+/**
+ * A full or missing queue for the result is no failure of the job, unless another job's result has been stored since.
+ * @param {string} id of a job whose result was refused
+ */
+function refusalCounts(id) {
+  if (refused.size >= MAX_REFUSED) refused.clear();
+  if (!refused.has(id)) refused.set(id, stored);
+  return refused.get(id) !== stored;
+}
 
 /** @param {Taken} taken */
 async function run({ lease, item }) {
   const extending = setInterval(() => session.command("Work/Extend", { lease, leaseMillis: LEASE_MILLIS }), LEASE_MILLIS / 3);
   let failure;
   try {
-    const result = Buffer.from(await handle(item.item.toString()));
-    const operations = [{ ack: lease }, { push: { queue: { label: to }, items: [result] } }];
-    const { rejected } = await session.command("Work/Transact", { operations });
-    if (!rejected) return;
-    // A full or missing queue for the result is no failure of the job.
+    handler.postMessage(item.item.toString());
+    const [{ results, error }] = await once(handler, "message");
+    if (!results) throw error;
+    const pushes = results.length > 0 ? [{ push: { queue: { label: to }, items: results } }] : [];
+    const { rejected } = await session.command("Work/Transact", { operations: [{ ack: lease }, ...pushes] });
+    if (!rejected) {
+      stored += results.length;
+      refused.delete(item.id);
+      return;
+    }
+    if (refusalCounts(item.id)) throw rejected.hint;
     failure = { how: "UNCOUNTED", reason: rejected.hint, delayMillis: 5000 };
   } catch (error) {
     failure = { how: "RELEASE", reason: String(error), delayMillis: Math.min(500 * 2 ** item.deliveries, 3_600_000) };
@@ -51,6 +75,8 @@ async function run({ lease, item }) {
 for (const signal of ["SIGINT", "SIGTERM"]) {
   process.once(signal, () => {
     stopping = true;
+    // Without a job, it does not wait for a cluster that is down.
+    setInterval(() => busy || process.exit(), STOP_MILLIS).unref();
   });
 }
 
@@ -63,11 +89,17 @@ try {
     const outcome = await session.command("Work/TakeItems", take);
     endWait();
     if (outcome.rejected?.reason === "QUEUE_EMPTY") endWait = await session.awaitItem(queue, outcome.rejected.position?.index ?? 0);
-    else await run(applied(outcome).items[0]);
+    else {
+      busy = true;
+      await run(applied(outcome).items[0]);
+      busy = false;
+    }
   }
 } catch (error) {
   console.error(String(error));
   process.exitCode = 1;
 }
+busy = false;
 endWait();
 await session.close();
+await handler.off("exit", crash).terminate();

@@ -8,15 +8,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.it.process.FreePorts;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -31,6 +34,8 @@ class NodeWorkerIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final QueueRef ORDERS = QueueRef.of(Label.of("orders"));
     private static final QueueRef RECEIPTS = QueueRef.of(Label.of("receipts"));
+    private static final QueueRef ODD = QueueRef.of(Label.of("odd"));
+    private static final QueueRef SMALL = QueueRef.of(Label.of("small"));
 
     @TempDir
     private Path directory;
@@ -77,6 +82,68 @@ class NodeWorkerIT {
                         bad -> assertThat(bad.failure().orElseThrow().reason()).contains("SyntaxError"));
     }
 
+    @Test
+    void jobsThatBlockOrHaveNoResultOrTooLargeOneEnd() throws Exception {
+        TestCluster cluster = SCENARIO.cluster();
+        FtqClient client = SCENARIO.client();
+        install(cluster.distribution().home());
+        edit("worker.mjs", "LEASE_MILLIS / 3", "100");
+        edit("handler.mjs", "  return `receipt", """
+                  if (body === "large") return "x".repeat(2000);
+                  if (body === "block") {
+                    (await import("node:child_process")).execSync("touch blocks; until [ -e go -o ! -e blocks ]; do sleep 0.1; done");
+                    return;
+                  }
+                  return `receipt""");
+        List.of("odd", "small", "failed")
+                .forEach(label -> client.create(Label.of(label)).join());
+        client.settings(ODD).deadLetterAfter(1, Label.of("failed")).apply().join();
+        client.settings(SMALL).maxBytes(1_000).apply().join();
+        client.push(
+                        ODD,
+                        Stream.of("block", "large", "{}")
+                                .map(body -> body.getBytes(UTF_8))
+                                .toList())
+                .join();
+        start("node", "worker.mjs", cluster.grpcAddress(cluster.awaitLeader()), "odd", "small");
+
+        await().atMost(TIMEOUT).until(() -> Files.exists(directory.resolve("blocks")));
+        Instant first = endOfLease(client);
+        await().atMost(TIMEOUT).until(() -> endOfLease(client).isAfter(first.plusSeconds(2)));
+        Files.createFile(directory.resolve("go"));
+
+        assertThat(client.pop(QueueRef.of(Label.of("failed")), 10, TIMEOUT).join())
+                .containsExactly("large".getBytes(UTF_8));
+        assertThat(client.size(SMALL).join()).isOne();
+        assertThat(output()).as("the first refusal is not counted").hasLineCount(2);
+    }
+
+    @Test
+    void anIdleWorkerStopsWithoutACluster() throws Exception {
+        install(SCENARIO.cluster().distribution().home());
+        edit("worker.mjs", "STOP_MILLIS = 10_000", "STOP_MILLIS = 100");
+        Process worker =
+                start("node", "worker.mjs", "127.0.0.1:" + FreePorts.take(1).pop(), "odd", "small");
+        await().atMost(TIMEOUT).until(() -> output().contains("repeating"));
+
+        worker.destroy();
+
+        assertExits(worker, 0);
+    }
+
+    private static Instant endOfLease(FtqClient client) {
+        return client.items(ODD, ItemFilter.ALL, Optional.empty(), 10).join().items().stream()
+                .flatMap(item -> item.dueAt().stream())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void edit(String file, String old, String replacement) throws IOException {
+        String text = Files.readString(directory.resolve(file));
+        assertThat(text).contains(old);
+        Files.writeString(directory.resolve(file), text.replace(old, replacement));
+    }
+
     private static List<String> numbered(String format) {
         return IntStream.range(0, JOBS).mapToObj(format::formatted).toList();
     }
@@ -88,7 +155,7 @@ class NodeWorkerIT {
     }
 
     private void install(Path home) throws IOException, InterruptedException {
-        for (String file : List.of("package.json", "package-lock.json", "session.mjs", "worker.mjs")) {
+        for (String file : List.of("package.json", "package-lock.json", "handler.mjs", "session.mjs", "worker.mjs")) {
             Files.copy(home.resolve("conf/grpc").resolve(file), directory.resolve(file));
         }
         assertExits(start("cp", "-R", home.resolve("proto").toString(), "."), 0);
