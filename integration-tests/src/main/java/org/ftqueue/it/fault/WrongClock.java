@@ -44,12 +44,16 @@ public final class WrongClock implements SecondCluster.Experiment {
     private static void jumpAndRestart(TestCluster cluster, DatedJobs jobs, Duration error, String others) {
         for (Duration jump : List.of(error, error.negated())) {
             NodeClock.set(cluster, WRONG, Duration.ZERO);
-            elect(cluster);
+            elect(cluster, WRONG);
             NodeClock.set(cluster, WRONG, jump);
             checkWhileItLeads(
                     cluster, jobs, "with a leader that jumped " + NodeClocks.describe(jump.toMillis()) + others);
         }
         cluster.kill(WRONG);
+        if (cluster.isRunning(DOWN) && isOlder(cluster, DOWN)) {
+            // If it were elected at its start, nobody could have told it the time.
+            cluster.awaitLeader();
+        }
         // A node must start within the validity of the certificates, which is a day in each direction.
         Duration atStart = cluster.spec().own().contains(Own.CERTIFICATE)
                 ? Duration.ofHours(error.isNegative() ? -12 : 12)
@@ -58,10 +62,17 @@ public final class WrongClock implements SecondCluster.Experiment {
         cluster.restart(WRONG);
         cluster.awaitCaughtUp(WRONG);
         String situation = "with a node that started " + NodeClocks.describe(atStart.toMillis()) + others;
-        if (cluster.status(cluster.awaitLeader())
-                .filter(leader -> !leader.levels().node().isAbove(Level.FIFTH))
-                .isPresent()) {
-            // A leader of an earlier release tells its time only by its entries.
+        learnFromOlderLeader(cluster);
+        checkWhileItLeads(cluster, jobs, situation);
+    }
+
+    /** Nodes of earlier releases tell their time only by their entries. So if no other runs, one of them must lead first. */
+    private static void learnFromOlderLeader(TestCluster cluster) {
+        List<NodeId> others = cluster.nodes().stream()
+                .filter(node -> !node.equals(WRONG) && cluster.isRunning(node))
+                .toList();
+        if (others.stream().allMatch(node -> isOlder(cluster, node))) {
+            elect(cluster, others.get(0));
             Awaitility.await(WRONG + " notices its clock")
                     .atMost(Fault.PATIENCE)
                     .ignoreExceptions()
@@ -70,7 +81,12 @@ public final class WrongClock implements SecondCluster.Experiment {
                             .offsetMillis()
                             .getOrDefault(WRONG, 0L)));
         }
-        checkWhileItLeads(cluster, jobs, situation);
+    }
+
+    private static boolean isOlder(TestCluster cluster, NodeId node) {
+        return cluster.status(node)
+                .filter(status -> !status.levels().node().isAbove(Level.FIFTH))
+                .isPresent();
     }
 
     /** Beside older nodes it hands over, but ever less often, so in the end it leads throughout a check. */
@@ -79,18 +95,18 @@ public final class WrongClock implements SecondCluster.Experiment {
                 .atMost(Fault.PATIENCE)
                 .pollInSameThread()
                 .until(() -> {
-                    elect(cluster);
+                    elect(cluster, WRONG);
                     jobs.requireOnTime(situation);
                     return cluster.awaitLeader().equals(WRONG);
                 });
     }
 
-    private static void elect(TestCluster cluster) {
-        Awaitility.await(WRONG + " leads")
+    private static void elect(TestCluster cluster, NodeId node) {
+        Awaitility.await(node + " leads")
                 .atMost(Fault.PATIENCE)
                 .ignoreExceptionsMatching(
                         notNow -> notNow instanceof RejectedException || notNow instanceof UnavailableException)
-                .untilAsserted(() -> new Operator(cluster).admin().handOver(Optional.of(WRONG)));
+                .untilAsserted(() -> new Operator(cluster).admin().handOver(Optional.of(node)));
     }
 
     @Override
