@@ -93,6 +93,9 @@ final class Requests {
     }
 
     static RequestId requestId(Command command) {
+        if (command.getSession().isEmpty()) {
+            throw new IllegalArgumentException("command.session is empty; OpenSession returns one");
+        }
         return new RequestId(SessionId.parse(command.getSession()), command.getNumber());
     }
 

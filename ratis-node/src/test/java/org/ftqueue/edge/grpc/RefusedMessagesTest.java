@@ -26,7 +26,7 @@ class RefusedMessagesTest {
 
     static Stream<String> refusals() {
         return """
-            Create command {} label: 'a' => '' is not a session id; one looks like 1042-3
+            Create command {} label: 'a' => command.session is empty; OpenSession returns one
             KeepSessionAlive session: 'x' => 'x' is not a session id; one looks like 1042-3
             Pop command { session: '5-0' number: 0 } queue { id: 1 } => request numbers start at 1, not 0
             Pop command { session: '5-0' number: 1 acknowledged_through: 1 } queue { id: 1 } => request 1 cannot acknowledge answers through 1
@@ -48,7 +48,7 @@ class RefusedMessagesTest {
             ListItems queue { id: 1 } cursor: 'x' => not a cursor; use the one that came with the previous page
             DeleteItems queue { id: 1 } => one command names 1 to 1000 items, not 0
             RetryItems queue { id: 1 } ids: '3-1042-1' => not an item id; one looks like 3-1042, and 'ftq queue items' lists them
-            CreateAccount command {} name: 'Anna' => '' is not a session id; one looks like 1042-3
+            CreateAccount command {} name: 'Anna' => command.session is empty; OpenSession returns one
             CreateAccount command { session: '5-0' number: 1 acknowledged_through: 1 } name: 'Anna' password: 'a' => request 1 cannot acknowledge answers through 1
             CreateAccount name: '' => a user name has at least one character
             LogIn name: 'a|b' secret: 7 => a user name has no '|'
