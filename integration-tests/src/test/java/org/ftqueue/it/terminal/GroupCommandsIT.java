@@ -98,6 +98,7 @@ class GroupCommandsIT {
         assertThat(done("queue show plain -o json")).contains("\"fair\":false", "\"maxLeased\":0");
         assertThat(remarks("group list fair -o table")).contains("the first group is full");
         done("queue push fair b --group bob");
+        assertThat(remarks("group set fair - --max-leased 5")).contains("items without a group", "--group-max-leased");
     }
 
     @Test

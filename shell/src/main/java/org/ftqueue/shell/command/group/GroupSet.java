@@ -3,6 +3,7 @@ package org.ftqueue.shell.command.group;
 import java.util.List;
 import java.util.OptionalInt;
 import org.ftqueue.api.GroupOverrides;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Rate;
 import org.ftqueue.shell.command.queue.RowOptions;
@@ -65,6 +66,11 @@ final class GroupSet extends ShellCommand implements DashedWords {
         Operations.Done done = operations.change(command);
         if (shell.output().forPeople()) {
             shell.output().remark(argument.display() + " now has " + GroupCodec.text(overrides));
+        }
+        if (argument.group().equals(Label.of("-"))) {
+            shell.output()
+                    .remark("ftq: warning: that is a group named '-'; for the items without a group, use"
+                            + " 'ftq queue set' with --group-max-leased or --group-rate");
         }
         given.warnOfZero("--", "ftq group pause", shell.output());
         return operations.print(done, Field.onlyData("group", argument.group()));
