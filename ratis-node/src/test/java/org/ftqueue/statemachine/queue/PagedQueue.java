@@ -2,10 +2,15 @@ package org.ftqueue.statemachine.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayInputStream;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -106,9 +111,16 @@ final class PagedQueue implements QueueChanges {
 
     void restart() {
         try {
-            byte[] snapshot = QueueModelTest.write(machine.freeze());
+            // The largest states do not fit into the heap beside a growing array of their bytes.
+            Path snapshot = Files.createTempFile("ftq-paged-", ".snapshot");
+            try (var out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(snapshot)))) {
+                machine.freeze().writeTo(out);
+            }
             machine = newMachine();
-            machine.restore(new DataInputStream(new ByteArrayInputStream(snapshot)));
+            try (var in = new DataInputStream(
+                    new BufferedInputStream(Files.newInputStream(snapshot, StandardOpenOption.DELETE_ON_CLOSE)))) {
+                machine.restore(in);
+            }
             machine.restoreTime(nowNanos);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
