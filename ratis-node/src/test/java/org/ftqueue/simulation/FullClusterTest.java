@@ -16,6 +16,7 @@ import org.ftqueue.Slow;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GroupCommand;
+import org.ftqueue.api.GroupCommand.PauseGroup;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -77,6 +78,9 @@ class FullClusterTest {
 
         full.client.insist(new QueueCommand.Push(SMALL, List.of(new byte[10])));
         assertThat(full.take(SMALL)).hasSize(1);
+        if (command == PauseGroup.class) {
+            RepeatedCommands.resumeGroups(full, ROUNDS);
+        }
         full.assertDrainable();
     }
 

@@ -209,6 +209,13 @@ final class RepeatedCommands {
         });
     }
 
+    /** Resumes the groups that so many rounds of {@link PauseGroup} have paused. A full cluster must accept that. */
+    static void resumeGroups(FullCluster full, int rounds) {
+        for (int round = 0; round < rounds; round++) {
+            full.client.insist(new ResumeGroup(OTHER, longName(5 * round)));
+        }
+    }
+
     private static Label longName(int number) {
         return Label.of(number + "g".repeat(250));
     }
