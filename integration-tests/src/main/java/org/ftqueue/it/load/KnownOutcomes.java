@@ -50,12 +50,22 @@ public final class KnownOutcomes {
             return CompletableFuture.completedFuture(new Outcome.Unknown("nobody asks any more"));
         }
         return ask.apply(request).thenCompose(answer -> {
+            if (staysUnknown(answer.outcome())) {
+                return CompletableFuture.completedFuture(new Outcome.Unknown("its session is lost"));
+            }
             boolean answered = answer.outcome() instanceof Outcome.Applied
                     || answer.outcome() instanceof Outcome.Rejected rejected
                             && rejected.position().isPresent()
                             && !NO_ANSWER_TO_A_REPEATED_REQUEST.contains(rejected.reason());
             return answered ? CompletableFuture.completedFuture(answer.outcome()) : askAgain(ask, request);
         });
+    }
+
+    /** Returns whether this answer to a repeated request shows that no later one can tell its outcome. */
+    public static boolean staysUnknown(Outcome answer) {
+        return answer instanceof Outcome.Rejected rejected
+                && rejected.reason() == Reason.SESSION_EXPIRED
+                && rejected.position().isPresent();
     }
 
     /** From now on unknown outcomes stay so. */

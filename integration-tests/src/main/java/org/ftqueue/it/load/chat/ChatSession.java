@@ -44,7 +44,7 @@ final class ChatSession implements AutoCloseable {
         this.pushed = pushed;
     }
 
-    /** The outcome of a new request; unknown only if the session was closed meanwhile. */
+    /** The outcome of a new request; unknown only if the session was closed or lost meanwhile. */
     Outcome command(ChatCommand command) throws InterruptedException {
         if (session.isEmpty()) {
             Outcome opened = untilKnown(Envelope.open());
@@ -91,6 +91,9 @@ final class ChatSession implements AutoCloseable {
                 Outcome outcome = connected.get().ask(correlation -> new ClientFrame.Submit(correlation, envelope));
                 if (isAnswer(outcome, mayHaveHappened)) {
                     return outcome;
+                }
+                if (KnownOutcomes.staysUnknown(outcome)) {
+                    return new Outcome.Unknown("its session is lost");
                 }
                 mayHaveHappened |= outcome instanceof Outcome.Unknown;
                 leave(connected.get());
