@@ -18,8 +18,26 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What is wrong is found: servers with one known bug each. {@code -Dftq.mutants=own-time,no-order} chooses them. */
 @Alone
 class MutantsIT {
-    /** How the claim that must be broken begins, for mutants that give no wrong answer, and for those of jobs. */
+    /** How the claim that must be broken begins. For the other mutants, any claim counts. */
     private static final Map<Mutant, String> CLAIMS = Map.ofEntries(
+            Map.entry(Mutant.OWN_TIME, "All nodes came back"),
+            Map.entry(Mutant.COUNTS_OUTAGES, "No lease and no delay"),
+            Map.entry(Mutant.LOSES_QUIET_TIME, "No node exited"),
+            Map.entry(Mutant.TRUSTS_OWN_CLOCK, "No node exited"),
+            Map.entry(Mutant.NO_ORDER, "Queues are linearizable"),
+            Map.entry(Mutant.TAKES_LATE_ACKS, "At most one lease"),
+            Map.entry(Mutant.HALVES_TRANSACTIONS, "Each transaction"),
+            Map.entry(Mutant.RETRIES_A_COPY, "Each retried dead letter"),
+            Map.entry(Mutant.DELIVERS_IN_A_PAUSE, "No paused queue"),
+            Map.entry(Mutant.FIRES_TWICE, "No node exited"),
+            Map.entry(Mutant.LEASES_TWO_OF_A_GROUP, "No two items of a group"),
+            Map.entry(Mutant.RETRIES_OUT_OF_ORDER, "Each group came"),
+            Map.entry(Mutant.RESTARTS_RATES, "No queue delivered more"),
+            Map.entry(Mutant.FORGETS_MAIL, "Every message"),
+            Map.entry(Mutant.FORGETS_LEASES, "No lease and no delay"),
+            Map.entry(Mutant.FORGETS_PAUSES, "No paused queue"),
+            Map.entry(Mutant.REPEATS_IDS, "No id was given twice"),
+            Map.entry(Mutant.FORGETS_DELETIONS, "No deleted item"),
             Map.entry(Mutant.FORGETS_FAILED_MEMBERS, "Each batch"),
             Map.entry(Mutant.MISSES_UNIQUE_KEYS, "Each unique key"),
             Map.entry(Mutant.KEEPS_LATE_RESULTS, "Each result"),

@@ -431,9 +431,13 @@ public enum Mutant {
         return kinds;
     }
 
-    /** Returns whether spills would hide the bug: they replace its state, or fail on a full disk, so that its node is restarted. */
+    /**
+     * Returns whether spills would hide the bug: they replace its state, or fail on a full disk, so that its node is restarted. Or the
+     * logged loads do not fit a wrong snapshot, so that all sessions get stuck.
+     */
     public boolean needsItemsInHeap() {
-        return this == FORGETS_DELETIONS || this == FORGETS_LEASES || this == STAYS_CANDIDATE;
+        return List.of(FORGETS_DELETIONS, FORGETS_LEASES, FORGETS_PAUSES, REPEATS_IDS, STAYS_CANDIDATE)
+                .contains(this);
     }
 
     List<Patch> patches() {
