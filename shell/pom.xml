@@ -180,6 +180,10 @@
                 <copy todir="${project.build.directory}/packaging/manual/docs" overwrite="true">
                   <fileset dir="../ratis-node/docs"/>
                 </copy>
+                <replace dir="${project.build.directory}/packaging/manual/docs" includes="**/*.md" encoding="UTF-8">
+                  <replacefilter token="../../conf/" value="../conf/"/>
+                  <replacefilter token="../src/main/protobuf)" value="../proto)"/>
+                </replace>
                 <!-- The libraries as Maven gets them from a repository. The demo's build lacks the starter. -->
                 <macrodef name="library">
                   <attribute name="module"/>

@@ -50,6 +50,7 @@ class DistributionArchiveIT {
 
     @Test
     void theReadmeNamesTheCommandAndThePagesAsTheyAreThere() throws IOException {
+        assertThat(home.resolve("docs/clients/grpc.md")).content().contains("](../../conf/grpc)", "](../../proto)");
         String readme = Files.readString(home.resolve("README.md"));
 
         assertThat(readme).contains("bin/ftq local start").doesNotContain("shell/ftq", "ratis-node/docs");
