@@ -6,7 +6,8 @@ import { fileURLToPath } from "node:url";
 import grpc from "@grpc/grpc-js";
 import { loadSync } from "@grpc/proto-loader";
 
-/** @typedef {{reason: string, hint: string, passing: boolean, position: {index: number} | null}} Rejected */
+/** @typedef {{added: number, limit: number} | null} Full */
+/** @typedef {{reason: string, hint: string, passing: boolean, position: {index: number} | null, queueFull: Full, groupFull: Full}} Rejected */
 /**
  * @template T
  * @typedef {{applied: T, rejected?: undefined} | {applied?: undefined, rejected: Rejected}} Outcome

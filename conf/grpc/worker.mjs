@@ -12,7 +12,7 @@ import { applied, Session } from "./session.mjs";
 
 const LEASE_MILLIS = 30_000;
 const STOP_MILLIS = 10_000;
-const MAX_REFUSED = 100_000;
+const WAITING_HELPS = ["LIMIT_EXCEEDED", "NO_SPACE", "ACCESS_DENIED", "NO_SUCH_QUEUE"];
 
 const [addresses, from, to] = process.argv.slice(2);
 if (!to) {
@@ -22,9 +22,6 @@ if (!to) {
 const session = new Session(addresses.split(","));
 let stopping = false;
 let busy = false;
-let stored = 0;
-/** @type {Map<string, number>} for each job whose result was refused, the value of 'stored' at the first time */
-const refused = new Map();
 
 /** @param {unknown} cause */
 function crash(cause) {
@@ -35,13 +32,12 @@ const handler = new Worker(new URL("handler.mjs", import.meta.url)).on("error", 
 await once(handler, "message");
 
 /**
- * A full or missing queue for the result is no failure of the job, unless another job's result has been stored since.
- * @param {string} id of a job whose result was refused
+ * A full or missing queue for the result is no failure of the job. A result that can never fit is one.
+ * @param {import("./session.mjs").Rejected} rejected
  */
-function refusalCounts(id) {
-  if (refused.size >= MAX_REFUSED) refused.clear();
-  if (!refused.has(id)) refused.set(id, stored);
-  return refused.get(id) !== stored;
+function canWait({ reason, queueFull, groupFull }) {
+  const full = queueFull ?? groupFull;
+  return full ? full.added <= full.limit : WAITING_HELPS.includes(reason);
 }
 
 /** @param {Taken} taken */
@@ -54,12 +50,8 @@ async function run({ lease, item }) {
     if (!results) throw error;
     const pushes = results.length > 0 ? [{ push: { queue: { label: to }, items: results } }] : [];
     const { rejected } = await session.command("Work/Transact", { operations: [{ ack: lease }, ...pushes] });
-    if (!rejected) {
-      stored += results.length;
-      refused.delete(item.id);
-      return;
-    }
-    if (refusalCounts(item.id)) throw rejected.hint;
+    if (!rejected) return;
+    if (!canWait(rejected)) throw rejected.hint;
     failure = { how: "UNCOUNTED", reason: rejected.hint, delayMillis: 5000 };
   } catch (error) {
     failure = { how: "RELEASE", reason: String(error), delayMillis: Math.min(500 * 2 ** item.deliveries, 3_600_000) };

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -114,8 +115,34 @@ class NodeWorkerIT {
 
         assertThat(client.pop(QueueRef.of(Label.of("failed")), 10, TIMEOUT).join())
                 .containsExactly("large".getBytes(UTF_8));
-        assertThat(client.size(SMALL).join()).isOne();
-        assertThat(output()).as("the first refusal is not counted").hasLineCount(2);
+        assertThat(client.pop(SMALL, 10, TIMEOUT).join()).hasSize(1);
+        assertThat(output()).hasLineCount(1);
+    }
+
+    @Test
+    void aFullQueueThatDrainsSlowlyFailsNoJob() throws Exception {
+        TestCluster cluster = SCENARIO.cluster();
+        FtqClient client = SCENARIO.client();
+        install(cluster.distribution().home());
+        edit("worker.mjs", "delayMillis: 5000", "delayMillis: 50");
+        List.of("eager", "slow", "dead")
+                .forEach(label -> client.create(Label.of(label)).join());
+        QueueRef eager = QueueRef.of(Label.of("eager"));
+        QueueRef slow = QueueRef.of(Label.of("slow"));
+        client.settings(eager).deadLetterAfter(1, Label.of("dead")).apply().join();
+        client.settings(slow).maxItems(1).apply().join();
+        client.push(eager, Collections.nCopies(3, "{}".getBytes(UTF_8))).join();
+        start("node", "worker.mjs", cluster.grpcAddress(cluster.awaitLeader()), "eager", "slow");
+
+        for (int waiting = 2; waiting > 0; waiting--) {
+            long refusals = output().lines().count();
+            await().atMost(TIMEOUT)
+                    .failFast(() -> client.size(QueueRef.of(Label.of("dead"))).join() > 0)
+                    .until(() -> output().lines().count() > refusals + 4);
+            assertThat(client.pop(slow, 1, TIMEOUT).join()).hasSize(1);
+        }
+
+        assertThat(client.pop(slow, 1, TIMEOUT).join()).hasSize(1);
     }
 
     @Test
