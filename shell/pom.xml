@@ -173,17 +173,32 @@
                 <copy file="../README.md" todir="${project.build.directory}/packaging/manual" overwrite="true" encoding="UTF-8">
                   <filterchain>
                     <replacestring from="ratis-node/docs/" to="docs/"/>
+                    <replacestring from="](integration-tests/" to="](docs/"/>
+                    <replacestring from=" ([architecture](ratis-node/README.md))" to=""/>
                     <replacestring from="./ratis-node/python" to="python/ftqueue-*.whl"/>
                     <replacestring from="shell/ftq" to="bin/ftq"/>
                   </filterchain>
                 </copy>
                 <copy todir="${project.build.directory}/packaging/manual/docs" overwrite="true">
                   <fileset dir="../ratis-node/docs"/>
+                  <fileset dir="../integration-tests" includes="BENCHMARKS.md,FAULTS.md"/>
                 </copy>
                 <replace dir="${project.build.directory}/packaging/manual/docs" includes="**/*.md" encoding="UTF-8">
                   <replacefilter token="../../conf/" value="../conf/"/>
                   <replacefilter token="../src/main/protobuf)" value="../proto)"/>
+                  <replacefilter token="../../integration-tests/BENCHMARKS.md" value="BENCHMARKS.md"/>
+                  <replacefilter token="../../integration-tests/FAULTS.md" value="FAULTS.md"/>
+                  <replacefilter token="](../ratis-node/docs/" value="]("/>
+                  <replacefilter token="[Architecture](../README.md)" value="Architecture"/>
                 </replace>
+                <replaceregexp match="\[([^\]\[]+)\]\((?:\.\./)+((?:upstream|(?:[a-z-]+/)?src/)[^)]*)\)" replace="\1 (`\2` in the sources)"
+                               flags="g" encoding="UTF-8">
+                  <fileset dir="${project.build.directory}/packaging/manual/docs" includes="**/*.md"/>
+                </replaceregexp>
+                <replaceregexp match="\[([^\]\[]+)\]\(\.\./\.\./README\.md[^)]*\)" replace="\1 (`ratis-node/README.md` in the sources)"
+                               flags="g" encoding="UTF-8">
+                  <fileset dir="${project.build.directory}/packaging/manual/docs" includes="*/*.md"/>
+                </replaceregexp>
                 <!-- The libraries as Maven gets them from a repository. The demo's build lacks the starter. -->
                 <macrodef name="library">
                   <attribute name="module"/>
@@ -351,7 +366,7 @@
                 </data>
                 <data>
                   <type>directory</type>
-                  <src>${project.basedir}/../ratis-node/docs</src>
+                  <src>${project.build.directory}/packaging/manual/docs</src>
                   <includes>**/*.md,**/*.png,**/*.svg</includes>
                   <mapper>
                     <type>perm</type>

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -50,13 +51,23 @@ class DistributionArchiveIT {
 
     @Test
     void theReadmeNamesTheCommandAndThePagesAsTheyAreThere() throws IOException {
-        assertThat(home.resolve("docs/clients/grpc.md")).content().contains("](../../conf/grpc)", "](../../proto)");
         String readme = Files.readString(home.resolve("README.md"));
 
         assertThat(readme).contains("bin/ftq local start").doesNotContain("shell/ftq", "ratis-node/docs");
-        assertThat(Pattern.compile("\\]\\((docs/[^)#]+)").matcher(readme).results())
-                .isNotEmpty()
-                .allSatisfy(link -> assertThat(home.resolve(link.group(1))).exists());
+    }
+
+    @Test
+    void eachLinkLeadsToAFileOfTheArchive() throws IOException {
+        Pattern link = Pattern.compile("\\]\\(([^)#:]+)[)#]");
+        List<Path> targets = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(home).filter(f -> f.toString().endsWith(".md"))) {
+            for (Path page : files.toList()) {
+                String text = Files.readString(page);
+                link.matcher(text).results().forEach(found -> targets.add(page.resolveSibling(found.group(1))));
+            }
+        }
+
+        assertThat(targets).isNotEmpty().filteredOn(Files::notExists).isEmpty();
     }
 
     @Test
