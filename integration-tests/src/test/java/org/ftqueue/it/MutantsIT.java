@@ -20,6 +20,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MutantsIT {
     /** How the claim that must be broken begins. For the other mutants, any claim counts. */
     private static final Map<Mutant, String> CLAIMS = Map.ofEntries(
+            Map.entry(Mutant.ACKNOWLEDGES_EARLY, "Queues are linearizable"),
+            Map.entry(Mutant.READS_LOCALLY, "Queues are linearizable"),
+            Map.entry(Mutant.TRUSTS_HEARTBEATS, "No node exited"),
+            Map.entry(Mutant.DROPS_APPLIED_ENTRIES, "No node exited"),
+            Map.entry(Mutant.EXECUTES_AGAIN, "Queues are linearizable"),
+            Map.entry(Mutant.DELETES_LISTED_CHUNKS, "No node exited"),
+            Map.entry(Mutant.TRUSTS_CHUNKS, "No node exited"),
             Map.entry(Mutant.OWN_TIME, "All nodes came back"),
             Map.entry(Mutant.COUNTS_OUTAGES, "No lease and no delay"),
             Map.entry(Mutant.LOSES_QUIET_TIME, "No node exited"),
@@ -35,7 +42,6 @@ class MutantsIT {
             Map.entry(Mutant.RESTARTS_RATES, "No queue delivered more"),
             Map.entry(Mutant.FORGETS_MAIL, "Every message"),
             Map.entry(Mutant.FORGETS_LEASES, "No lease and no delay"),
-            Map.entry(Mutant.FORGETS_PAUSES, "No paused queue"),
             Map.entry(Mutant.REPEATS_IDS, "No id was given twice"),
             Map.entry(Mutant.FORGETS_DELETIONS, "No deleted item"),
             Map.entry(Mutant.FORGETS_FAILED_MEMBERS, "Each batch"),

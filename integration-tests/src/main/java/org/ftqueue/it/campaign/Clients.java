@@ -99,9 +99,15 @@ final class Clients implements AutoCloseable {
     void finish() throws InterruptedException {
         progress.accept("letting the clients finish");
         setIdle(true);
-        load.ifPresent(Load::finish);
-        for (UserThreads running : users) {
-            running.finish();
+        try {
+            load.ifPresent(Load::finishWithAnswers);
+            for (UserThreads running : users) {
+                running.finish();
+            }
+        } catch (IllegalStateException stuck) {
+            // A cluster that has lost commands blocks sessions of all loads, and each would wait in turn.
+            jobLoad.ifPresent(JobLoad::abortUsers);
+            throw stuck;
         }
     }
 
@@ -121,6 +127,10 @@ final class Clients implements AutoCloseable {
     void drain(List<ScheduleCheck.Served> served) throws InterruptedException {
         for (StandingBacklog backlog : backlogs) {
             backlog.finish();
+            if (backlog.violation().isPresent() && stalls.awaitsRepair()) {
+                // The run has failed, and each further load would wait for its items in vain.
+                throw new IllegalStateException("a standing backlog is damaged, and the cluster awaits a repair");
+            }
         }
         progress.accept(
                 backlogs.stream().mapToLong(StandingBacklog::checkedItems).sum()

@@ -49,6 +49,11 @@ final class Stalls {
                 () -> awaitsRepair(cluster));
     }
 
+    /** Returns whether a chunk is missing, a queue is stalled or a node is unhealthy now. Blocks. */
+    boolean awaitsRepair() {
+        return awaitsRepair.getAsBoolean();
+    }
+
     private static boolean awaitsRepair(TestCluster cluster) {
         NodeMeter meter = new NodeMeter(cluster);
         try {

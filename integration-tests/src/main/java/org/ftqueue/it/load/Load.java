@@ -32,6 +32,7 @@ public final class Load implements AutoCloseable {
     private final OperationMix mix;
     private volatile boolean finishing;
     private volatile boolean idle;
+    private volatile boolean gaveUp;
 
     /** An acknowledged push: when it was invoked, and its log index. */
     private record Pushed(long invoked, long index) {}
@@ -86,10 +87,20 @@ public final class Load implements AutoCloseable {
         finishing = true;
         CompletableFuture<Void> all = CompletableFuture.allOf(loops.toArray(CompletableFuture<?>[]::new));
         all.copy().orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS).exceptionally(late -> {
+            gaveUp = true;
             clients.forEach(RecordingClient::giveUp);
             return null;
         });
         all.join();
+    }
+
+    /** As {@link #finish}, but throws an {@link IllegalStateException} if it had to give up on a request. */
+    public void finishWithAnswers() {
+        finish();
+        if (gaveUp) {
+            throw new IllegalStateException(
+                    "a request had no answer " + PATIENCE.toSeconds() + " s after the last fault");
+        }
     }
 
     @Override

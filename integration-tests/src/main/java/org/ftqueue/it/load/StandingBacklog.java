@@ -36,6 +36,7 @@ public final class StandingBacklog implements AutoCloseable {
 
     private static final int HEAPS = 10;
 
+    private final ClientOptions options;
     private final FtqClient client;
     private final Size size;
     private final NumberedItems items;
@@ -76,6 +77,7 @@ public final class StandingBacklog implements AutoCloseable {
     }
 
     private StandingBacklog(ClientOptions options, String label, Size size, Consumer<NumberedItems> setUp) {
+        this.options = options;
         this.setUp = setUp;
         this.client = FtqClient.connect(options.withDeadline(DEADLINE));
         this.size = size;
@@ -130,7 +132,12 @@ public final class StandingBacklog implements AutoCloseable {
     /** Ends the thread and drains the queue, which is empty afterwards. All nodes must run. Does nothing a second time. Blocks. */
     public void finish() throws InterruptedException {
         ending = true;
-        thread.join();
+        thread.join(STALL.toMillis());
+        if (thread.isAlive()) {
+            client.abort();
+            thread.join();
+            failure = new IllegalStateException(items + " got no answer while all nodes ran");
+        }
         if (finished) {
             return;
         }
@@ -142,8 +149,11 @@ public final class StandingBacklog implements AutoCloseable {
         } catch (RuntimeException e) {
             failure = e;
         }
-        client.submit(new QueueCommand.Purge(QueueRef.of(Label.of(items.label()))))
-                .join();
+        // A cluster that has lost a command refuses the later ones of that session.
+        try (FtqClient fresh = FtqClient.connect(options)) {
+            fresh.submit(new QueueCommand.Purge(QueueRef.of(Label.of(items.label()))))
+                    .join();
+        }
     }
 
     private void drain() throws InterruptedException {

@@ -20,7 +20,7 @@ import org.ftqueue.it.check.work.WorkOperation.Push;
 import org.ftqueue.it.load.work.WorkClient;
 import org.ftqueue.it.load.work.WorkRecorder;
 
-/** Records operations on jobs. It never ends with a request in flight, so the history has every outcome. Methods block; one thread. */
+/** Records operations on jobs. Unless it is aborted, the history has every outcome. Methods block; one thread. */
 final class JobClient implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Set<Reason> RETRYABLE = Set.of(Reason.NO_SPACE, Reason.BUSY);

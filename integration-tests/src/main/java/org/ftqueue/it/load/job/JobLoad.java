@@ -86,6 +86,12 @@ public final class JobLoad implements AutoCloseable {
         threads.ifPresent(running -> running.setIdle(idle));
     }
 
+    /** Ends the random clients at once. Their requests in flight are recorded as unknown. */
+    public void abortUsers() {
+        threads.ifPresent(UserThreads::close);
+        threads = Optional.empty();
+    }
+
     /** Stops the clients, completes the scripts and empties the queues. All nodes must run. Does nothing a second time. */
     public void finish() throws InterruptedException {
         if (finished) {
@@ -122,7 +128,7 @@ public final class JobLoad implements AutoCloseable {
 
     @Override
     public void close() {
-        threads.ifPresent(UserThreads::close);
+        abortUsers();
         client.close();
     }
 }
