@@ -1,5 +1,6 @@
 // @ts-check
 // worker.mjs runs this file in a thread of its own, so that a handler that blocks keeps its lease.
+import { inspect } from "node:util";
 import { parentPort } from "node:worker_threads";
 
 /**
@@ -16,7 +17,7 @@ parentPort?.on("message", async (body) => {
     const result = await handle(body);
     parentPort?.postMessage({ results: result === undefined ? [] : [Buffer.from(result)] });
   } catch (error) {
-    parentPort?.postMessage({ error: String(error) });
+    parentPort?.postMessage({ error: inspect(error) });
   }
 });
 parentPort?.postMessage("loaded");

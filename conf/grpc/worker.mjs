@@ -5,6 +5,7 @@
 //   node worker.mjs 127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:7403 orders receipts
 import { once } from "node:events";
 import { hostname } from "node:os";
+import { setTimeout as sleep } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
 import { applied, Session } from "./session.mjs";
 
@@ -12,6 +13,7 @@ import { applied, Session } from "./session.mjs";
 
 const LEASE_MILLIS = 30_000;
 const STOP_MILLIS = 10_000;
+const MAX_REASON_BYTES = 8000;
 const WAITING_HELPS = ["LIMIT_EXCEEDED", "NO_SPACE", "ACCESS_DENIED", "NO_SUCH_QUEUE"];
 
 const [addresses, from, to] = process.argv.slice(2);
@@ -40,6 +42,24 @@ function canWait({ reason, queueFull, groupFull }) {
   return full ? full.added <= full.limit : WAITING_HELPS.includes(reason);
 }
 
+/**
+ * Acknowledges the job and stores its results. They wait here for free space, so that the handler need not run again.
+ * @param {Taken} taken
+ * @param {Uint8Array[]} results
+ * @returns {Promise<boolean>} false if the worker stops first
+ */
+async function finish({ lease, item }, results) {
+  const pushes = results.length > 0 ? [{ push: { queue: { label: to }, items: results } }] : [];
+  for (let attempt = 0; ; attempt++) {
+    const { rejected } = await session.command("Work/Transact", { operations: [{ ack: lease }, ...pushes] });
+    if (!rejected) return true;
+    if (!canWait(rejected)) throw rejected.hint;
+    if (stopping) return false;
+    if (attempt % 60 === 0) console.error(`job ${item.id} waits: ${JSON.stringify(rejected.hint)}`);
+    await sleep(Math.min(10 * 2 ** attempt, 1000));
+  }
+}
+
 /** @param {Taken} taken */
 async function run({ lease, item }) {
   const extending = setInterval(() => session.command("Work/Extend", { lease, leaseMillis: LEASE_MILLIS }), LEASE_MILLIS / 3);
@@ -48,13 +68,11 @@ async function run({ lease, item }) {
     handler.postMessage(item.item.toString());
     const [{ results, error }] = await once(handler, "message");
     if (!results) throw error;
-    const pushes = results.length > 0 ? [{ push: { queue: { label: to }, items: results } }] : [];
-    const { rejected } = await session.command("Work/Transact", { operations: [{ ack: lease }, ...pushes] });
-    if (!rejected) return;
-    if (!canWait(rejected)) throw rejected.hint;
-    failure = { how: "UNCOUNTED", reason: rejected.hint, delayMillis: 5000 };
+    if (await finish({ lease, item }, results)) return;
+    failure = { how: "UNCOUNTED", reason: "the worker stopped before the result could be stored" };
   } catch (error) {
-    failure = { how: "RELEASE", reason: String(error), delayMillis: Math.min(500 * 2 ** item.deliveries, 3_600_000) };
+    const reason = Buffer.from(String(error)).toString("utf8", 0, MAX_REASON_BYTES);
+    failure = { how: "RELEASE", reason, delayMillis: Math.min(500 * 2 ** item.deliveries, 3_600_000) };
   } finally {
     clearInterval(extending);
   }

@@ -80,7 +80,7 @@ class NodeWorkerIT {
                         .items())
                 .singleElement()
                 .satisfies(
-                        bad -> assertThat(bad.failure().orElseThrow().reason()).contains("SyntaxError"));
+                        bad -> assertThat(bad.failure().orElseThrow().reason()).contains("SyntaxError", "handler.mjs"));
     }
 
     @Test
@@ -91,6 +91,7 @@ class NodeWorkerIT {
         edit("worker.mjs", "LEASE_MILLIS / 3", "100");
         edit("handler.mjs", "  return `receipt", """
                   if (body === "large") return "x".repeat(2000);
+                  if (body === "wordy") throw new Error("x".repeat(3_000_000));
                   if (body === "block") {
                     (await import("node:child_process")).execSync("touch blocks; until [ -e go -o ! -e blocks ]; do sleep 0.1; done");
                     return;
@@ -102,7 +103,7 @@ class NodeWorkerIT {
         client.settings(SMALL).maxBytes(1_000).apply().join();
         client.push(
                         ODD,
-                        Stream.of("block", "large", "{}")
+                        Stream.of("block", "large", "wordy", "{}")
                                 .map(body -> body.getBytes(UTF_8))
                                 .toList())
                 .join();
@@ -113,18 +114,18 @@ class NodeWorkerIT {
         await().atMost(TIMEOUT).until(() -> endOfLease(client).isAfter(first.plusSeconds(2)));
         Files.createFile(directory.resolve("go"));
 
-        assertThat(client.pop(QueueRef.of(Label.of("failed")), 10, TIMEOUT).join())
-                .containsExactly("large".getBytes(UTF_8));
         assertThat(client.pop(SMALL, 10, TIMEOUT).join()).hasSize(1);
-        assertThat(output()).hasLineCount(1);
+        assertThat(client.pop(QueueRef.of(Label.of("failed")), 10, TIMEOUT).join())
+                .containsExactly("large".getBytes(UTF_8), "wordy".getBytes(UTF_8));
+        assertThat(output()).hasLineCount(2);
     }
 
     @Test
-    void aFullQueueThatDrainsSlowlyFailsNoJob() throws Exception {
+    void aFullQueueThatDrainsSlowlyNeitherFailsNorRepeatsAJob() throws Exception {
         TestCluster cluster = SCENARIO.cluster();
         FtqClient client = SCENARIO.client();
         install(cluster.distribution().home());
-        edit("worker.mjs", "delayMillis: 5000", "delayMillis: 50");
+        edit("handler.mjs", "  return `receipt", "  console.log('ran'); return `receipt");
         List.of("eager", "slow", "dead")
                 .forEach(label -> client.create(Label.of(label)).join());
         QueueRef eager = QueueRef.of(Label.of("eager"));
@@ -132,17 +133,19 @@ class NodeWorkerIT {
         client.settings(eager).deadLetterAfter(1, Label.of("dead")).apply().join();
         client.settings(slow).maxItems(1).apply().join();
         client.push(eager, Collections.nCopies(3, "{}".getBytes(UTF_8))).join();
-        start("node", "worker.mjs", cluster.grpcAddress(cluster.awaitLeader()), "eager", "slow");
+        Process worker = start("node", "worker.mjs", cluster.grpcAddress(cluster.awaitLeader()), "eager", "slow");
 
-        for (int waiting = 2; waiting > 0; waiting--) {
-            long refusals = output().lines().count();
-            await().atMost(TIMEOUT)
-                    .failFast(() -> client.size(QueueRef.of(Label.of("dead"))).join() > 0)
-                    .until(() -> output().lines().count() > refusals + 4);
-            assertThat(client.pop(slow, 1, TIMEOUT).join()).hasSize(1);
-        }
+        await().atMost(TIMEOUT).until(() -> output().contains("-1 waits"));
+        client.pop(slow, 1).join();
+        await().atMost(TIMEOUT).until(() -> output().contains("-2 waits"));
+        worker.destroy();
 
-        assertThat(client.pop(slow, 1, TIMEOUT).join()).hasSize(1);
+        assertExits(worker, 0);
+        assertThat(output().lines()).filteredOn("ran"::equals).hasSize(3);
+        assertThat(client.details(slow).join().summary().pushed()).isEqualTo(2);
+        assertThat(client.size(eager).join())
+                .as("the waiting job is ready again")
+                .isOne();
     }
 
     @Test
