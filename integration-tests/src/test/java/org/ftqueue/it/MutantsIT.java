@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.ftqueue.it.mutant.Mutant;
 import org.ftqueue.it.mutant.MutantClasses;
@@ -58,6 +59,10 @@ class MutantsIT {
             Map.entry(Mutant.SWAPS_IN_ONE_STEP, "No node exited"),
             Map.entry(Mutant.REFUSES_EMPTY_VOTE, "No node exited"));
 
+    /** In some states their snapshot contradicts itself. A node then refuses it, before a client can see the bug. */
+    private static final Set<Mutant> REFUSABLE =
+            Set.of(Mutant.FORGETS_DELETIONS, Mutant.FORGETS_LEASES, Mutant.REPEATS_IDS);
+
     static Stream<Mutant> chosen() {
         String names = System.getProperty("ftq.mutants", String.join(",", SecondTier.MUTANTS));
         return Arrays.stream(names.split(","))
@@ -80,6 +85,8 @@ class MutantsIT {
         FaultsLauncher.Ended ended = new FaultsLauncher("mutant-" + mutant + "-" + System.nanoTime())
                 .with(5, "run", "--mutant", mutant.toString());
         assertThat(ended.code()).as(ended.output()).isEqualTo(1);
-        assertThat(ended.output()).contains("BROKEN    " + CLAIMS.getOrDefault(mutant, ""));
+        boolean refused = REFUSABLE.contains(mutant) && ended.output().contains("snapshot is damaged");
+        String claim = refused ? "No node exited" : CLAIMS.getOrDefault(mutant, "");
+        assertThat(ended.output()).contains("BROKEN    " + claim);
     }
 }
