@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.ftqueue.it.mutant.Mutant;
 import org.ftqueue.it.mutant.MutantClasses;
@@ -59,10 +58,6 @@ class MutantsIT {
             Map.entry(Mutant.SWAPS_IN_ONE_STEP, "No node exited"),
             Map.entry(Mutant.REFUSES_EMPTY_VOTE, "No node exited"));
 
-    /** In some states their snapshot contradicts itself. A node then refuses it, before a client can see the bug. */
-    private static final Set<Mutant> REFUSABLE =
-            Set.of(Mutant.FORGETS_DELETIONS, Mutant.FORGETS_LEASES, Mutant.REPEATS_IDS);
-
     static Stream<Mutant> chosen() {
         String names = System.getProperty("ftq.mutants", String.join(",", SecondTier.MUTANTS));
         return Arrays.stream(names.split(","))
@@ -85,7 +80,8 @@ class MutantsIT {
         FaultsLauncher.Ended ended = new FaultsLauncher("mutant-" + mutant + "-" + System.nanoTime())
                 .with(5, "run", "--mutant", mutant.toString());
         assertThat(ended.code()).as(ended.output()).isEqualTo(1);
-        boolean refused = REFUSABLE.contains(mutant) && ended.output().contains("snapshot is damaged");
+        // In some states its snapshot contradicts itself. A node then refuses it, before a client can see the bug.
+        boolean refused = mutant == Mutant.FORGETS_DELETIONS && ended.output().contains("snapshot is damaged");
         String claim = refused ? "No node exited" : CLAIMS.getOrDefault(mutant, "");
         assertThat(ended.output()).contains("BROKEN    " + claim);
     }
