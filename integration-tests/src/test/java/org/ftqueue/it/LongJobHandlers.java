@@ -6,19 +6,23 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.process.Python;
 
 /** The handlers of the long jobs in {@code worker-scenarios.txt}, in Java and as programs. */
 final class LongJobHandlers {
-    /** Sends what the two commands of {@code ftq} send, without the start of a JVM. */
+    /**
+     * Sends what the two commands of {@code ftq} send, without the start of a JVM. Its start counts towards the handler's timeout, so it
+     * imports only modules that are written in C.
+     */
     private static final String SEND = """
-            send() { python3 -S -c '
-            import os, socket, sys
-            worker = socket.socket(socket.AF_UNIX)
-            worker.connect(os.environ["FTQ_WORKER_SOCKET"])
-            worker.sendall(chr(0).join(sys.argv[1:]).encode())
-            worker.shutdown(socket.SHUT_WR)
-            sys.exit(worker.recv(9) != b"ok")' "$@"; }
-            """;
+            send() { '%s' -S -c '
+            import _socket, sys
+            worker = _socket.socket(_socket.AF_UNIX)
+            worker.connect(sys.argv[1])
+            worker.sendall(chr(0).join(sys.argv[2:]).encode())
+            worker.shutdown(_socket.SHUT_WR)
+            sys.exit(worker.recv(9) != b"ok")' "$FTQ_WORKER_SOCKET" "$@"; }
+            """.formatted(Python.withSources().interpreter());
 
     private LongJobHandlers() {}
 

@@ -119,7 +119,8 @@ public final class ScriptedQueue implements AutoCloseable {
             case "good" -> new Outcome.Applied(AT, item(2, "good", 1, 0, ""));
             case "slow" ->
                 CompletableFuture.supplyAsync(
-                                () -> ONE, CompletableFuture.delayedExecutor(1_200, TimeUnit.MILLISECONDS))
+                                () -> new Outcome.Applied(AT, success(command)),
+                                CompletableFuture.delayedExecutor(1_200, TimeUnit.MILLISECONDS))
                         .join();
             case "cancelled" -> Outcome.rejected(AT, Reason.LEASE_LOST, RejectionHints.cancelled(LEASE));
             case "full" -> full(3);
