@@ -1,6 +1,7 @@
 package org.ftqueue.client;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -34,6 +35,7 @@ public final class SettingsChange {
 
     /** Moves an item to this queue after so many deliveries; 0 for never. The protocol changes the two only together. */
     public SettingsChange deadLetterAfter(int deliveries, Label deadLetters) {
+        Objects.requireNonNull(deadLetters, "deadLetterAfter needs the label of a queue");
         options = Optional.of(new QueueOptions(deliveries, Optional.of(deadLetters)));
         return this;
     }
@@ -58,6 +60,7 @@ public final class SettingsChange {
 
     /** Limits the deliveries of all workers together; {@link Rate#NONE} for no limit. */
     public SettingsChange rate(Rate most) {
+        Objects.requireNonNull(most, "rate needs a value; use Rate.NONE for no limit");
         rate = Optional.of(most);
         return this;
     }
@@ -70,6 +73,7 @@ public final class SettingsChange {
 
     /** Keeps acknowledged items and their results for so long. Zero deletes those that are kept. */
     public SettingsChange keepDone(Duration time) {
+        Objects.requireNonNull(time, "keepDone needs a duration; use Duration.ZERO to keep nothing");
         keepDoneMillis = OptionalLong.of(time.toMillis());
         return this;
     }

@@ -317,6 +317,13 @@ class InMemoryFtqTest {
     }
 
     @Test
+    void aNullSettingSaysWhatIsRight(FtqClient client) {
+        assertThatThrownBy(() -> client.settings(JOBS).rate(null)).hasMessageContaining("Rate.NONE");
+        assertThatThrownBy(() -> client.settings(JOBS).keepDone(null)).hasMessageContaining("Duration.ZERO");
+        assertThatThrownBy(() -> client.settings(JOBS).deadLetterAfter(1, null)).hasMessageContaining("label");
+    }
+
+    @Test
     void aChangeOfNamedSettingsLeavesTheOthers(FtqClient client) {
         client.settings(JOBS)
                 .maxItems(1)
