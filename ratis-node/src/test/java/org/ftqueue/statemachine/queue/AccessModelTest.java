@@ -15,15 +15,18 @@ import org.junit.jupiter.api.Test;
  */
 @Slow
 class AccessModelTest {
-    private static final int SEEDS = 40;
+    /** One seed in 20 meets the rarest case, so random seeds must be many. */
+    private static final int SEEDS = Tier.sized(40, 200);
 
     @Test
     void onlyWhatWasGrantedHappens() throws IOException {
         Set<String> seen = new TreeSet<>();
-        for (long each : Tier.seeds(SEEDS)) {
+        long[] seeds = Tier.seeds(SEEDS);
+        for (long each : seeds) {
             new AccessRun(each).run(seen);
         }
         assertThat(seen)
+                .as("from seed %s", seeds[0])
                 .contains("Push", "Push denied", "Take", "Take denied", "Transaction", "Transaction denied")
                 .contains("Create", "Create denied", "Acknowledge denied", "Move denied", "SetOptions denied")
                 .contains("SetLimits", "SetLimits denied", "Id", "Id denied", "Top", "Top denied", "Size denied")
