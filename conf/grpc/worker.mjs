@@ -13,7 +13,7 @@ import { applied, Session } from "./session.mjs";
 
 const LEASE_MILLIS = 30_000;
 const STOP_MILLIS = 10_000;
-const MAX_REASON_BYTES = 8000;
+const QUIET_ATTEMPTS = 7; // about a second
 const WAITING_HELPS = ["LIMIT_EXCEEDED", "NO_SPACE", "ACCESS_DENIED", "NO_SUCH_QUEUE"];
 
 const [addresses, from, to] = process.argv.slice(2);
@@ -55,7 +55,7 @@ async function finish({ lease, item }, results) {
     if (!rejected) return true;
     if (!canWait(rejected)) throw rejected.hint;
     if (stopping) return false;
-    if (attempt % 60 === 0) console.error(`job ${item.id} waits: ${JSON.stringify(rejected.hint)}`);
+    if (attempt % 60 === QUIET_ATTEMPTS) console.error(`job ${item.id} waits: ${JSON.stringify(rejected.hint)}`);
     await sleep(Math.min(10 * 2 ** attempt, 1000));
   }
 }
@@ -71,8 +71,7 @@ async function run({ lease, item }) {
     if (await finish({ lease, item }, results)) return;
     failure = { how: "UNCOUNTED", reason: "the worker stopped before the result could be stored" };
   } catch (error) {
-    const reason = Buffer.from(String(error)).toString("utf8", 0, MAX_REASON_BYTES);
-    failure = { how: "RELEASE", reason, delayMillis: Math.min(500 * 2 ** item.deliveries, 3_600_000) };
+    failure = { how: "RELEASE", reason: String(error), delayMillis: Math.min(500 * 2 ** item.deliveries, 3_600_000) };
   } finally {
     clearInterval(extending);
   }

@@ -121,6 +121,45 @@ class NodeWorkerIT {
     }
 
     @Test
+    void aDeadLetterHasItsErrorInTheFirstLineAndThenOnlyFrames() throws Exception {
+        TestCluster cluster = SCENARIO.cluster();
+        FtqClient client = SCENARIO.client();
+        install(cluster.distribution().home());
+        edit("handler.mjs", "  return `receipt", """
+                  if (body === "0") return ["a", "b"];
+                  if (body === "1") throw { [Symbol.for("nodejs.util.inspect.custom")]() { throw 1; } };
+                  if (body === "2") throw { status: 404, detail: "no customer ".repeat(8) };
+                  if (body === "3") throw new Error("é".repeat(1e6), { cause: new AggregateError([new Error("root")]) });
+                  if (body === "4") (await import("node:fs")).readFileSync("missing");
+                  return `receipt""");
+        List.of("bad", "buried", "good")
+                .forEach(label -> client.create(Label.of(label)).join());
+        QueueRef bad = QueueRef.of(Label.of("bad"));
+        client.settings(bad).deadLetterAfter(1, Label.of("buried")).apply().join();
+        client.push(
+                        bad,
+                        numbered("%d").stream()
+                                .limit(6)
+                                .map(body -> body.getBytes(UTF_8))
+                                .toList())
+                .join();
+        start("node", "worker.mjs", cluster.grpcAddress(cluster.awaitLeader()), "bad", "good");
+
+        assertThat(client.pop(QueueRef.of(Label.of("good")), 1, TIMEOUT).join()).hasSize(1);
+        String frames = "(\n {4}at .*)+";
+        assertThat(client.items(QueueRef.of(Label.of("buried")), ItemFilter.ALL, Optional.empty(), 10)
+                        .join()
+                        .items())
+                .map(item -> item.failure().orElseThrow().reason())
+                .satisfiesExactly(
+                        reason -> assertThat(reason).matches("TypeError: .*JSON.stringify.*" + frames),
+                        reason -> assertThat(reason).endsWith("cannot be printed"),
+                        reason -> assertThat(reason).matches("\\{ status: 404, detail: 'no customer .* }"),
+                        reason -> assertThat(reason).matches("Error: é+…; .*caused by Error: root" + frames),
+                        reason -> assertThat(reason).matches("Error: ENOENT.*'missing'" + frames));
+    }
+
+    @Test
     void aFullQueueThatDrainsSlowlyNeitherFailsNorRepeatsAJob() throws Exception {
         TestCluster cluster = SCENARIO.cluster();
         FtqClient client = SCENARIO.client();
@@ -185,7 +224,8 @@ class NodeWorkerIT {
     }
 
     private void install(Path home) throws IOException, InterruptedException {
-        for (String file : List.of("package.json", "package-lock.json", "handler.mjs", "session.mjs", "worker.mjs")) {
+        for (String file : List.of(
+                "package.json", "package-lock.json", "failure.mjs", "handler.mjs", "session.mjs", "worker.mjs")) {
             Files.copy(home.resolve("conf/grpc").resolve(file), directory.resolve(file));
         }
         assertExits(start("cp", "-R", home.resolve("proto").toString(), "."), 0);
