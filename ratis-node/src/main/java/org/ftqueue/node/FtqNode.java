@@ -16,6 +16,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
@@ -122,6 +123,19 @@ public final class FtqNode implements AutoCloseable {
      * @throws NodeStartException with one line for the operator
      */
     public static FtqNode start(ClusterConfig config, NodeId id, StartMode startMode, Consumer<String> waiting) {
+        return start(config, id, startMode, waiting, code -> {
+            LogOutput.standard().drain();
+            Runtime.getRuntime().halt(code);
+        });
+    }
+
+    /**
+     * Starts a node that shares its JVM with a test.
+     *
+     * @param exit gets the exit code if the node must halt, on any thread; it must not return normally
+     */
+    public static FtqNode start(
+            ClusterConfig config, NodeId id, StartMode startMode, Consumer<String> waiting, IntConsumer exit) {
         MajorityClock clock = new MajorityClock(id, Clock.system());
         NodeConfig self = config.node(id)
                 .orElseThrow(() -> new NodeStartException("the configuration has no node " + id + "; it has "
@@ -137,7 +151,7 @@ public final class FtqNode implements AutoCloseable {
                     + " is new or lost its disk");
         }
         UnguardedPort.check(config, found);
-        EventLog events = new EventLog(id);
+        EventLog events = new EventLog(id, exit);
         Optional<Tls> tls = config.tls().map(file -> tls(config.name(), id, file, events));
         tls.ifPresent(own -> own.alsoAcceptAt(clock::correctedTime));
         DirectoryLock lock = DirectoryLock.take(directory);
@@ -393,10 +407,8 @@ public final class FtqNode implements AutoCloseable {
     }
 
     private void halt(String why, Throwable cause) {
-        events.halting(why, cause);
-        LogOutput.standard().drain();
         // The state or the disk cannot be trusted any more: nothing may be answered, so nothing is closed in order.
-        Runtime.getRuntime().halt(cause instanceof NewerVersionException ? EXIT_CANNOT_START : EXIT_HALTED);
+        events.halt(why, cause, cause instanceof NewerVersionException ? EXIT_CANNOT_START : EXIT_HALTED);
     }
 
     /** Leaves nothing of a node behind that did not start. */

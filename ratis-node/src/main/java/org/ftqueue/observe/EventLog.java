@@ -1,6 +1,7 @@
 package org.ftqueue.observe;
 
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.api.Endpoints;
@@ -20,10 +21,17 @@ public final class EventLog {
     private static final int FRAMES = 12;
 
     private final NodeId self;
+    private final IntConsumer exit;
     private Leadership last = Leadership.NONE;
 
     public EventLog(NodeId self) {
+        this(self, Runtime.getRuntime()::halt);
+    }
+
+    /** @param exit ends the node at once with an exit code, and does not return normally */
+    public EventLog(NodeId self, IntConsumer exit) {
         this.self = self;
+        this.exit = exit;
     }
 
     public void started(String cluster, Endpoints endpoints, Optional<String> sqs, RaftTransport transport) {
@@ -112,10 +120,15 @@ public final class EventLog {
         LOG.warn("node {} was not shut down cleanly: {}; cleaned up", self, what);
     }
 
-    /** @param cause may be null; its stack trace is for debugging only */
-    public void halting(String why, @Nullable Throwable cause) {
+    /**
+     * Logs the node's last line, and ends the node.
+     *
+     * @param cause may be null; its stack trace is for debugging only
+     */
+    public void halt(String why, @Nullable Throwable cause, int exitCode) {
         LOG.error("node {} halts: {}{}", self, why, cause == null ? "" : ": " + root(cause));
         LOG.debug("node {} halts", self, cause);
+        exit.accept(exitCode);
     }
 
     /** Ratis wraps what the disk said in what it was doing. */

@@ -23,7 +23,6 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.ftqueue.env.LogOutput;
 import org.ftqueue.observe.EventLog;
 
 /**
@@ -32,7 +31,7 @@ import org.ftqueue.observe.EventLog;
  * logic with the guards. Thread-safe.
  */
 public final class RaftRuleCheck implements PeerCalls {
-    /** The system property that switches the check on if it is {@code true}. A violation then halts the JVM with exit code 70. */
+    /** The system property that switches the check on if it is {@code true}. A violation then halts the node with exit code 70. */
     public static final String PROPERTY = "ftq.raft.checkRules";
 
     private static final int EXIT_BUG = 70;
@@ -60,12 +59,10 @@ public final class RaftRuleCheck implements PeerCalls {
             return Optional.empty();
         }
         return Optional.of(new RaftRuleCheck(server, violation -> {
-            events.halting("it broke a rule of Raft: " + violation, null);
             // A test runner buffers what is logged, and the halt would discard that.
             new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8)
                     .println(server.getId() + ": " + violation);
-            LogOutput.standard().drain();
-            Runtime.getRuntime().halt(EXIT_BUG);
+            events.halt("it broke a rule of Raft: " + violation, null, EXIT_BUG);
         }));
     }
 
