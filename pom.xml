@@ -85,8 +85,17 @@
     <!-- The profile "lint" checks the format. -->
     <spotless.check.skip>true</spotless.check.skip>
 
+    <!-- When the tar file, the .deb, and the libraries' sources and Javadoc are made. Profiles that need them set it. -->
+    <packages.phase>none</packages.phase>
+
     <!-- Options of the JVM that runs the tests: small, one collector thread, quick to start and to hash passwords. -->
-    <test.jvm.options>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:CompileThresholdScaling=5 -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Dftq.password.iterations=1000 -Dftq.raft.checkRules=true</test.jvm.options>
+    <test.jvm.options>-Xmx${test.heap} -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:CompileThresholdScaling=5 -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Dftq.password.iterations=1000 -Dftq.raft.checkRules=true</test.jvm.options>
+    <test.heap>512m</test.heap>
+    <!-- What unit tests log goes to target/surefire-reports. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- Tests inherit no language, encoding, time zone or cluster. On macOS, Java does not take the language from LC_ALL. -->
+    <test.jvm.locale>-Duser.language=en -Duser.country= -Dfile.encoding=UTF-8</test.jvm.locale>
+    <test.hidden.variables>LANGUAGE,JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,NO_COLOR,COLUMNS,FTQ_ACCESS_KEY,FTQ_AUTHORITY,FTQ_CERTIFICATE,FTQ_CLI_OPTS,FTQ_CLUSTER_NAME,FTQ_CONNECT,FTQ_DATA,FTQ_DATABASE_PASSWORD,FTQ_DATABASE_URL,FTQ_NODE_OPTS,FTQ_PASSWORD,FTQ_PRIVATE_KEY,FTQ_PROFILE,FTQ_TOKEN</test.hidden.variables>
     <!-- Options that bin/ftq, too, gives to a newer JVM; a profile sets them. -->
     <test.jvm.access/>
     <!-- Decides which ports are a test JVM's own; Surefire and Failsafe put the number in. -->
@@ -316,6 +325,11 @@
         <version>${junit.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.junit.platform</groupId>
+        <artifactId>junit-platform-launcher</artifactId>
+        <version>${junit.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
@@ -421,7 +435,12 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${test.jvm.options} ${test.jvm.access} ${test.jvm.number}</argLine>
+            <argLine>${test.jvm.options} ${test.jvm.locale} ${test.jvm.access} ${test.jvm.number}</argLine>
+            <environmentVariables>
+              <LC_ALL>C.UTF-8</LC_ALL>
+              <TZ>UTC</TZ>
+            </environmentVariables>
+            <excludedEnvironmentVariables>${test.hidden.variables}</excludedEnvironmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <runOrder>${test.order}</runOrder>
             <forkCount>${test.jvms}</forkCount>
@@ -442,7 +461,12 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${test.jvm.options} ${test.jvm.access} ${test.jvm.number}</argLine>
+            <argLine>${test.jvm.options} ${test.jvm.locale} ${test.jvm.access} ${test.jvm.number}</argLine>
+            <environmentVariables>
+              <LC_ALL>C.UTF-8</LC_ALL>
+              <TZ>UTC</TZ>
+            </environmentVariables>
+            <excludedEnvironmentVariables>${test.hidden.variables}</excludedEnvironmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <!-- The longest first, as it happens: all JVMs end at about the same time. -->
             <runOrder>reversealphabetical</runOrder>
@@ -458,6 +482,14 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
           <version>3.3.1</version>
+          <executions>
+            <execution>
+              <phase>${packages.phase}</phase>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -470,6 +502,14 @@
             <detectOfflineLinks>false</detectOfflineLinks>
             <additionalJOptions>-J-XX:TieredStopAtLevel=1,-J-XX:+UseSerialGC</additionalJOptions>
           </configuration>
+          <executions>
+            <execution>
+              <phase>${packages.phase}</phase>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -631,41 +671,16 @@
       </properties>
     </profile>
     <profile>
-      <!-- For the libraries, which name these plugins. The build of the demo leaves them out. -->
-      <id>sources-and-javadoc</id>
+      <!-- A build that runs no tests is for the packages. -->
+      <id>packages</id>
       <activation>
         <property>
-          <name>!maven.test.skip</name>
+          <name>skipTests</name>
         </property>
       </activation>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-source-plugin</artifactId>
-              <executions>
-                <execution>
-                  <goals>
-                    <goal>jar-no-fork</goal>
-                  </goals>
-                </execution>
-              </executions>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-javadoc-plugin</artifactId>
-              <executions>
-                <execution>
-                  <goals>
-                    <goal>jar</goal>
-                  </goals>
-                </execution>
-              </executions>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
+      <properties>
+        <packages.phase>package</packages.phase>
+      </properties>
     </profile>
     <profile>
       <!-- Tests what an earlier call of Maven has built here: nothing is compiled or packaged again. -->
@@ -714,6 +729,7 @@
         <test.unit>(slow | root) &amp; !full</test.unit>
         <test.integration>!smoke &amp; !full</test.integration>
         <ftq.classes>true</ftq.classes>
+        <packages.phase>package</packages.phase>
       </properties>
     </profile>
     <profile>
@@ -738,6 +754,7 @@
       <properties>
         <test.integration>!full</test.integration>
         <ftq.classes>true</ftq.classes>
+        <packages.phase>package</packages.phase>
       </properties>
     </profile>
     <profile>
@@ -747,6 +764,7 @@
         <test.unit>!nothing</test.unit>
         <test.integration>!nothing</test.integration>
         <ftq.classes>true</ftq.classes>
+        <packages.phase>package</packages.phase>
         <ftq.size>full</ftq.size>
         <ftq.sim.seeds>50000</ftq.sim.seeds>
         <ftq.sim.datagrams>28</ftq.sim.datagrams>

@@ -1,9 +1,9 @@
 # Read by the scripts beside it: 'home' is the distribution that was built last, 'classes' those of the tests. Several versions may
-# have been built here; the archive of each tells when.
+# have been built here; a file beside each tells when.
 # shellcheck shell=bash disable=SC2034,SC2154
-built=$(find "$here"/../shell/target -maxdepth 1 -name 'ftqueue-*.tar.gz' -printf '%T@ %p\n' 2>/dev/null | sort -n | tail -n 1) || true
+built=$(find "$here"/../shell/target -maxdepth 1 -name 'ftqueue-*.built' -printf '%T@ %p\n' 2>/dev/null | sort -n | tail -n 1) || true
 home="${built#* }"
-home="${home%.tar.gz}"
+home="${home%.built}"
 classes=$here/target/classes
 if [ -z "$built" ] || [ ! -d "$home/lib" ] || [ ! -d "$classes" ]; then
   echo "nothing is built; run: mvn -q -DskipTests -DskipITs package" >&2

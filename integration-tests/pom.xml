@@ -15,6 +15,9 @@
   <properties>
     <!-- These unit tests compute, and each JVM has to warm up. -->
     <test.jvms>2</test.jvms>
+    <!-- As a node of 'ftq local' has, since nodes run in these JVMs. -->
+    <test.heap>1g</test.heap>
+    <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>
   </properties>
@@ -91,6 +94,11 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

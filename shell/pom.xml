@@ -96,6 +96,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.ftqueue</groupId>
+      <artifactId>ftqueue-client</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
@@ -140,6 +147,44 @@
                   <directory>${project.build.directory}/packaging</directory>
                 </fileset>
               </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <configuration>
+          <finalName>ftqueue-${project.version}</finalName>
+          <appendAssemblyId>false</appendAssemblyId>
+          <attach>false</attach>
+          <tarLongFileMode>posix</tarLongFileMode>
+        </configuration>
+        <executions>
+          <execution>
+            <!-- bin/ conf/ lib/, as a directory that shell/ftq runs. -->
+            <id>distribution</id>
+            <phase>package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>
+                <descriptor>src/assembly/distribution.xml</descriptor>
+              </descriptors>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The same as a tar.gz with one top directory. -->
+            <id>archive</id>
+            <phase>${packages.phase}</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>
+                <descriptor>src/assembly/archive.xml</descriptor>
+              </descriptors>
             </configuration>
           </execution>
         </executions>
@@ -224,28 +269,17 @@
               </target>
             </configuration>
           </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-assembly-plugin</artifactId>
-        <executions>
           <execution>
-            <!-- bin/ conf/ lib/, as a directory that shell/ftq runs and as a tar.gz with one top directory. -->
-            <id>distribution</id>
+            <!-- After the assembly. Files in the distribution have a fixed date, so this one tells scripts when it was built. -->
+            <id>date-file</id>
             <phase>package</phase>
             <goals>
-              <goal>single</goal>
+              <goal>run</goal>
             </goals>
             <configuration>
-              <finalName>ftqueue-${project.version}</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-              <descriptors>
-                <descriptor>src/assembly/distribution.xml</descriptor>
-                <descriptor>src/assembly/archive.xml</descriptor>
-              </descriptors>
-              <tarLongFileMode>posix</tarLongFileMode>
+              <target>
+                <touch file="${project.build.directory}/ftqueue-${project.version}.built"/>
+              </target>
             </configuration>
           </execution>
         </executions>
@@ -258,7 +292,7 @@
           <execution>
             <!-- The same distribution as a Debian package. -->
             <id>debian-package</id>
-            <phase>package</phase>
+            <phase>${packages.phase}</phase>
             <goals>
               <goal>jdeb</goal>
             </goals>

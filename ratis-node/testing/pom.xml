@@ -55,6 +55,18 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>org.ftqueue</groupId>
+      <artifactId>ftqueue-client</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
