@@ -9,6 +9,7 @@ import org.ftqueue.it.check.Ending;
 import org.ftqueue.it.check.Operation;
 import org.ftqueue.it.fault.Fault;
 import org.ftqueue.it.load.RecordingClient;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,7 +19,7 @@ class AnyNodeServesIT {
     private static final int QUEUE = 1;
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.PROCESSES);
 
     @Test
     @Smoke

@@ -11,6 +11,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Reason;
+import org.ftqueue.harness.Waits;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.protocol.ChatAccount;
 import org.ftqueue.it.protocol.ChatMessage;
 import org.ftqueue.it.protocol.ChatReceiver;
@@ -26,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The rules of chat, each through every server of one cluster. */
-@Timeout(300)
+@Timeout(Waits.TEST_SECONDS)
 class ChatConformanceIT {
     private static final int MAX_MESSAGE_BYTES = 65_536;
     private static final Optional<String> NO_PASSWORD = Optional.empty();
@@ -53,7 +55,7 @@ class ChatConformanceIT {
             Map.entry("(\\pL{500}){2}\\pL{999}", "PATTERN_TOO_COMPLEX"));
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.THREE_NODES);
 
     private static int names;
 

@@ -15,7 +15,9 @@ import org.ftqueue.client.ChatClient;
 import org.ftqueue.client.ChatLogin;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.InboxListener;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.it.fault.Fault;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +28,7 @@ class ChatPushIT {
     private static final int MESSAGES = 20;
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.PROCESSES);
 
     private static int users;
 
@@ -67,7 +69,7 @@ class ChatPushIT {
     private void sendAndReceive() throws InterruptedException {
         for (int i = 0; i < MESSAGES; i++) {
             anna.send(bert.name(), "m" + ++sent).join();
-            assertThat(told.poll(60, TimeUnit.SECONDS)).isEqualTo("m" + sent);
+            assertThat(told.poll(Waits.SECONDS, TimeUnit.SECONDS)).isEqualTo("m" + sent);
         }
     }
 

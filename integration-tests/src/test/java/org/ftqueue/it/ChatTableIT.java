@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.ftqueue.Tier;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.protocol.ChatServer;
 import org.ftqueue.it.protocol.ChatServer.Ability;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@code docs/labs/chat.md} has the answer to every operation in every state; every server gives it. */
-@Timeout(300)
+@Timeout(Waits.TEST_SECONDS)
 class ChatTableIT {
     private static final Path DOCUMENT =
             Path.of(System.getProperty("ftq.repository"), "ratis-node", "docs", "labs/chat.md");
@@ -41,12 +42,12 @@ class ChatTableIT {
             Set.of("acknowledge", "acknowledge again", "look the account up", "renew the lease"));
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.THREE_NODES);
 
-    /** Each start of these nodes would read the full mailbox again. */
+    /** The full mailbox would stay in the heap of this JVM. */
     @AfterAll
     static void discardTheCluster() {
-        SharedCluster.discard();
+        SharedCluster.THREE_NODES.discard();
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.process.SharedCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A project elsewhere takes the client from a Maven repository, with the lines and the program of the page about it. */
 class ClientArtifactIT {
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.ONE_NODE);
 
     private static final Path SOURCES =
             Path.of(System.getProperty("ftq.repository")).toAbsolutePath().normalize();

@@ -15,6 +15,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.edge.http.ConsoleToken;
+import org.ftqueue.it.process.SharedCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -26,7 +27,7 @@ class ConsoleGroupIT {
     private static final Label OTHER = Label.of("<b>t&12");
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.ONE_NODE);
 
     @Test
     void oneTenantIsPausedListedRetriedMovedAndPurged() throws Exception {

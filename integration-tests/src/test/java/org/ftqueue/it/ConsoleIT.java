@@ -32,6 +32,7 @@ import org.ftqueue.api.Timetable;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.Groups;
 import org.ftqueue.edge.http.ConsoleToken;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.wire.queue.JobOps;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -51,7 +52,7 @@ class ConsoleIT {
             PushOptions.NONE.delayedBy(Duration.ofDays(1).plusMinutes(30).toMillis());
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.THREE_NODES);
 
     private static ConsolePage page;
 

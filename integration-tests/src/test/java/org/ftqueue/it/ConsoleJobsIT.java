@@ -29,6 +29,7 @@ import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.edge.http.ConsoleToken;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.wire.queue.JobOps;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -43,7 +44,7 @@ class ConsoleJobsIT {
     private static final String OUTCOME = "#outcome-text";
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.ONE_NODE);
 
     private static ConsolePage page;
 

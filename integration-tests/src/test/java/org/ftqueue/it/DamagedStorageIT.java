@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -107,7 +106,6 @@ class DamagedStorageIT {
         long applied = cluster.status(node).orElseThrow().appliedIndex();
         Path mark = mark();
         Awaitility.await("the mark to follow")
-                .atMost(Duration.ofSeconds(30))
                 .ignoreExceptions()
                 .until(() -> Long.parseLong(Files.readString(mark).split(" ")[0]) >= applied);
         cluster.kill(node);

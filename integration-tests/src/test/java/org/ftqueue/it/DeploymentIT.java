@@ -24,6 +24,7 @@ import org.ftqueue.api.QueuedItem;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.process.Postgres;
 import org.ftqueue.it.process.Python;
+import org.ftqueue.it.process.SharedCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class DeploymentIT {
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.THREE_NODES);
 
     private static final int JOBS_IN_A_WAVE = 10;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

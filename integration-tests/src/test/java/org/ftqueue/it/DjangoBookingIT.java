@@ -9,8 +9,6 @@ import org.ftqueue.api.Item;
 import org.ftqueue.it.once.BookingRun;
 import org.ftqueue.it.once.BookingShop;
 import org.ftqueue.it.once.DjangoProject;
-import org.ftqueue.it.process.SharedCluster;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -24,11 +22,6 @@ class DjangoBookingIT {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
-
-    @BeforeAll
-    static void stopIdleNodes() {
-        SharedCluster.discard();
-    }
 
     @Test
     @Tag("full")

@@ -15,6 +15,7 @@ import org.ftqueue.it.process.MySql;
 import org.ftqueue.it.process.Postgres;
 import org.ftqueue.it.process.Python;
 import org.ftqueue.it.process.SharedCluster;
+import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -53,15 +54,15 @@ class DjangoIT {
 
     @BeforeEach
     void takeTheCluster() {
-        SharedCluster.destroyQueues();
-        cluster = SharedCluster.take();
+        SharedCluster.PROCESSES.destroyQueues();
+        cluster = SharedCluster.PROCESSES.take();
     }
 
     @Test
     void theTestsOfTheBackendPass() throws Exception {
-        try (Postgres postgres = new Postgres();
-                MySql mySql = new MySql();
-                ShellSession shell = new ShellSession(directory, cluster.addresses())) {
+        Postgres postgres = SharedDatabases.postgres();
+        MySql mySql = SharedDatabases.mariaDb();
+        try (ShellSession shell = new ShellSession(directory, cluster.addresses())) {
             shell.set("POSTGRES_URL", postgres.url());
             shell.set("MYSQL_URL", mySql.url() + "&allowPublicKeyRetrieval=true");
             shell.set("FTQ", HOME.resolve("bin/ftq").toString());
@@ -87,17 +88,15 @@ class DjangoIT {
     @Test
     @Tag("full")
     void eachOrderHasOneReceiptAndOneCreditOnPostgresWhileEverythingIsKilled() throws Exception {
-        try (Postgres database = new Postgres()) {
-            runTheShop(database, "");
-        }
+        Postgres database = SharedDatabases.postgres();
+        runTheShop(database, "");
     }
 
     @Test
     @Tag("full")
     void eachOrderHasOneReceiptAndOneCreditOnMySqlWhileEverythingIsKilled() throws Exception {
-        try (MySql database = new MySql()) {
-            runTheShop(database, "?allowPublicKeyRetrieval=true");
-        }
+        MySql database = SharedDatabases.mariaDb();
+        runTheShop(database, "?allowPublicKeyRetrieval=true");
     }
 
     private void runTheShop(DatabaseServer database, String query) throws Exception {

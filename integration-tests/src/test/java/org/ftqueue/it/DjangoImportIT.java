@@ -9,8 +9,6 @@ import org.ftqueue.it.once.BookingShop.Database;
 import org.ftqueue.it.once.DjangoProject;
 import org.ftqueue.it.once.ImportRun;
 import org.ftqueue.it.once.Importer;
-import org.ftqueue.it.process.SharedCluster;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -52,11 +50,6 @@ class DjangoImportIT {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
-
-    @BeforeAll
-    static void stopIdleNodes() {
-        SharedCluster.discard();
-    }
 
     @Test
     @Tag("full")

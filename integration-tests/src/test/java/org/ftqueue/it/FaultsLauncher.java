@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.Tier;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.it.process.ClassArchive;
 
 /** {@code integration-tests/faults} as a person runs it. What a run leaves is kept under {@code target/faults}. */
@@ -36,7 +37,7 @@ record FaultsLauncher(String run) {
         } finally {
             // Its shutdown hook ends the nodes.
             process.destroy();
-            process.waitFor(1, TimeUnit.MINUTES);
+            process.waitFor(Waits.SECONDS, TimeUnit.SECONDS);
         }
         return new Ended(process.exitValue(), Files.readString(log));
     }

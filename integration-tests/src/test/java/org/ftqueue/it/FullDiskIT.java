@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
@@ -21,10 +20,8 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.check.Operation;
 import org.ftqueue.it.load.Load;
 import org.ftqueue.it.process.ClusterSpec;
-import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.wire.queue.QueueReplies;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -53,11 +50,6 @@ class FullDiskIT {
             .withItemMemory(0)
             .withSnapshotEvery(SNAPSHOT_EVERY));
 
-    @BeforeAll
-    static void leaveNoNodesIdle() {
-        SharedCluster.discard();
-    }
-
     /** Large items are pushed until they are refused, and popped until they are accepted again. Nobody dies. */
     @Test
     void writesAreRefusedBeforeTheDiskIsFullAndPopsMakeRoom() {
@@ -85,12 +77,9 @@ class FullDiskIT {
         // Nobody writes any more, so no entry makes a snapshot due.
         TestCluster cluster = SCENARIO.cluster();
         Awaitility.await("the space of the snapshots and the log to be free")
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> cluster.nodes().stream()
                         .allMatch(node -> cluster.smallDisk(node).freeBytes() >= 2 * KEPT_FREE_BYTES));
-        Awaitility.await("room again")
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> push(client) instanceof Outcome.Applied);
+        Awaitility.await("room again").until(() -> push(client) instanceof Outcome.Applied);
         pop(client);
         cluster.assertNoneDied();
     }
@@ -110,7 +99,6 @@ class FullDiskIT {
         NodeId full = cluster.followers().get(0);
         cluster.smallDisk(full).leaveFree(HARDLY_ANY_KIBIBYTES);
         Awaitility.await(full + " to delete its older snapshot and log")
-                .atMost(Duration.ofSeconds(60))
                 .until(() -> cluster.smallDisk(full).freeBytes() > KEPT_FREE_BYTES);
         int before = cluster.log(full).length();
         cluster.smallDisk(full).leaveFree(FOR_ENTRIES_KIBIBYTES);
@@ -124,7 +112,6 @@ class FullDiskIT {
         }
 
         Awaitility.await(full + " to make room")
-                .atMost(Duration.ofSeconds(60))
                 .until(() -> cluster.smallDisk(full).freeBytes() > KEPT_FREE_BYTES);
         cluster.smallDisk(full).giveBack();
         SCENARIO.conclude();
@@ -162,7 +149,6 @@ class FullDiskIT {
         NodeId full = cluster.followers().get(0);
         // Until then it writes down whom it has met, and would end because of that.
         Awaitility.await(full + " to have met the others")
-                .atMost(Duration.ofMinutes(1))
                 .until(() -> cluster.log(full).split(" has met ").length
                         == cluster.nodes().size());
         // It frees files where it can, so somebody else has to take those too.
@@ -253,14 +239,12 @@ class FullDiskIT {
     private static void awaitRoomOnAllBut(NodeId full) {
         TestCluster cluster = SCENARIO.cluster();
         Awaitility.await("room on the nodes beside " + full)
-                .atMost(Duration.ofMinutes(1))
                 .until(() -> cluster.nodes().stream()
                         .filter(node -> !node.equals(full))
                         .allMatch(node -> cluster.smallDisk(node).freeBytes() > KEPT_FREE_BYTES + 2 * FILL_BYTES));
         QueueCommand probe = new QueueCommand.Push(QueueRef.of(1_000_000), List.of(new byte[1]));
         FtqClient client = SCENARIO.client();
         Awaitility.await("the leader to hear of it")
-                .atMost(Duration.ofMinutes(1))
                 .until(() -> !(client.submit(probe).join().outcome() instanceof Outcome.Rejected refusal
                         && refusal.reason() == Reason.NO_SPACE));
     }

@@ -19,6 +19,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeProbe;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.Operator;
@@ -33,7 +34,6 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class FullDiskUpgradeIT {
     private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final QueueCommand PUSH = new QueueCommand.Push(JOBS, Collections.nCopies(1_000, new byte[200]));
 
     @Test
@@ -44,7 +44,7 @@ class FullDiskUpgradeIT {
         Distribution release = Release.V0_3_0.distribution(System.out::println);
         try (TestCluster cluster = TestCluster.start(release, spec)) {
             NodeId node = cluster.awaitLeader();
-            ClientOptions options = ClientOptions.of(cluster.addresses()).withDeadline(TIMEOUT);
+            ClientOptions options = ClientOptions.of(cluster.addresses()).withDeadline(Waits.TIMEOUT);
             try (FtqClient client = FtqClient.connect(options)) {
                 wedge(client);
             }
@@ -57,14 +57,12 @@ class FullDiskUpgradeIT {
             try (FtqClient client = FtqClient.connect(options)) {
                 long jobs = client.size(JOBS).join();
                 NodeSpace space =
-                        NodeProbe.space(cluster.address(node), TIMEOUT).join();
+                        NodeProbe.space(cluster.address(node), Waits.TIMEOUT).join();
                 assertThat(space.disk().isFull()).isTrue();
                 Label largest = space.largest().byHeap().get(0).label();
                 assertThat(largest).hasToString("jobs.dead");
                 client.purge(QueueRef.of(largest)).join();
-                Awaitility.await("space for a push")
-                        .atMost(TIMEOUT)
-                        .until(() -> send(client, PUSH) instanceof Outcome.Applied);
+                Awaitility.await("space for a push").until(() -> send(client, PUSH) instanceof Outcome.Applied);
                 assertThat(new Operator(cluster).admin().upgrade()).isEqualTo(Level.NEWEST);
                 for (long left = jobs + 1_000; left > 0; ) {
                     left -= client.pop(JOBS, 2_000).join().size();
@@ -82,7 +80,7 @@ class FullDiskUpgradeIT {
         // Longer than the pause between two attempts at a snapshot.
         Awaitility.await("the node to reject all requests for good")
                 .during(Duration.ofSeconds(12))
-                .atMost(TIMEOUT.multipliedBy(3))
+                .atMost(Waits.TIMEOUT.multipliedBy(3))
                 .until(() -> !failJobs(client));
         assertThat(send(client, new QueueCommand.Purge(JOBS))).asString().contains("it rejects all requests");
     }

@@ -2,7 +2,6 @@ package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -44,7 +43,7 @@ class FullHeapIT {
             assertThat(refusal.hint()).contains("MiB of items, messages and answers in a heap of ");
         });
         SCENARIO.cluster().assertNoneDied();
-        Awaitility.await("room again").atMost(Duration.ofSeconds(30)).until(() -> {
+        Awaitility.await("room again").until(() -> {
             client.submit(new QueueCommand.Pop(QUEUE, AT_ONCE, false)).join();
             return push(client) instanceof Outcome.Applied;
         });

@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ftqueue.grpc.v1.QueuesGrpc;
 import org.ftqueue.grpc.v1.WorkGrpc;
+import org.ftqueue.it.process.SharedCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -30,7 +31,7 @@ class GrpcPageIT {
     private static final Pattern RETURNED_VALUE = Pattern.compile("(session|lease): \"[^\"]*\"");
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.THREE_NODES);
 
     @Test
     void everyCallIsApplied() throws IOException {

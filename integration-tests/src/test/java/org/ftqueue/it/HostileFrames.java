@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.zip.CRC32C;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
@@ -23,7 +24,7 @@ import org.ftqueue.wire.WireWriter;
 
 /** A client of the binary server that damages frames. Each is answered by a rejection, or by GOODBYE and the end. */
 final class HostileFrames implements HostilePeer {
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int PATIENCE_MILLIS = Waits.MILLIS;
     private static final int HEADER_BYTES = 8;
     private static final long STATUS = 77;
     private static final int[] VERSIONS = {0, FrameCodec.VERSION + 1, 0x7FFF, 0xFFFF};

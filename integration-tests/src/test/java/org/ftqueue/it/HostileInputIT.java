@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,8 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.harness.Waits;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.protocol.ChatMessage;
 import org.ftqueue.it.protocol.ChatReceiver;
@@ -30,16 +31,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Malformed input costs whoever sends it an error, and nobody else anything. */
-@Timeout(300)
+@Timeout(Waits.TEST_SECONDS)
 class HostileInputIT {
     private static final int INPUTS = Tier.sized(200, 5_000);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int INPUTS_BETWEEN_MESSAGES = 200;
     private static final double MEMORY_BYTES_FOR_GOOD = 16 << 20;
     private static final Watcher.Answer OK = new Watcher.Answer(200, "ok\n");
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.PROCESSES);
 
     private static int tests;
 
@@ -160,10 +160,9 @@ class HostileInputIT {
                 peer.close();
                 assertThat(watcher.ask(node, "/livez")).isEqualTo(OK);
                 watcher.awaitReady(node, 200);
-                Awaitility.await("connections are closed").atMost(PATIENCE).until(() -> connections() <= connections);
+                Awaitility.await("connections are closed").until(() -> connections() <= connections);
                 // A connection that was closed early is remembered until its time to say hello is over.
                 Awaitility.await("memory is free again")
-                        .atMost(PATIENCE)
                         .until(() -> memoryBytesInUse() - memoryBytes < MEMORY_BYTES_FOR_GOOD);
             }
         }
@@ -182,7 +181,7 @@ class HostileInputIT {
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            assertThat(collecting.waitFor(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(collecting.waitFor(Waits.SECONDS, TimeUnit.SECONDS)).isTrue();
             assertThat(collecting.exitValue()).isZero();
         } catch (IOException | InterruptedException e) {
             throw new AssertionError("no collection", e);

@@ -11,10 +11,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.harness.Waits;
 
 /** A peer of the line server that types nonsense. Each line is answered by one line that begins with {@code error}. */
 final class HostileLines implements HostilePeer {
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int PATIENCE_MILLIS = Waits.MILLIS;
     private static final int TOO_LONG = 135_169;
     private static final int LINES_OF_A_CONNECTION = 100;
 

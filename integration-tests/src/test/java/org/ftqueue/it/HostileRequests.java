@@ -9,10 +9,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.harness.Waits;
 
 /** A client of the HTTP server whose requests are wrong. Each is answered by a status of HTTP/1.1, or by the end. */
 final class HostileRequests implements HostilePeer {
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int PATIENCE_MILLIS = Waits.MILLIS;
     private static final String WHOLE =
             "GET /livez?%C3%A9 HTTP/1.1\r\nHost: localhost\r\nAccept: */*\r\nContent-Length: 5\r\n\r\nhello";
 

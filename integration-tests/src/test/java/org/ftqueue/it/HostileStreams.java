@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.it.Http2Octets.Frame;
 
 /**
@@ -28,7 +29,7 @@ import org.ftqueue.it.Http2Octets.Frame;
  * and the connection serves the next one; a connection that is wrong ends with GOAWAY.
  */
 final class HostileStreams implements HostilePeer {
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int PATIENCE_MILLIS = Waits.MILLIS;
     private static final int MAX_MESSAGE_BYTES = 2 << 20;
     private static final int MAX_FRAME_BYTES = 16_384;
     private static final String STATUS = "ftqueue.v1.Queues/Status";

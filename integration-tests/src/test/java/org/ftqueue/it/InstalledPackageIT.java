@@ -12,8 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.ftqueue.NeedsRoot;
 import org.ftqueue.it.process.Distribution;
-import org.ftqueue.it.process.SharedCluster;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,11 +53,6 @@ class InstalledPackageIT {
 
     @TempDir
     private Path directory;
-
-    @BeforeAll
-    static void leaveNoNodesIdle() {
-        SharedCluster.discard();
-    }
 
     /** On this machine as it is, with a stand-in for systemd that goes by the installed unit. */
     @Test

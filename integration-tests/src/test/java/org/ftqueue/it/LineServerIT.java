@@ -11,6 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.ftqueue.LineTalk;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.harness.Waits;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -19,13 +21,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Chat in lines on real nodes: from node to node, and through the death of the node that somebody is connected to. */
-@Timeout(180)
+@Timeout(Waits.TEST_SECONDS)
 class LineServerIT {
     private static final int MESSAGES = 20;
     private static final AtomicInteger TESTS = new AtomicInteger();
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.PROCESSES);
 
     private TestCluster cluster;
     private String ann;

@@ -21,6 +21,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.it.load.NumberedItems;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
@@ -40,7 +41,6 @@ class LostChunkRecoveryIT {
     private static final int ITEMS = 200;
     private static final int TENANTS = 3;
     private static final int DAMAGED_ITEM = 20;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final ClusterSpec SPEC =
             ClusterSpec.ofThree().withItemMemory(64).withSnapshotEvery(10);
 
@@ -50,7 +50,7 @@ class LostChunkRecoveryIT {
         InProcessFtq ftq = new InProcessFtq(UserEnvironment.at(home));
         try (TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), SPEC);
                 FtqClient client =
-                        FtqClient.connect(ClientOptions.of(cluster.addresses()).withDeadline(PATIENCE))) {
+                        FtqClient.connect(ClientOptions.of(cluster.addresses()).withDeadline(Waits.TIMEOUT))) {
             NodeId survivor = cluster.nodes().get(0);
             client.create(Label.of("jobs")).join();
             NumberedItems items = new NumberedItems(client, "jobs", ITEM_BYTES);
@@ -132,9 +132,9 @@ class LostChunkRecoveryIT {
     private static Path awaitInSnapshot(TestCluster cluster, FtqClient client, NodeId node, String text) {
         StoredChunks chunks = new StoredChunks(cluster, node);
         cluster.awaitCaughtUp(node);
-        Awaitility.await().atMost(PATIENCE).until(() -> chunks.fileWith(text).isPresent());
+        Awaitility.await().until(() -> chunks.fileWith(text).isPresent());
         long spilled = cluster.status(node).orElseThrow().appliedIndex();
-        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> {
+        Awaitility.await().pollInterval(Duration.ofMillis(10)).until(() -> {
             client.read(new QueueCommand.Query.Limits()).join();
             return cluster.status(node)
                     .filter(status -> status.snapshotIndex() > spilled)

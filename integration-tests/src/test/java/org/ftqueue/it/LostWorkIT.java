@@ -34,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Work that fails or is lost shows in the metrics and in {@code ftq doctor}, also when no item is left of it. */
 class LostWorkIT {
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Label GONE = Label.of("gone");
     private static final byte[] BODY = Item.of("x");
 
@@ -81,7 +80,6 @@ class LostWorkIT {
                 .with("FTQ_CONNECT", NodeAddress.join(SCENARIO.cluster().addresses())));
         // The doctor gives a node a second to say that it leads.
         Awaitility.await()
-                .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(ftq.run("doctor").out())
                         .contains(
                                 "schedule tick\twarning\tits last push was rejected: there is no queue",
@@ -119,7 +117,7 @@ class LostWorkIT {
     private static void awaitMetrics(Map<String, Number> expected) {
         Watcher watcher = Watcher.of(SCENARIO.cluster());
         NodeId node = SCENARIO.cluster().awaitLeader();
-        Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> {
+        Awaitility.await().untilAsserted(() -> {
             Map<String, Double> shown = watcher.metrics(node).samples();
             expected.forEach((name, value) ->
                     assertThat(shown.get("ftqueue_" + name)).as(name).isEqualTo(value.doubleValue()));

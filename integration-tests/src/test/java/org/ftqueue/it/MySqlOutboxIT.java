@@ -148,8 +148,7 @@ class MySqlOutboxIT extends ServerOutboxCases {
             });
             new Thread(flush).start();
             // The server refreshes this table only if it was not read for 100 ms.
-            await().atMost(Duration.ofMinutes(1))
-                    .pollInterval(Duration.ofMillis(200))
+            await().pollInterval(Duration.ofMillis(200))
                     .until(() -> Sql.run(
                                     application,
                                     "SELECT trx_isolation_level FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'")

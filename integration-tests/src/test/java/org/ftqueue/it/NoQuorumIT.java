@@ -17,6 +17,7 @@ import org.ftqueue.it.check.Ending;
 import org.ftqueue.it.check.Operation;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.load.RecordingClient;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,7 +30,7 @@ class NoQuorumIT {
     private static final Duration SHORT = Duration.ofSeconds(4);
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.PROCESSES);
 
     @ParameterizedTest(name = "the leader survives: {0}")
     @ValueSource(booleans = {true, false})

@@ -21,6 +21,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.process.FreePorts;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the gRPC worker for Node, {@code conf/grpc} of the distribution. */
 class NodeWorkerIT {
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.PROCESSES);
 
     private static final int JOBS = 1_000;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

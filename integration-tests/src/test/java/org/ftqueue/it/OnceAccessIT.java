@@ -17,6 +17,7 @@ import org.ftqueue.client.JobStates;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.WorkOptions;
 import org.ftqueue.it.process.Postgres;
+import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.outbox.Once;
 import org.ftqueue.outbox.OnceScenario;
@@ -29,9 +30,9 @@ class OnceAccessIT {
 
     @Test
     void aRowStaysWithAWarningUntilTheWorkerMayRead(@TempDir Path directory) throws Exception {
+        Postgres postgres = SharedDatabases.postgres();
         SecuredSqsNode node = SecuredSqsNode.start(directory);
         try (TestCluster cluster = node.cluster();
-                Postgres postgres = new Postgres();
                 FtqClient bob = FtqClient.connect(ClientOptions.fromEnvironment(Map.of(
                         "FTQ_CONNECT", NodeAddress.join(cluster.addresses()),
                         "FTQ_AUTHORITY", node.authority().toString(),

@@ -7,7 +7,6 @@ import static org.ftqueue.it.ServerOutboxCases.proxy;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -57,7 +56,7 @@ class OutboxFailoverIT {
                 return false;
             });
             FutureTask<?> flush = inBackground(() -> flush(first));
-            await().atMost(Duration.ofMinutes(1)).untilTrue(lost);
+            await().untilTrue(lost);
             assertThatThrownBy(() -> cancelWaits(primary, flush)).hasMessageContaining(UNCONFIRMED);
             assertThat(primary.number("SELECT count(*) FROM ftq_outbox")).isEqualTo(700);
 
@@ -116,9 +115,8 @@ class OutboxFailoverIT {
                     server.dataSource(),
                     "SET GLOBAL rpl_semi_sync_master_timeout = 3600000, GLOBAL rpl_semi_sync_master_enabled = ON");
             FutureTask<?> flush = inBackground(() -> flush(relay));
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> server.number(
-                                    "SELECT count(*) FROM information_schema.processlist WHERE state LIKE '%semi-sync%'")
+            await().until(() ->
+                    server.number("SELECT count(*) FROM information_schema.processlist WHERE state LIKE '%semi-sync%'")
                             == 1);
             server.killAndRestart();
             assertThatThrownBy(flush::get).hasCauseInstanceOf(SQLException.class);
@@ -150,7 +148,7 @@ class OutboxFailoverIT {
 
     /** Does what a query timeout does, until the task has ended. Throws its failure. */
     private static void cancelWaits(Postgres primary, FutureTask<?> task) throws Exception {
-        await().atMost(Duration.ofMinutes(1)).until(() -> primary.cancelWaitsForStandby() == 0 && task.isDone());
+        await().until(() -> primary.cancelWaitsForStandby() == 0 && task.isDone());
         task.get();
     }
 }

@@ -15,6 +15,7 @@ import org.ftqueue.it.check.Ending;
 import org.ftqueue.it.check.Operation;
 import org.ftqueue.it.fault.Fault;
 import org.ftqueue.it.load.RecordingClient;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,13 +29,13 @@ class PausedLeaderIT {
     private static final int READERS = 8;
     private static final int READS_AFTERWARDS = 10;
     private static final List<Duration> PAUSES = sized(
-                    Stream.of(500, 2_000, 2_000, 5_000),
-                    Stream.of(500, 500, 1_000, 2_000, 2_000, 2_000, 3_000, 3_000, 5_000, 5_000, 10_000, 20_000))
+                    Stream.of(1_500, 3_500, 3_500, 5_000),
+                    Stream.of(1_500, 1_500, 2_500, 3_500, 3_500, 3_500, 4_500, 4_500, 5_000, 5_000, 10_000, 20_000))
             .map(Duration::ofMillis)
             .toList();
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.PROCESSES);
 
     @Test
     void aContinuedLeaderGivesNoStaleAnswer() {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -18,6 +17,7 @@ import javax.sql.DataSource;
 import org.ftqueue.api.Label;
 import org.ftqueue.it.process.PgBouncer;
 import org.ftqueue.it.process.Postgres;
+import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.OutboxRelay;
 import org.ftqueue.outbox.ReadableRowCases;
@@ -35,8 +35,8 @@ class PostgresOutboxIT extends ServerOutboxCases {
     private static HikariDataSource pool;
 
     @BeforeAll
-    static void start() throws IOException {
-        postgres = new Postgres();
+    static void start() throws Exception {
+        postgres = SharedDatabases.postgres();
         pool = new HikariDataSource();
         pool.setDataSource(postgres.dataSource());
     }
@@ -44,7 +44,6 @@ class PostgresOutboxIT extends ServerOutboxCases {
     @AfterAll
     static void stop() {
         pool.close();
-        postgres.close();
     }
 
     @Override
@@ -185,8 +184,7 @@ class PostgresOutboxIT extends ServerOutboxCases {
                 return true;
             });
             new Thread(flush).start();
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> postgres.number("SELECT count(*) FROM pg_locks WHERE NOT granted") == 1);
+            await().until(() -> postgres.number("SELECT count(*) FROM pg_locks WHERE NOT granted") == 1);
             other.commit();
             flush.get();
             assertThat(ftq.texts("jobs")).containsExactly("a");

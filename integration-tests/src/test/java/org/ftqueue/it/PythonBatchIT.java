@@ -53,8 +53,8 @@ class PythonBatchIT {
         Path file = Files.write(
                 directory.resolve("addresses.txt"),
                 IntStream.range(0, LINES).mapToObj(PythonBatchIT::line).toList());
-        SharedCluster.destroyQueues();
-        TestCluster cluster = SharedCluster.take();
+        SharedCluster.PROCESSES.destroyQueues();
+        TestCluster cluster = SharedCluster.PROCESSES.take();
         Deque<Process> workers = new ArrayDeque<>();
         Process producer = start(cluster, PROGRAM.toString(), file.toString());
         try (FtqClient client = FtqClient.connect(ClientOptions.of(cluster.addresses()))) {

@@ -47,12 +47,12 @@ class PythonClientIT {
 
     @Test
     void operationsAndWorkersBehaveOnThreeNodesAlsoWhileOneIsPaused() throws Exception {
-        SharedCluster.destroyQueues();
+        SharedCluster.PROCESSES.destroyQueues();
         run(
                 UserEnvironment.at(home)
                         .with(
                                 "FTQ_CONNECT",
-                                NodeAddress.join(SharedCluster.take().addresses())),
+                                NodeAddress.join(SharedCluster.PROCESSES.take().addresses())),
                 "tests.cluster.test_operations",
                 "tests.cluster.test_jobs",
                 "tests.cluster.test_long_jobs",
@@ -122,9 +122,9 @@ class PythonClientIT {
     private static String operate(InProcessFtq ftq, List<String> words) {
         return switch (words.get(0)) {
             case "ftq" -> ftq.done(words.subList(1, words.size()));
-            case "nodes" -> leaderAndFollowers(SharedCluster.take());
-            case "pause" -> pause(SharedCluster.take(), words.get(1));
-            case "heal" -> NodeAddress.join(SharedCluster.take().addresses());
+            case "nodes" -> leaderAndFollowers(SharedCluster.PROCESSES.take());
+            case "pause" -> pause(SharedCluster.PROCESSES.take(), words.get(1));
+            case "heal" -> NodeAddress.join(SharedCluster.PROCESSES.take().addresses());
             default -> throw new AssertionError("a Python test printed " + words);
         };
     }

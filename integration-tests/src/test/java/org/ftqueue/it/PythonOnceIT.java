@@ -48,9 +48,9 @@ class PythonOnceIT {
     @CsvSource({"ftq.fastapi, test_drivers", "ftq.django, test_django"})
     void theTestsPass(String interpreter, String module, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws Exception {
-        SharedCluster.destroyQueues();
+        SharedCluster.ONE_NODE.destroyQueues();
         try (ShellSession shell =
-                new ShellSession(directory, SharedCluster.take().addresses())) {
+                new ShellSession(directory, SharedCluster.ONE_NODE.take().addresses())) {
             shell.set("POSTGRES_URL", postgres.url());
             shell.set("PGBOUNCER_URL", pooler.url());
             shell.set("MYSQL_URL", mySql.url());

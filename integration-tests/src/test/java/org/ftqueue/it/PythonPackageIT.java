@@ -140,8 +140,8 @@ class PythonPackageIT {
     @Test
     @Tag("full")
     void everyItemOfTheExamplesHasOneResultWhileWorkersAndNodesAreKilled() throws Exception {
-        SharedCluster.destroyQueues();
-        TestCluster cluster = SharedCluster.take();
+        SharedCluster.PROCESSES.destroyQueues();
+        TestCluster cluster = SharedCluster.PROCESSES.take();
         Path output = directory.resolve("examples.txt");
         Deque<Process> workers = new ArrayDeque<>();
         Process producer = start(example(cluster, "producer.py", ITEMS), output);

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import org.ftqueue.it.process.Postgres;
 import org.ftqueue.it.process.Python;
 import org.ftqueue.it.process.SharedCluster;
+import org.ftqueue.it.process.SharedDatabases;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,8 +22,8 @@ class PythonTasksIT {
 
     @BeforeEach
     void takeTheCluster() {
-        SharedCluster.destroyQueues();
-        shell = new ShellSession(directory, SharedCluster.take().addresses());
+        SharedCluster.ONE_NODE.destroyQueues();
+        shell = new ShellSession(directory, SharedCluster.ONE_NODE.take().addresses());
         shell.set("PYTHONPATH", Python.project().resolve("src") + ":" + Python.project());
         shell.set("PYTHONDONTWRITEBYTECODE", "1");
     }
@@ -43,10 +44,9 @@ class PythonTasksIT {
 
     @Test
     void eachJobOfAFastApiSiteMakesOneRequestAndRowAndEachDeadJobOneEvent() throws Exception {
-        try (Postgres postgres = new Postgres()) {
-            shell.set("POSTGRES_URL", postgres.url());
-            assertPasses("ftq.fastapi", "test_libraries");
-        }
+        Postgres postgres = SharedDatabases.postgres();
+        shell.set("POSTGRES_URL", postgres.url());
+        assertPasses("ftq.fastapi", "test_libraries");
     }
 
     @Test

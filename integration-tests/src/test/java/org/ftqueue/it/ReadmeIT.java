@@ -13,11 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.Tier;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.it.process.ClassArchive;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.FileTree;
-import org.ftqueue.it.process.SharedCluster;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,11 +32,6 @@ class ReadmeIT {
 
     private final Path repository =
             Path.of(System.getProperty("ftq.repository")).toAbsolutePath().normalize();
-
-    @BeforeAll
-    static void leaveNoNodesIdle() {
-        SharedCluster.discard();
-    }
 
     @Test
     void theReadmeSaysHowToTest() throws IOException {
@@ -121,7 +115,7 @@ class ReadmeIT {
         Files.createSymbolicLink(
                 copy.resolve("bin/ftq"), distribution.home().resolve("bin").resolve("ftq"));
         // Whose date says when it was built.
-        Files.createFile(copy.resolveSibling(copy.getFileName() + ".tar.gz"));
+        Files.createFile(copy.resolveSibling(copy.getFileName() + ".built"));
         return clone;
     }
 
@@ -133,6 +127,7 @@ class ReadmeIT {
                         .anyMatch(argument -> argument.contains(directory.toString())))
                 .toList();
         left.forEach(ProcessHandle::destroyForcibly);
-        left.forEach(process -> process.onExit().orTimeout(10, TimeUnit.SECONDS).join());
+        left.forEach(process ->
+                process.onExit().orTimeout(Waits.SECONDS, TimeUnit.SECONDS).join());
     }
 }

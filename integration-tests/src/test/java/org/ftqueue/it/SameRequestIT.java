@@ -20,6 +20,7 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.Replies;
 import org.ftqueue.it.fault.Fault;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class SameRequestIT {
     private static final int AT_ONCE = 10;
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.PROCESSES);
 
     /** The very first sending may be lost with the leader that accepted it. */
     @Test

@@ -54,7 +54,9 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     private final ClusterSpec spec;
-    private final boolean shared;
+    /** Null if the class has a cluster of its own. */
+    private final SharedCluster shared;
+
     private final long seed = Tier.seed();
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final Map<String, Supplier<String>> evidence = new TreeMap<>();
@@ -62,22 +64,22 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
     private FaultLog faults;
     private TestCluster cluster;
 
-    private Scenario(ClusterSpec spec, boolean shared) {
+    private Scenario(ClusterSpec spec, SharedCluster shared) {
         this.spec = spec;
         this.shared = shared;
     }
 
     static Scenario on(ClusterSpec spec) {
-        return new Scenario(spec, false);
+        return new Scenario(spec, null);
     }
 
-    /** On the {@link SharedCluster}: for classes that leave its members, disks and addresses as they are. */
-    static Scenario onSharedNodes() {
-        return new Scenario(ClusterSpec.ofThree(), true);
+    /** On a {@link SharedCluster}: for classes that leave its members, disks and addresses as they are. */
+    static Scenario on(SharedCluster shared) {
+        return new Scenario(shared.spec(), shared);
     }
 
     static Scenario onThreeNodes() {
-        return on(ClusterSpec.ofThree());
+        return on(ClusterSpec.ofThree().withElectionTimeout(1_000));
     }
 
     @Override
@@ -99,9 +101,9 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
             assertThat(spec.impossible())
                     .as("this machine does not let us make")
                     .isEmpty();
-            recorder = shared ? new Recorder(new Translation(SharedCluster.destroyQueues())) : new Recorder();
+            recorder = shared != null ? new Recorder(new Translation(shared.destroyQueues())) : new Recorder();
             faults = new FaultLog(recorder::now);
-            cluster = shared ? SharedCluster.take() : TestCluster.start(Distribution.ofSystemProperty(), spec);
+            cluster = shared != null ? shared.take() : TestCluster.start(Distribution.ofSystemProperty(), spec);
             // All of them: a test may begin at the port of any node.
             cluster.nodes().forEach(cluster::awaitCaughtUp);
         }
@@ -120,8 +122,8 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
             closeClients();
             if (failed) {
                 closeCluster();
-                if (shared) {
-                    SharedCluster.discard();
+                if (shared != null) {
+                    shared.discard();
                 }
             }
         }
@@ -221,7 +223,7 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
     private void closeCluster() {
         if (cluster != null) {
             faults.close();
-            if (!shared) {
+            if (shared == null) {
                 cluster.close();
             }
             cluster = null;
@@ -234,7 +236,7 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
         String time = LocalDateTime.now().format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss"));
         Path evidence = Files.createDirectories(Path.of("target", "evidence", test + "-" + time));
         cluster.nodes().forEach(this::describe);
-        cluster.killAll();
+        cluster.endNodes();
         cluster.keepEvidence(evidence.resolve("cluster"));
         Files.writeString(evidence.resolve("history.txt"), HistoryText.write(recorder.history()));
         for (Map.Entry<String, Supplier<String>> more : this.evidence.entrySet()) {

@@ -18,6 +18,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.Answer;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.it.process.TestGroup;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,7 @@ class SequencerClientIT {
         assertThat(scenario.ftq().run("queue", "create", "jobs").code()).isZero();
         try (FtqClient client =
                 FtqClient.connect(ClientOptions.of(group.addresses()).withDeadline(IMPATIENCE))) {
-            client.session().get(30, TimeUnit.SECONDS);
+            client.session().get(Waits.SECONDS, TimeUnit.SECONDS);
             group.pause(PAUSED);
             int item = 0;
             Answer last;
@@ -72,7 +73,7 @@ class SequencerClientIT {
 
     private static Answer push(FtqClient client, int item) throws Exception {
         return client.submit(new QueueCommand.Push(JOBS, List.of(Item.of(item))))
-                .get(30, TimeUnit.SECONDS);
+                .get(Waits.SECONDS, TimeUnit.SECONDS);
     }
 
     @Test
@@ -94,18 +95,15 @@ class SequencerClientIT {
     void aClientOfARestartedGroupIsToldAndGoesOn() throws Exception {
         TestGroup group = scenario.group(3).start();
         try (FtqClient client = FtqClient.connect(ClientOptions.of(group.addresses()))) {
-            client.create(Label.of("jobs")).get(30, TimeUnit.SECONDS);
+            client.create(Label.of("jobs")).get(Waits.SECONDS, TimeUnit.SECONDS);
             for (int member = 0; member < 3; member++) {
                 group.kill(member);
             }
             CompletableFuture<Long> sent = client.push(JOBS, List.of(Item.of(1)));
             group.start();
 
-            assertThat(sent)
-                    .failsWithin(Duration.ofSeconds(30))
-                    .withThrowableThat()
-                    .withMessageContaining("restarted");
-            assertThat(client.create(Label.of("other")).get(30, TimeUnit.SECONDS))
+            assertThat(sent).failsWithin(Waits.TIMEOUT).withThrowableThat().withMessageContaining("restarted");
+            assertThat(client.create(Label.of("other")).get(Waits.SECONDS, TimeUnit.SECONDS))
                     .isEqualTo(1);
         }
     }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.it.check.Ending;
 import org.ftqueue.it.check.Operation;
 import org.ftqueue.it.load.Load;
@@ -132,7 +132,7 @@ class SequencerIT {
         assertThat(scenario.ftq().run("sequencer", "status", "-o", "json").out())
                 .contains("\"silent\":[\"1\"]");
         group.resume(PAUSED);
-        assertThat(waiting).succeedsWithin(Duration.ofSeconds(30)).isInstanceOf(Ending.Answered.class);
+        assertThat(waiting).succeedsWithin(Waits.TIMEOUT).isInstanceOf(Ending.Answered.class);
         group.awaitLog(0, "hears from member " + PAUSED + " again");
         scenario.recorder().awaitFurtherAnswers(100);
         load.finish();

@@ -13,6 +13,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
@@ -22,7 +23,7 @@ import org.ftqueue.wire.queue.QueueOps;
 
 /** Pushes the longest item there is over a thin line. */
 final class SlowClient implements AutoCloseable {
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int PATIENCE_MILLIS = Waits.MILLIS;
     private static final long PUSH = 5;
     private static final int PART = 1_000;
 

@@ -106,7 +106,6 @@ class SnapshotIT {
     private static void killWhileReceiving(TestCluster cluster, NodeId late) {
         cluster.restart(late);
         Awaitility.await("a piece of the leader's snapshot")
-                .atMost(Duration.ofSeconds(60))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(1))
                 .until(() -> receives(cluster.dataOf(late)));
@@ -132,7 +131,6 @@ class SnapshotIT {
 
     private static void awaitSnapshotBeyond(TestCluster cluster, NodeId node, long index) {
         Awaitility.await("a snapshot of " + node + " beyond entry " + index)
-                .atMost(Duration.ofSeconds(60))
                 .pollInterval(Duration.ofMillis(100))
                 .until(() -> snapshotIndex(cluster, node) > index);
     }

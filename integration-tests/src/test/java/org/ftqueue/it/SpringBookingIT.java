@@ -10,8 +10,6 @@ import org.ftqueue.it.once.BookingRun;
 import org.ftqueue.it.once.BookingShop;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.FileTree;
-import org.ftqueue.it.process.SharedCluster;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -25,11 +23,6 @@ class SpringBookingIT {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
-
-    @BeforeAll
-    static void stopIdleNodes() {
-        SharedCluster.discard();
-    }
 
     @Test
     @Tag("full")

@@ -28,7 +28,6 @@ import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.FileTree;
 import org.ftqueue.it.process.Postgres;
-import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
@@ -56,7 +55,6 @@ class SpringExampleIT {
 
     @Test
     void eachOrderGetsOneReceiptWhileEverythingIsKilled() throws Exception {
-        SharedCluster.discard();
         List<Path> jars = build();
         TestCluster cluster = SCENARIO.cluster();
         Postgres postgres = SCENARIO.opening(new Postgres());

@@ -9,8 +9,6 @@ import org.ftqueue.it.once.BookingShop;
 import org.ftqueue.it.once.ImportRun;
 import org.ftqueue.it.once.Importer;
 import org.ftqueue.it.process.Python;
-import org.ftqueue.it.process.SharedCluster;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -23,11 +21,6 @@ class SpringImportIT {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
-
-    @BeforeAll
-    static void stopIdleNodes() {
-        SharedCluster.discard();
-    }
 
     @Test
     @Tag("full")

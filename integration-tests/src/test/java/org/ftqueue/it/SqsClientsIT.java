@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.it.process.SharedCluster;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,7 @@ import software.amazon.awssdk.services.sqs.SqsAsyncClient;
 /** Real clients other than the Java SDK, at the SQS port of a follower. Debian's boto3 and AWS CLI use the form encoding. */
 class SqsClientsIT {
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.THREE_NODES);
 
     private URI endpoint;
     private SqsPrograms programs;

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.ftqueue.Tier;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +29,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 /** Programs that know one SQS endpoint, while nodes die and hang. */
 class SqsFailoverIT {
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.PROCESSES);
 
     private static final int JOBS_IN_FLIGHT = 10;
 

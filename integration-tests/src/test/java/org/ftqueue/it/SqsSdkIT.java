@@ -6,7 +6,6 @@ import static org.ftqueue.it.SqsTestQueue.batchEntry;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -15,6 +14,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
@@ -34,7 +34,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 @EnumSource(SqsSdk.class)
 class SqsSdkIT {
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.THREE_NODES);
 
     @Parameter
     SqsSdk sdk;
@@ -74,7 +74,6 @@ class SqsSdkIT {
 
         // The doctor gives a node a second, and says nothing about queues during an election.
         Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
                 .untilAsserted(() ->
                         assertThat(ftq.run("doctor", "-o", "json").out()).contains("queue " + name, "have no effect"));
     }

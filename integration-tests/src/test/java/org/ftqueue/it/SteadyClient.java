@@ -14,7 +14,6 @@ import org.ftqueue.it.load.RecordingClient;
 
 /** Pushes one item after the other; remembers the first push that was not done, and the longest wait for one. */
 final class SteadyClient implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final RecordingClient client;
     private final int queue;
@@ -47,7 +46,6 @@ final class SteadyClient implements AutoCloseable {
     void awaitFurtherAnswers(long count) {
         long goal = answers.get() + count;
         Awaitility.await(count + " more answers")
-                .atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> answers.get() >= goal);
     }

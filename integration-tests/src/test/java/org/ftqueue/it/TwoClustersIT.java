@@ -14,6 +14,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Operator;
 import org.ftqueue.it.process.TestCluster;
@@ -63,10 +64,10 @@ class TwoClustersIT {
     }
 
     private static <T> T done(CompletableFuture<T> answer) throws Exception {
-        return answer.get(30, TimeUnit.SECONDS);
+        return answer.get(Waits.SECONDS, TimeUnit.SECONDS);
     }
 
     private static ConditionFactory await() {
-        return Awaitility.await().pollInterval(Duration.ofMillis(50)).atMost(Duration.ofSeconds(60));
+        return Awaitility.await().pollInterval(Duration.ofMillis(50));
     }
 }

@@ -15,6 +15,7 @@ import org.ftqueue.it.check.Operation;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.fault.Fault;
 import org.ftqueue.it.load.RecordingClient;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class WaitingPopIT {
     private static final Duration LONG = Duration.ofSeconds(30);
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.PROCESSES);
 
     private TestCluster cluster;
     private RecordingClient pusher;

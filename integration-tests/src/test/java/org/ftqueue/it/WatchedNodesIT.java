@@ -11,6 +11,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.it.check.Ending;
 import org.ftqueue.it.check.Operation;
 import org.ftqueue.it.load.RecordingClient;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -31,7 +32,7 @@ class WatchedNodesIT {
             "process_cpu_time_ns_total");
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.PROCESSES);
 
     @Test
     void aNodeWithoutAMajorityIsAliveAndNotReadyUntilOneIsBack() {

@@ -20,6 +20,7 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.WorkOptions;
 import org.ftqueue.client.Worker;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,12 +30,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Workers of the Java client on real processes. What they do with every kind of answer is tested in virtual time. */
 @Smoke
 class WorkerIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final List<String> INPUTS =
             IntStream.range(0, 2_000).mapToObj(Integer::toString).toList();
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onSharedNodes();
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.PROCESSES);
 
     private static final List<Logger> LOGS =
             List.of(Logger.getLogger(Worker.class.getName()), Logger.getLogger(FtqClient.class.getName()));
@@ -95,7 +95,7 @@ class WorkerIT {
     }
 
     private static void await(Callable<Boolean> condition) {
-        Awaitility.await().atMost(PATIENCE).until(condition);
+        Awaitility.await().until(condition);
     }
 
     private static WorkOptions options(String label) {

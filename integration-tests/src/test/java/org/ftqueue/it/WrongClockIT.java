@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** One node's process has a wrong time of day. The kind of fault {@code wrong-clock} has further cases. */
 class WrongClockIT {
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final ClusterSpec SPEC =
             ClusterSpec.ofThree().withElectionTimeout(1_500).with(Own.CLOCK);
 
@@ -80,9 +79,7 @@ class WrongClockIT {
     }
 
     private static void awaitLine(TestCluster cluster, NodeId node, String line) {
-        Awaitility.await()
-                .atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(cluster.log(node)).contains(line));
+        Awaitility.await().untilAsserted(() -> assertThat(cluster.log(node)).contains(line));
     }
 
     private static double offsetSeconds(TestCluster cluster, NodeId node) throws IOException {

@@ -7,10 +7,11 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.ftqueue.harness.Waits;
 
 /** A peer of the port for chat in lines that knows nothing but lines, as {@code nc} does. */
 public final class LineTalk implements AutoCloseable {
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int PATIENCE_MILLIS = Waits.MILLIS;
 
     private final Socket socket;
     private final BufferedReader in;

@@ -3,7 +3,6 @@ package org.ftqueue.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.awaitility.Awaitility;
@@ -23,7 +22,6 @@ class AcknowledgementTest extends ClientFixture {
         new AnswerCleanup(client).acknowledgeAnswers();
 
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(node.received())
                         .anyMatch(sent -> sent.isAcknowledgement() && sent.acknowledgedThrough() == 1));
     }

@@ -27,6 +27,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.ServerSockets;
 import org.ftqueue.env.Sockets;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.tls.TestIdentities;
 import org.ftqueue.tls.Tls;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -37,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes behind one TCP proxy. At the addresses that they report, connections are accepted and nothing is said. n1 leads. */
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = Waits.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Slow
 class BehindAProxyTest extends ClientFixture {
     /** Longer than a test may take: a client that waits for a silent address fails the test. */

@@ -14,6 +14,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.ServerSockets;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.tls.TestIdentities;
 import org.ftqueue.tls.Tls;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client and nodes that prove to each other who they are. */
-@Timeout(30)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class SecuredClientTest extends ClientFixture {
     /** Longer than any test takes: what ends before that does not wait for it. */

@@ -39,22 +39,17 @@ class SilentLeaderTest extends ClientFixture {
         client = connect(
                 ClientOptions.of(List.of(address)).withFollowLeader(false).withAttemptTimeout(Duration.ofHours(1)));
         CompletableFuture<Answer> pushed = push(client, 1);
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> !silent.received().isEmpty());
+        Awaitility.await().until(() -> !silent.received().isEmpty());
         return pushed;
     }
 
     private void seekUntil(Callable<Boolean> done) {
         Dispatcher dispatcher = client.dispatcher();
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .pollInterval(Duration.ofMillis(20))
-                .until(() -> {
-                    CompletableFuture.runAsync(() -> dispatcher.route().seekNewerLeader(true), dispatcher.thread())
-                            .join();
-                    return done.call();
-                });
+        Awaitility.await().pollInterval(Duration.ofMillis(20)).until(() -> {
+            CompletableFuture.runAsync(() -> dispatcher.route().seekNewerLeader(true), dispatcher.thread())
+                    .join();
+            return done.call();
+        });
     }
 
     private void assertThatTheClientStays() {

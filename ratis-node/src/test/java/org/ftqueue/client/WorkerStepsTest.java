@@ -15,6 +15,7 @@ import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.client.UnreliableCluster.Lost;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules for checkpoints that depend on time, or on several runs. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class WorkerStepsTest extends WorkerFixture {
     private static final WorkOptions ONE_MINUTE = JOBS.withLimit(Duration.ofMinutes(1));
 

@@ -9,11 +9,12 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.util.concurrent.CountDownLatch;
 import org.ftqueue.FreePorts;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** An event thread of Netty that is shut down while it runs a task ends without closing its channels. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class ClosedSocketsTest {
     @Test
     void aPortIsFreeWhenItsCloseReturns() throws IOException {
@@ -38,7 +39,7 @@ class ClosedSocketsTest {
         ServerSockets sockets = ServerSockets.portable(1, "closing");
         int port = sockets.listen("127.0.0.1", 0, () -> handler).port();
         try (Socket client = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            client.setSoTimeout(10_000);
+            client.setSoTimeout(Waits.MILLIS);
             accepted.await();
 
             sockets.nextThread().execute(sockets::close);

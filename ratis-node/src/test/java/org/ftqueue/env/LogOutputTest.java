@@ -9,10 +9,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import org.awaitility.Awaitility;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class LogOutputTest {
     private final Semaphore reads = new Semaphore(0);
     private final List<String> lines = new CopyOnWriteArrayList<>();

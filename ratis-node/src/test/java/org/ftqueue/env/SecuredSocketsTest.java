@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLSocket;
 import org.ftqueue.Slow;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.TestIdentities;
 import org.ftqueue.tls.Tls;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who is let in at a port with TLS, and what both sides hear if not. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class SecuredSocketsTest {
     private static final InetAddress HOST = InetAddress.getLoopbackAddress();
@@ -133,7 +134,7 @@ class SecuredSocketsTest {
         }
 
         String next() throws InterruptedException {
-            return heard.poll(30, TimeUnit.SECONDS);
+            return heard.poll(Waits.SECONDS, TimeUnit.SECONDS);
         }
     }
 

@@ -13,13 +13,14 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** TCP connections, also to hosts that are given by name. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class SocketsTest {
     private static final String HOST = "n1.test";
     private static final int CONNECT_MILLIS = 10_000;
@@ -68,7 +69,7 @@ class SocketsTest {
     }
 
     private String nextEvent() throws InterruptedException {
-        return events.poll(30, TimeUnit.SECONDS);
+        return events.poll(Waits.SECONDS, TimeUnit.SECONDS);
     }
 
     private void connect(String host) {

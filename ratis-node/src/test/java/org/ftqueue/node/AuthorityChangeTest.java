@@ -27,6 +27,7 @@ import org.ftqueue.certificate.Purpose;
 import org.ftqueue.certificate.TestCompany;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.CertificateName;
 import org.ftqueue.tls.CertificateName.Role;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The steps of {@code docs/operating/security.md} from the CA of {@code ftq cert} to a company's, while clients push and pop. */
-@Timeout(240)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class AuthorityChangeTest {
     private static final int ROUNDS_OF_EACH_STEP = 10;

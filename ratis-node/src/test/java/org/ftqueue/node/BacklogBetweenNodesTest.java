@@ -36,6 +36,7 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
@@ -49,7 +50,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A backlog on disk reaches a node that was away or is new. Then the others lose their chunks, and every item still comes. */
-@Timeout(240)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class BacklogBetweenNodesTest {
     private static final Label LABEL = Label.of("jobs");
@@ -287,9 +288,6 @@ class BacklogBetweenNodesTest {
     }
 
     private static ConditionFactory await() {
-        return Awaitility.await()
-                .pollInSameThread()
-                .pollInterval(Duration.ofMillis(10))
-                .atMost(Duration.ofSeconds(60));
+        return Awaitility.await().pollInSameThread().pollInterval(Duration.ofMillis(10));
     }
 }

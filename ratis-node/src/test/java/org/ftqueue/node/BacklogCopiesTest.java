@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +33,7 @@ import org.ftqueue.client.StateReader;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.FileTree;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.node.backup.BackupFile;
 import org.ftqueue.node.backup.BackupHeader;
 import org.ftqueue.node.backup.OpenBackup;
@@ -50,13 +50,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backlog on disk outlives its cluster, in a backup or on the disks that are left. */
-@Timeout(180)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class BacklogCopiesTest {
     private static final Path FIXTURE = Path.of("src/test/resources/backup-with-chunks.ftqb");
     private static final int FIXTURE_ITEMS = 12;
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final RaftConfig SPILLING = new RaftConfig(300, 600, 1, 10, 64, 3_600, 64, false).withItemMemory(4);
     private static final int ITEMS = 60;
     private static final int BATCH = 20;
@@ -70,10 +69,10 @@ class BacklogCopiesTest {
         try (ThreeNodes cluster = cluster("old", 3).startAll()) {
             FtqClient client = cluster.patientClient();
             fill(cluster, client, "jobs", ITEMS);
-            try (StateReader reader = StateReader.connect(cluster.address(N1), TIMEOUT)) {
+            try (StateReader reader = StateReader.connect(cluster.address(N1), Waits.TIMEOUT)) {
                 StateCopy copy = copy(reader);
                 // Nodes without a backup delete the chunks. Each pop or read is an entry, which leads to snapshots.
-                Awaitility.await().atMost(TIMEOUT).until(() -> {
+                Awaitility.await().until(() -> {
                     QueueRef jobs = QueueRef.of(Label.of("jobs"));
                     if (client.size(jobs).join() > 0) {
                         client.pop(jobs, BATCH).join();
@@ -86,7 +85,6 @@ class BacklogCopiesTest {
                 write(reader, copy, file);
             }
             Awaitility.await("the end of the hold")
-                    .atMost(TIMEOUT)
                     .until(() -> chunkFiles(cluster, N1).isEmpty());
         }
         assertRestored(file, ITEMS);
@@ -238,7 +236,6 @@ class BacklogCopiesTest {
 
             cluster.start(N3);
             Outcome skipped = Awaitility.await()
-                    .atMost(TIMEOUT)
                     .until(
                             () -> client.submit(new QueueCommand.SkipLost(jobs))
                                     .join()
@@ -288,10 +285,9 @@ class BacklogCopiesTest {
         }
         for (var node : cluster.config().nodes()) {
             Awaitility.await()
-                    .atMost(TIMEOUT)
                     .until(() -> !places(cluster, node.id(), label, count - 5).isEmpty());
             long spilled = cluster.status(node.id()).appliedIndex();
-            Awaitility.await().atMost(TIMEOUT).until(() -> {
+            Awaitility.await().until(() -> {
                 client.read(new QueueCommand.Query.Limits()).join();
                 return cluster.status(node.id()).snapshotIndex() >= spilled;
             });
@@ -308,11 +304,11 @@ class BacklogCopiesTest {
     }
 
     private static StateCopy copy(StateReader reader) {
-        return Awaitility.await().atMost(TIMEOUT).until(() -> reader.copy(0).join(), StateCopy::complete);
+        return Awaitility.await().until(() -> reader.copy(0).join(), StateCopy::complete);
     }
 
     private static void backUp(ThreeNodes cluster, NodeId node, Path file) throws Exception {
-        try (StateReader reader = StateReader.connect(cluster.address(node), TIMEOUT)) {
+        try (StateReader reader = StateReader.connect(cluster.address(node), Waits.TIMEOUT)) {
             write(reader, copy(reader), file);
         }
     }

@@ -23,6 +23,7 @@ import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.edge.StateCopies;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.node.backup.BackupFile;
 import org.ftqueue.node.backup.BackupHeader;
 import org.ftqueue.node.backup.OpenBackup;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup is read part by part, while consumers empty its queue and snapshots free the chunks. The node has a simulated disk. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class BackupDuringDrainTest {
     private static final int MEMORY_BYTES = 512 << 10;
     private static final NodeConfig NODE = new NodeConfig(new NodeId("n1"), "127.0.0.1", 1, 2);

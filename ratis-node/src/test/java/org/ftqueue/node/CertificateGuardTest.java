@@ -34,6 +34,7 @@ import org.ftqueue.client.ClusterAdmin;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.env.Randomness;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.offline.Recovery;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.Tls;
@@ -46,7 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Members and revocations, in clusters with access control under a company's intermediate CA. */
-@Timeout(180)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class CertificateGuardTest {
     private static final NodeId N1 = new NodeId("n1");

@@ -36,11 +36,11 @@ import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.FileTree;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.raft.RaftEngine;
 
 /** Nodes in this JVM that come and go, with one queue whose acknowledged items are remembered. */
 final class ChangingCluster implements AutoCloseable {
-    private static final Duration DEADLINE = Duration.ofSeconds(60);
 
     final RaftTraffic traffic = new RaftTraffic();
 
@@ -114,7 +114,7 @@ final class ChangingCluster implements AutoCloseable {
     }
 
     ClusterAdmin admin() {
-        return new ClusterAdmin(options().nodes(), DEADLINE);
+        return new ClusterAdmin(options().nodes(), Waits.TIMEOUT);
     }
 
     /** Runs the operator's command in the background. */
@@ -123,7 +123,7 @@ final class ChangingCluster implements AutoCloseable {
     }
 
     NodeStatus status(NodeId id) {
-        return NodeProbe.status(address(id), DEADLINE).join();
+        return NodeProbe.status(address(id), Waits.TIMEOUT).join();
     }
 
     /** Fails unless the cluster acknowledges an item. */
@@ -133,7 +133,7 @@ final class ChangingCluster implements AutoCloseable {
 
     /** Fails unless this node acknowledges an item. */
     void pushThrough(NodeId id) {
-        push(ClientOptions.of(List.of(address(id))).withOnlyThese().withDeadline(DEADLINE));
+        push(ClientOptions.of(List.of(address(id))).withOnlyThese().withDeadline(Waits.TIMEOUT));
     }
 
     /** Offers an item to a node that may have no majority. */
@@ -164,10 +164,7 @@ final class ChangingCluster implements AutoCloseable {
     }
 
     static void await(String what, Callable<Boolean> condition) {
-        Awaitility.await(what)
-                .atMost(DEADLINE)
-                .pollInterval(Duration.ofMillis(20))
-                .until(condition);
+        Awaitility.await(what).pollInterval(Duration.ofMillis(20)).until(condition);
     }
 
     NodeAddress address(NodeId id) {
@@ -180,7 +177,7 @@ final class ChangingCluster implements AutoCloseable {
 
     private ClientOptions options() {
         return ClientOptions.of(nodes.keySet().stream().map(this::address).toList())
-                .withDeadline(DEADLINE);
+                .withDeadline(Waits.TIMEOUT);
     }
 
     private void configure(NodeId id) {

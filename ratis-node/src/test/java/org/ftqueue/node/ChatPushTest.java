@@ -23,6 +23,7 @@ import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.InboxListener;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.WireWriter;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Messages reach whoever is connected to any node, and nobody asks for them. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class ChatPushTest {
     private static final int LONG_MESSAGES = 200;
@@ -69,7 +70,7 @@ class ChatPushTest {
         }
 
         String next() throws InterruptedException {
-            return lines.poll(60, TimeUnit.SECONDS);
+            return lines.poll(Waits.SECONDS, TimeUnit.SECONDS);
         }
     }
 
@@ -140,10 +141,10 @@ class ChatPushTest {
         ChatLogin older = logIn(here, bert, told);
         ChatLogin quiet = elsewhere.logIn(bert, Optional.empty()).join();
         assertThat(told.next()).isEqualTo("FENCED");
-        assertThat(older.ended().get(60, TimeUnit.SECONDS)).isEqualTo(Reason.FENCED);
+        assertThat(older.ended().get(Waits.SECONDS, TimeUnit.SECONDS)).isEqualTo(Reason.FENCED);
 
         here.logIn(bert, Optional.empty()).join();
-        assertThat(quiet.ended().get(60, TimeUnit.SECONDS)).isEqualTo(Reason.FENCED);
+        assertThat(quiet.ended().get(Waits.SECONDS, TimeUnit.SECONDS)).isEqualTo(Reason.FENCED);
     }
 
     @Test

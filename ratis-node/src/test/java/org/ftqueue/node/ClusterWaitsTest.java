@@ -19,12 +19,13 @@ import org.ftqueue.edge.grpc.GrpcCall;
 import org.ftqueue.grpc.v1.GetBatchRequest;
 import org.ftqueue.grpc.v1.GetBatchResponse;
 import org.ftqueue.grpc.v1.WorkGrpc;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.queue.JobOps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Waits for the end of a batch at real nodes that come and go. */
-@Timeout(180)
+@Timeout(Waits.TEST_SECONDS)
 class ClusterWaitsTest extends GrpcCluster {
     private static final List<NodeId> ALL = List.of(ThreeNodes.N1, ThreeNodes.N2, ThreeNodes.N3);
 
@@ -37,7 +38,7 @@ class ClusterWaitsTest extends GrpcCluster {
                         ClientOptions.of(addresses).withFollowLeader(false).withDeadline(Duration.ofMinutes(1)))
                 .batches()
                 .showWaiting(batch, Duration.ofDays(1), seen::complete);
-        assertThat(seen).succeedsWithin(Duration.ofMinutes(1));
+        assertThat(seen).succeedsWithin(Waits.TIMEOUT);
         return wait;
     }
 

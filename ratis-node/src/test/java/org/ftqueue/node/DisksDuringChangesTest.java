@@ -19,6 +19,7 @@ import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.offline.Recovery;
 import org.ftqueue.ordering.raft.HangingDisk;
 import org.ftqueue.ordering.raft.StoppedLog;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Changes of members that meet a disk which was full, hangs or is lost. */
-@Timeout(180)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class DisksDuringChangesTest {
     @TempDir

@@ -20,6 +20,7 @@ import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Schedules in which Ratis' own handling of members gives two leaders, or none. */
-@Timeout(180)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class ElectionsDuringChangesTest {
     private static final NodeId N4 = new NodeId("n4");

@@ -14,12 +14,13 @@ import org.ftqueue.api.QueueLimits;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class FailedStartTest {
     private static final NodeId N1 = new NodeId("n1");

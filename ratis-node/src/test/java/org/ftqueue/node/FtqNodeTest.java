@@ -20,13 +20,14 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class FtqNodeTest {
     @TempDir
@@ -68,15 +69,17 @@ class FtqNodeTest {
     @Test
     void aFollowerForwardsAndAWaiterThereIsWoken() throws Exception {
         FtqClient anywhere = cluster.client();
-        QueueRef queue = QueueRef.of(anywhere.create(Label.of("waited for")).get(20, TimeUnit.SECONDS));
+        QueueRef queue = QueueRef.of(anywhere.create(Label.of("waited for")).get(Waits.SECONDS, TimeUnit.SECONDS));
         for (NodeAddress node : cluster.addresses()) {
             FtqClient pinned = cluster.client(ClientOptions.of(List.of(node)).withFollowLeader(false));
             CompletableFuture<List<byte[]>> waiting = pinned.pop(queue, 1, Duration.ofSeconds(20));
-            anywhere.push(queue, List.of(Item.of("for " + node))).get(20, TimeUnit.SECONDS);
-            assertThat(waiting.get(20, TimeUnit.SECONDS)).extracting(Item::text).containsExactly("for " + node);
+            anywhere.push(queue, List.of(Item.of("for " + node))).get(Waits.SECONDS, TimeUnit.SECONDS);
+            assertThat(waiting.get(Waits.SECONDS, TimeUnit.SECONDS))
+                    .extracting(Item::text)
+                    .containsExactly("for " + node);
         }
         Outcome nothing = anywhere.popWaiting(new QueueCommand.Pop(queue, 1, false), Duration.ofMillis(200))
-                .get(20, TimeUnit.SECONDS)
+                .get(Waits.SECONDS, TimeUnit.SECONDS)
                 .outcome();
         assertThat(nothing)
                 .isInstanceOfSatisfying(

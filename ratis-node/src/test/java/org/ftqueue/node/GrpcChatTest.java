@@ -30,12 +30,13 @@ import org.ftqueue.grpc.v1.Rejected;
 import org.ftqueue.grpc.v1.Rejected.Reason;
 import org.ftqueue.grpc.v1.SendRequest;
 import org.ftqueue.grpc.v1.SendResponse;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.ChatCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The chat through the gRPC ports of a real cluster: every operation, every refusal, every retry. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class GrpcChatTest extends GrpcCluster {
     private final String anna = "Anna" + test;
     private final String bert = "Bert" + test;
@@ -52,7 +53,7 @@ class GrpcChatTest extends GrpcCluster {
         StoredPassword stored = new StoredPassword(recipe, PasswordHashing.hash(recipe, password.toCharArray()));
         Outcome outcome = cluster.client()
                 .submit(new ChatCommand.CreateAccount(UserName.parse(name), Optional.of(stored)))
-                .get(20, TimeUnit.SECONDS)
+                .get(Waits.SECONDS, TimeUnit.SECONDS)
                 .outcome();
         assertThat(outcome).isInstanceOf(Outcome.Applied.class);
     }
@@ -193,7 +194,7 @@ class GrpcChatTest extends GrpcCluster {
                 send.getText());
         Outcome outcome = cluster.client()
                 .ask(new RequestId(SessionId.parse(session), send.getCommand().getNumber()), same)
-                .get(20, TimeUnit.SECONDS)
+                .get(Waits.SECONDS, TimeUnit.SECONDS)
                 .outcome();
         return ((Outcome.Applied) outcome).position().index();
     }

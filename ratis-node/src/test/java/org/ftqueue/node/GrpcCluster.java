@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
@@ -100,10 +99,7 @@ abstract class GrpcCluster {
     }
 
     static ConditionFactory patiently() {
-        return Awaitility.await()
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(20))
-                .atMost(60, TimeUnit.SECONDS);
+        return Awaitility.await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(20));
     }
 
     /** Sends the same request until the node says what became of it, as every client does. */

@@ -11,11 +11,12 @@ import org.ftqueue.grpc.v1.QueuesGrpc.QueuesBlockingStub;
 import org.ftqueue.grpc.v1.Rejected;
 import org.ftqueue.grpc.v1.StatusRequest;
 import org.ftqueue.grpc.v1.StatusResponse;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Every operation through the gRPC ports of a real cluster, and why each can be rejected. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class GrpcOperationsTest extends GrpcCluster {
     @Test
     void everyOperationThroughEveryNode() {

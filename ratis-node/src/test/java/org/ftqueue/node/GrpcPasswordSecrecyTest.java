@@ -29,6 +29,7 @@ import org.ftqueue.edge.grpc.GrpcCall;
 import org.ftqueue.grpc.v1.ChatGrpc.ChatBlockingStub;
 import org.ftqueue.grpc.v1.Command;
 import org.ftqueue.grpc.v1.Rejected;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
 /** The text of a password is nowhere on the disks of the nodes, and in nothing that they log or answer. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class GrpcPasswordSecrecyTest extends GrpcCluster {
     private static final String RIGHT = "correct-horse-battery-staple";
     private static final String WRONG = "incorrect-donkey-battery-staple";

@@ -16,12 +16,13 @@ import org.ftqueue.grpc.v1.ChatMessage;
 import org.ftqueue.grpc.v1.LogInResponse;
 import org.ftqueue.grpc.v1.ReceiveResponse;
 import org.ftqueue.grpc.v1.Rejected.Reason;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Messages pushed by every node of a real cluster, from what it has applied itself. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class GrpcReceiveTest extends GrpcCluster {
     private final String nameOfAnna = "Anna" + test;
     private final String nameOfBert = "Bert" + test;

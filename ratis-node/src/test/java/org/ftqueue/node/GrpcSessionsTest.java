@@ -26,11 +26,12 @@ import org.ftqueue.grpc.v1.QueuesGrpc.QueuesBlockingStub;
 import org.ftqueue.grpc.v1.Rejected;
 import org.ftqueue.grpc.v1.SizeRequest;
 import org.ftqueue.grpc.v1.SizeResponse;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The rules of sessions hold through every node and every protocol. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class GrpcSessionsTest extends GrpcCluster {
     @Test
     void aFullWindowLeavesTheNumberFree() {
@@ -74,7 +75,8 @@ class GrpcSessionsTest extends GrpcCluster {
         QueueRef queue = QueueRef.of(Label.of(jobs.getLabel()));
         RequestId id = new RequestId(SessionId.parse(session), number);
         QueueCommand same = new QueueCommand.Push(queue, List.of(Item.of("once")));
-        Outcome repeated = binary.ask(id, same).get(20, TimeUnit.SECONDS).outcome();
+        Outcome repeated =
+                binary.ask(id, same).get(Waits.SECONDS, TimeUnit.SECONDS).outcome();
         assertThat(repeated)
                 .isInstanceOfSatisfying(
                         Outcome.Applied.class,
@@ -87,7 +89,7 @@ class GrpcSessionsTest extends GrpcCluster {
                         .getReason())
                 .isEqualTo(Rejected.Reason.REQUEST_ID_REUSED);
         Outcome reused = binary.ask(id, new QueueCommand.Pop(queue, 1, false))
-                .get(20, TimeUnit.SECONDS)
+                .get(Waits.SECONDS, TimeUnit.SECONDS)
                 .outcome();
         assertThat(reused)
                 .isInstanceOfSatisfying(

@@ -21,6 +21,7 @@ import org.ftqueue.Tier;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * serve meanwhile, and no item may be lost. The seed draws the transport, and which node gets the step's entry. The second tier runs
  * one case of each change.
  */
-@Timeout(180)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class InterruptedChangesTest {
     @TempDir

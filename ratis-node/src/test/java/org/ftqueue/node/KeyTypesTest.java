@@ -16,6 +16,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.certificate.CertifiedKey;
 import org.ftqueue.certificate.TestCompany;
 import org.ftqueue.client.ClusterAdmin;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.tls.Tls;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Keys that BoringSSL cannot verify, beside keys that it can. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class KeyTypesTest {
     private static final NodeId N1 = new NodeId("n1");

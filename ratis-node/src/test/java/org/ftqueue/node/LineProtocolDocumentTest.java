@@ -11,12 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ftqueue.LineTalk;
 import org.ftqueue.Slow;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The session in {@code docs/labs/line-protocol.md} is what happens. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class LineProtocolDocumentTest {
     private static final Pattern SESSION = Pattern.compile("```session\n(.*?)```", Pattern.DOTALL);

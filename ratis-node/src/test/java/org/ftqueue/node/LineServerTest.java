@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.ftqueue.LineTalk;
 import org.ftqueue.Slow;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every operation of the line server and every way in which it can fail, over a socket on a real node. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class LineServerTest {
     private static final AtomicInteger TESTS = new AtomicInteger();

@@ -10,7 +10,6 @@ import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,6 +27,7 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.offline.StoppedNode;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -37,11 +37,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator sees of a single node, which nobody can repair, when its chunk files are gone and when they are back. */
 @Slow
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class LostChunkTest {
     private static final QueueRef QUEUE = QueueRef.of(Label.of("7"));
     private static final int ITEMS = 100;
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
 
     private final NodeConfig node =
             new NodeConfig(ThreeNodes.N1, "127.0.0.1", FreePorts.take(), FreePorts.take()).withHttp(FreePorts.take());
@@ -58,9 +57,8 @@ class LostChunkTest {
             client.queue().qCreate(7);
             client.submit(new QueueCommand.Push(QUEUE, Collections.nCopies(ITEMS, new byte[1_000])))
                     .join();
-            await().atMost(PATIENCE)
-                    .until(() -> metric("ftqueue_items_on_disk") > 0
-                            && metric("ftqueue_raft_snapshot_index") == metric("ftqueue_raft_applied_index"));
+            await().until(() -> metric("ftqueue_items_on_disk") > 0
+                    && metric("ftqueue_raft_snapshot_index") == metric("ftqueue_raft_applied_index"));
             assertThat(metric("ftqueue_chunk_file_bytes")).isGreaterThan(metric("ftqueue_chunk_needed_bytes"));
             assertThat(metric("ftqueue_chunk_needed_bytes")).isGreaterThan(metric("ftqueue_items_on_disk_bytes"));
             cluster.stopAll();
@@ -91,7 +89,7 @@ class LostChunkTest {
             }
             cluster.start(node.id());
             int[] all = {popped};
-            await().atMost(PATIENCE).until(() -> (all[0] += popAll(client)) == ITEMS);
+            await().until(() -> (all[0] += popAll(client)) == ITEMS);
             assertThat(get("/readyz?verbose")).doesNotContain("[!]");
         }
     }
@@ -121,7 +119,7 @@ class LostChunkTest {
         URLConnection connection = URI.create("http://" + node.httpAddress().orElseThrow() + path)
                 .toURL()
                 .openConnection();
-        connection.setReadTimeout((int) PATIENCE.toMillis());
+        connection.setReadTimeout((int) Waits.TIMEOUT.toMillis());
         try (InputStream in = connection.getInputStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -20,12 +20,13 @@ import org.ftqueue.client.ClusterAdmin;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes come, go and take over; what was refused changed nothing. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class MembersTest {
     private static final NodeId N4 = new NodeId("n4");

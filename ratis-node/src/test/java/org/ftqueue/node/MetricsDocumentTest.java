@@ -29,13 +29,14 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code docs/reference/metrics.md} names what nodes show, with type and labels, and nothing else. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class MetricsDocumentTest {
     private static final Path DOCUMENT = Path.of("docs/reference/metrics.md");
@@ -77,7 +78,7 @@ class MetricsDocumentTest {
             queue.qPush(id, 42);
             // Pauses are shown from the first collection on, and Java tells of it when it likes.
             System.gc();
-            Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+            Awaitility.await().untilAsserted(() -> {
                 Map<String, Kind> shown = shown(cluster);
                 Map<String, Kind> expected = new TreeMap<>(documented);
                 sometimes.stream().filter(name -> !shown.containsKey(name)).forEach(expected::remove);

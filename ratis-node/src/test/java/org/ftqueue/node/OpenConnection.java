@@ -7,11 +7,12 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.Certificate;
 import javax.net.ssl.SSLSocket;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.tls.Tls;
 
 /** A TLS connection to a port on loopback, which never reconnects. Confined to one thread at a time. */
 final class OpenConnection implements AutoCloseable {
-    private static final int ANSWER_MILLIS = 60_000;
+    private static final int ANSWER_MILLIS = Waits.MILLIS;
     private static final int POLL_MILLIS = 50;
 
     private final SSLSocket socket;

@@ -13,12 +13,13 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that was killed before its {@code node.json} had the id of its cluster still has it in its log. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class OwnIdentityTest {
 
@@ -40,7 +41,7 @@ class OwnIdentityTest {
                     .isEmpty();
 
             cluster.startAll();
-            cluster.client().create(Label.of("jobs")).get(20, TimeUnit.SECONDS);
+            cluster.client().create(Label.of("jobs")).get(Waits.SECONDS, TimeUnit.SECONDS);
             cluster.stopAll();
             long certain = 0;
             for (NodeConfig node : cluster.config().nodes()) {

@@ -29,6 +29,7 @@ import org.ftqueue.client.NodeInfo;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.ServerSockets;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.offline.Recovery;
 import org.ftqueue.tls.Tls;
 import org.ftqueue.tls.TlsFiles;
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** With TLS, only nodes that prove their ids at their own addresses stop a node or refuse its start. */
-@Timeout(180)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class PeerAnswersTest {
     private static final NodeId N1 = new NodeId("n1");

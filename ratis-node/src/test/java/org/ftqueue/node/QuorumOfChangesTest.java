@@ -21,6 +21,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each step of a change needs a majority of the resulting members that stores entries. n1 leads. */
-@Timeout(180)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class QuorumOfChangesTest {
     @TempDir

@@ -21,6 +21,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.NodeProbe;
 import org.ftqueue.client.StateReader;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.WireWriter;
@@ -31,10 +32,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node connects its clients to the other nodes of its cluster, and to nothing else. n3 does not run. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class RelayTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_RELAYS = 256;
     private static ThreeNodes cluster;
 
@@ -62,7 +62,7 @@ class RelayTest {
     }
 
     private static CompletableFuture<NodeStatus> askThroughN1(NodeAddress target) {
-        return NodeProbe.status(throughN1(target), TIMEOUT);
+        return NodeProbe.status(throughN1(target), Waits.TIMEOUT);
     }
 
     @Test
@@ -112,27 +112,23 @@ class RelayTest {
         NodeAddress n2 = cluster.address(ThreeNodes.N2);
         List<StateReader> open = new ArrayList<>();
         try {
-            Awaitility.await()
-                    .atMost(TIMEOUT)
-                    .pollInterval(Duration.ofMillis(1))
-                    .until(() -> {
-                        // Without a copy the node refuses to read; that it answers shows the relay.
-                        StateReader reader = StateReader.connect(throughN1(n2), TIMEOUT);
-                        if (reader.read(0)
-                                .handle((part, failure) -> String.valueOf(failure))
-                                .join()
-                                .contains("Rejected")) {
-                            open.add(reader);
-                        }
-                        return open.size() == MAX_RELAYS;
-                    });
+            Awaitility.await().pollInterval(Duration.ofMillis(1)).until(() -> {
+                // Without a copy the node refuses to read; that it answers shows the relay.
+                StateReader reader = StateReader.connect(throughN1(n2), Waits.TIMEOUT);
+                if (reader.read(0)
+                        .handle((part, failure) -> String.valueOf(failure))
+                        .join()
+                        .contains("Rejected")) {
+                    open.add(reader);
+                }
+                return open.size() == MAX_RELAYS;
+            });
 
             assertThatThrownBy(askThroughN1(n2)::join).hasMessageContaining("node n1 relays at most 256 connections");
         } finally {
             open.forEach(StateReader::close);
         }
         Awaitility.await()
-                .atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> askThroughN1(n2).join().id().equals(ThreeNodes.N2));
     }

@@ -18,12 +18,13 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A follower that returns to a quiet cluster, in the same term, replays a log that is larger than its heap. */
-@Timeout(180)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 final class ReplayHeapTest {
     private static final int HEAP_MEBIBYTES = 96;

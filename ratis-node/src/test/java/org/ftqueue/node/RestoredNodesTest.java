@@ -23,6 +23,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.node.backup.BackupFile;
 import org.ftqueue.node.backup.BackupHeader;
 import org.ftqueue.node.backup.OpenBackup;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The steps of a restore that can go wrong: a node that still waits, and a node that was restored differently. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class RestoredNodesTest {
     private static final Restore.Changes PAUSED = new Restore.Changes(true, Optional.empty());

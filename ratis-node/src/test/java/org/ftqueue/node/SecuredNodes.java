@@ -31,12 +31,13 @@ import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.config.TlsConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.tls.Tls;
 import org.ftqueue.tls.TlsFiles;
 
 /** The cluster {@code test} in this JVM, over TLS. Each node finds its files in {@link #certificates}. Confined to one thread. */
 final class SecuredNodes implements AutoCloseable {
-    static final Duration DEADLINE = Duration.ofSeconds(60);
+    static final Duration DEADLINE = Waits.TIMEOUT;
 
     private static final int SNAPSHOT_EVERY_ENTRIES = 200;
 

@@ -15,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -27,6 +26,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** A follower gets a snapshot from the leader. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class SentSnapshotTest {
     private static final NodeId LATE = N3;
@@ -69,11 +69,9 @@ class SentSnapshotTest {
         try (ThreeNodes cluster = new ThreeNodes(withoutSnapshots(config)).startAll()) {
             long goal = cluster.status(N1).committedIndex();
             Awaitility.await("the late node to have everything")
-                    .atMost(Duration.ofSeconds(40))
                     .until(() -> cluster.status(LATE).appliedIndex() >= goal);
             assertThat(cluster.status(LATE).snapshotIndex()).isGreaterThan(SNAPSHOT_EVERY);
             Awaitility.await("the installation to be counted")
-                    .atMost(Duration.ofSeconds(40))
                     .until(() -> metrics(config, LATE).contains("\nftqueue_snapshots_installed_total 1"));
             assertThat(metrics(config, N1)).contains("\nftqueue_snapshots_installed_total 0");
         } finally {
@@ -94,9 +92,7 @@ class SentSnapshotTest {
             FtqClient client = cluster.patientClient();
             QueueRef queue = QueueRef.of(client.create(Label.of("jobs")).get());
             long created = cluster.status(N1).committedIndex();
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(40))
-                    .until(() -> cluster.status(LATE).appliedIndex() > Math.max(0, created - 1));
+            Awaitility.await().until(() -> cluster.status(LATE).appliedIndex() > Math.max(0, created - 1));
             cluster.stop(LATE);
             push(client, queue);
         }
@@ -116,7 +112,6 @@ class SentSnapshotTest {
         try (ThreeNodes cluster = new ThreeNodes(withoutSnapshots(config)).startAll()) {
             cluster.patientClient().create(Label.of("more")).get();
             Awaitility.await("the late node to have everything")
-                    .atMost(Duration.ofSeconds(40))
                     .until(() -> cluster.status(LATE).queues() == 2);
         }
     }

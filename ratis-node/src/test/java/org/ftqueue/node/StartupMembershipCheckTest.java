@@ -29,12 +29,13 @@ import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.FileTree;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nobody guesses who an empty directory belongs to: the other nodes are asked. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class StartupMembershipCheckTest {
 
@@ -43,7 +44,6 @@ class StartupMembershipCheckTest {
 
     private static ConditionFactory patiently() {
         return Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(50))
                 .ignoreExceptions();
@@ -68,7 +68,7 @@ class StartupMembershipCheckTest {
             LinkedBlockingQueue<String> lines = new LinkedBlockingQueue<>();
             CompletableFuture<Void> alone =
                     CompletableFuture.runAsync(() -> cluster.start(N1, StartMode.BOOTSTRAP, lines::add));
-            String line = lines.poll(30, TimeUnit.SECONDS);
+            String line = lines.poll(Waits.SECONDS, TimeUnit.SECONDS);
             assertThat(line)
                     .startsWith("n1 waits for n2 (cannot connect to " + binary(cluster, N2) + ") and n3 (")
                     .endsWith("): cluster test starts when 2 of its 3 nodes are running");

@@ -36,6 +36,7 @@ import org.ftqueue.certificate.TestCompany;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.Tls;
 import org.junit.jupiter.api.AfterAll;
@@ -49,7 +50,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each row of the table of wrong certificates in {@code docs/operating/security.md}, at a node under a company's intermediate CA. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class WrongCertificatesTest {
     private static final Pattern ROW = Pattern.compile("\\| (.+) \\| `(.+)` \\|");

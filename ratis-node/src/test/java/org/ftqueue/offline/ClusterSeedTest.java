@@ -24,6 +24,7 @@ import org.ftqueue.client.Answer;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.node.NodeStartException;
 import org.ftqueue.node.ThreeNodes;
 import org.ftqueue.statemachine.Replica;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ratis starts on a snapshot without a log, and the new cluster is another one with the same content. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class ClusterSeedTest {
     private static final UUID ORIGIN = UUID.fromString("0f1e2d3c-4b5a-4978-8796-a5b4c3d2e1f0");

@@ -23,6 +23,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.node.NodeStartException;
 import org.ftqueue.node.ThreeNodes;
 import org.ftqueue.ordering.raft.disk.DamagedTail;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What stopped directories tell, and that looking changes nothing. {@code BackupIT} recovers a cluster under load. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class RecoveryTest {
     private static final int PUSHES = 100;

@@ -19,7 +19,6 @@ import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -204,9 +203,7 @@ class TlsFilesTest {
 
         TestCompany.write(directory, early, QUEUES);
 
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> tls.identity().certificate().equals(early.certificate()));
+        Awaitility.await().until(() -> tls.identity().certificate().equals(early.certificate()));
         assertThat(Instant.now())
                 .isAfterOrEqualTo(early.certificate().getNotBefore().toInstant());
     }

@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.ftqueue.env.TlsStreams;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -156,7 +157,7 @@ class TlsTest {
                 secured.getOutputStream().write(1);
                 assertThat(secured.getInputStream().read()).isEqualTo(1);
             }
-            return seen.get(10, TimeUnit.SECONDS);
+            return seen.get(Waits.SECONDS, TimeUnit.SECONDS);
         }
     }
 

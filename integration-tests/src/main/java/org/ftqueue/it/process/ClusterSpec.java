@@ -20,8 +20,10 @@ import org.ftqueue.it.link.Links;
  * @param own           what every node has to itself
  * @param diskMebibytes every node has a {@link SmallDisk} of this size; 0: none
  * @param heapMebibytes of every node; 0: as {@code ftq local} has it
+ * @param embedded      whether the nodes run in this JVM, and not as processes
  */
-public record ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebibytes, int heapMebibytes) {
+public record ClusterSpec(
+        int nodes, RaftConfig raft, Set<Own> own, int diskMebibytes, int heapMebibytes, boolean embedded) {
 
     /** What a node can have to itself. Only the superuser can make disks and hosts. */
     public enum Own {
@@ -55,6 +57,7 @@ public record ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebi
     /** The memory of {@link Own#CONTAINER}. */
     public static final int CONTAINER_MEBIBYTES = 512;
 
+    private static final Set<Own> OF_EMBEDDED_NODES = Set.of(Own.CERTIFICATE, Own.INTERMEDIATE_CA, Own.SQS_PORT);
     private static final String LOOPBACK = "127.0.0.1";
 
     public ClusterSpec {
@@ -63,6 +66,21 @@ public record ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebi
         if (nodes < 1) {
             throw new IllegalArgumentException("no cluster has " + nodes + " nodes");
         }
+        if (embedded && (heapMebibytes > 0 || !OF_EMBEDDED_NODES.containsAll(own))) {
+            throw new IllegalArgumentException(
+                    "nodes in one JVM share their heap, and can only have " + OF_EMBEDDED_NODES);
+        }
+    }
+
+    /** A cluster of processes. */
+    public ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebibytes, int heapMebibytes) {
+        this(nodes, raft, own, diskMebibytes, heapMebibytes, false);
+    }
+
+    /** Nodes in this JVM, which cannot be killed or paused. Several elect so slowly that a busy machine keeps its leader. */
+    public static ClusterSpec inThisJvm(int nodes) {
+        ClusterSpec spec = new ClusterSpec(nodes, RaftConfig.DEFAULT, Set.of(), 0, 0, true);
+        return nodes == 1 ? spec : spec.withElectionTimeout(2_000);
     }
 
     public static ClusterSpec ofThree() {
@@ -100,27 +118,27 @@ public record ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebi
                 raft.keepFreeMebibytes(),
                 throughGrpc,
                 raft.itemMemoryKibibytes());
-        return new ClusterSpec(nodes, otherwise, own, diskMebibytes, heapMebibytes);
+        return new ClusterSpec(nodes, otherwise, own, diskMebibytes, heapMebibytes, embedded);
     }
 
     /** Where items go to disk when they take more heap than this; never if it is 0. */
     public ClusterSpec withItemMemory(int kibibytes) {
-        return new ClusterSpec(nodes, raft.withItemMemory(kibibytes), own, diskMebibytes, heapMebibytes);
+        return new ClusterSpec(nodes, raft.withItemMemory(kibibytes), own, diskMebibytes, heapMebibytes, embedded);
     }
 
     /** Where each node has these to itself. */
     public ClusterSpec with(Own... things) {
-        return new ClusterSpec(nodes, raft, Set.of(things), diskMebibytes, heapMebibytes);
+        return new ClusterSpec(nodes, raft, Set.of(things), diskMebibytes, heapMebibytes, embedded);
     }
 
     /** With disks that can be filled. */
     public ClusterSpec withSmallDisks(int mebibytes) {
-        return new ClusterSpec(nodes, raft, own, mebibytes, heapMebibytes);
+        return new ClusterSpec(nodes, raft, own, mebibytes, heapMebibytes, embedded);
     }
 
     /** With heaps that can be filled. */
     public ClusterSpec withSmallHeaps(int mebibytes) {
-        return new ClusterSpec(nodes, raft, own, diskMebibytes, mebibytes);
+        return new ClusterSpec(nodes, raft, own, diskMebibytes, mebibytes, embedded);
     }
 
     /** What of this only the superuser can make, and this machine does not let us. */

@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** One node as a process of its own. Not thread-safe; every method returns when its effect is there. */
+/** One node, as a process of its own or an {@link EmbeddedNode}. Not thread-safe; every method returns when its effect is there. */
 final class NodeProcess {
     private static final int SIGNAL_SECONDS = 10;
     private static final int END_SECONDS = 60;
     private static final int LINES_OF_LOG_IN_MESSAGES = 15;
 
-    private final List<String> command;
+    private final Launcher launcher;
     private final Path log;
     private final List<String> unexpectedExits = new ArrayList<>();
     private Process process;
@@ -33,16 +33,24 @@ final class NodeProcess {
         ENDED
     }
 
+    /** Starts one run of a node, with further arguments. */
+    interface Launcher {
+        Process launch(List<String> arguments) throws IOException;
+    }
+
     /** @param log standard output and standard error of every run are appended to it */
     NodeProcess(List<String> command, Path log) {
-        this.command = List.copyOf(command);
+        this(arguments -> launch(command, arguments, log), log);
+    }
+
+    NodeProcess(Launcher launcher, Path log) {
+        this.launcher = launcher;
         this.log = log;
     }
 
-    synchronized void start(String... furtherArguments) {
-        expect(State.DOWN);
+    private static Process launch(List<String> command, List<String> arguments, Path log) throws IOException {
         List<String> line = new ArrayList<>(command);
-        line.addAll(List.of(furtherArguments));
+        line.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(line)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
@@ -51,9 +59,14 @@ final class NodeProcess {
                 .keySet()
                 .removeIf(name ->
                         name.startsWith("FTQ_") || name.startsWith("JAVA_TOOL") || name.endsWith("JAVA_OPTIONS"));
+        return builder.start();
+    }
+
+    synchronized void start(String... furtherArguments) {
+        expect(State.DOWN);
         try {
             long logged = log.toFile().length();
-            process = builder.start();
+            process = launcher.launch(List.of(furtherArguments));
             start = Optional.of(new NodeStart(process, log, logged));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -81,6 +94,19 @@ final class NodeProcess {
 
     /** SIGKILL: the node has no chance to write or say anything. */
     synchronized void kill() {
+        requireProcess();
+        destroy();
+    }
+
+    /** @throws IllegalStateException if the node runs in this JVM */
+    private void requireProcess() {
+        if (process instanceof EmbeddedNode) {
+            throw new IllegalStateException(
+                    "a node in the test's JVM has no signals, id or output of its own; use a cluster of processes");
+        }
+    }
+
+    private void destroy() {
         if (process != null) {
             exitByItself().ifPresent(unexpectedExits::add);
             process.destroyForcibly();
@@ -124,7 +150,7 @@ final class NodeProcess {
 
     /** SIGKILL, and it is not started again. */
     synchronized void end() {
-        kill();
+        destroy();
         state = State.ENDED;
     }
 
@@ -147,6 +173,7 @@ final class NodeProcess {
     }
 
     long pid() {
+        requireProcess();
         return process.pid();
     }
 
@@ -177,6 +204,7 @@ final class NodeProcess {
     }
 
     private void signal(String name) {
+        requireProcess();
         try {
             Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start();
             if (!kill.waitFor(SIGNAL_SECONDS, TimeUnit.SECONDS) || kill.exitValue() != 0) {

@@ -99,11 +99,6 @@ public final class Postgres implements PostgresEndpoint {
         return directory;
     }
 
-    /** Returns a JDBC URL that leads to whichever of the two servers is the primary. */
-    public String urlWith(Postgres standby) {
-        return url().replace("/postgres?", ",127.0.0.1:" + standby.port + "/postgres?") + "&targetServerType=primary";
-    }
-
     private static Path programs() throws IOException {
         try (Stream<Path> versions = Files.isDirectory(VERSIONS) ? Files.list(VERSIONS) : Stream.empty()) {
             return versions.map(version -> version.resolve("bin"))

@@ -1,46 +1,81 @@
 package org.ftqueue.it.process;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Three usual nodes for all classes of tests that a JVM runs, one after the other: most of what a short class costs is the start
- * of its nodes. They end with the JVM. Accounts, sessions and the log stay, so each class gives its users names of their own.
+ * The clusters that the test classes of a JVM use one after the other. Each starts when it is needed, and stops when it is idle.
+ * Accounts, sessions and the log stay, so each class gives its users names of their own. Thread-safe.
  */
-public final class SharedCluster {
+public enum SharedCluster {
+    /** In this JVM; for all tests that need nothing more. */
+    ONE_NODE(ClusterSpec.inThisJvm(1)),
+    /** In this JVM; for tests that need followers. */
+    THREE_NODES(ClusterSpec.inThisJvm(3)),
+    /** Three processes, for tests that kill or pause one. */
+    PROCESSES(ClusterSpec.ofThree().withElectionTimeout(1_000));
+
     private static final int MOST_QUEUES = 1_000;
 
-    /** Guarded by the class; null if there is none yet, or a test has failed on it. */
-    private static TestCluster cluster;
+    /** Idling for longer would cost a large part of a new start. */
+    private static final Executor WHEN_IDLE = CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES);
 
-    private SharedCluster() {}
+    private final ClusterSpec spec;
+    private @Nullable TestCluster cluster;
+    private long uses;
 
-    /** The cluster, whole again. */
-    public static synchronized TestCluster take() {
+    SharedCluster(ClusterSpec spec) {
+        this.spec = spec.with(ClusterSpec.Own.SQS_PORT);
+    }
+
+    public ClusterSpec spec() {
+        return spec;
+    }
+
+    /** Returns the cluster, whole again. It runs at least until {@link #release}. */
+    public synchronized TestCluster take() {
+        uses++;
         if (cluster == null) {
-            cluster = TestCluster.start(
-                    Distribution.ofSystemProperty(), ClusterSpec.ofThree().with(ClusterSpec.Own.SQS_PORT));
+            cluster = TestCluster.start(Distribution.ofSystemProperty(), spec);
         }
         cluster.heal();
         return cluster;
     }
 
-    /**
-     * After a test that has failed, since nobody knows what it left behind; and before a minute without them, in which idle nodes
-     * cost more than a new start.
-     */
-    public static synchronized void discard() {
-        if (cluster != null) {
-            cluster.close();
-            cluster = null;
+    /** Stops the cluster unless it is taken again within a minute. Called after each test class. */
+    public void release() {
+        release(WHEN_IDLE);
+    }
+
+    synchronized void release(Executor later) {
+        long usesSoFar = uses;
+        later.execute(() -> discardIfUnused(usesSoFar));
+    }
+
+    private synchronized void discardIfUnused(long usesSoFar) {
+        if (uses == usesSoFar) {
+            discard();
+        }
+    }
+
+    /** Stops the cluster, so that the next test gets a new one. */
+    public synchronized void discard() {
+        TestCluster old = cluster;
+        cluster = null;
+        if (old != null) {
+            old.close();
         }
     }
 
     /** Destroys the queues of whoever had it before; how many ids queues have had so far. */
-    public static int destroyQueues() {
+    public int destroyQueues() {
         try (FtqClient client = FtqClient.connect(ClientOptions.of(take().addresses()))) {
             int last = client.create(Label.of("the last of a class")).join();
             for (QueueSummary queue : client.list("*", 0, MOST_QUEUES).join().queues()) {

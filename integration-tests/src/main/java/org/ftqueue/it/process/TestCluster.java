@@ -23,7 +23,7 @@ import org.ftqueue.it.process.ClusterSpec.Own;
 import org.ftqueue.tls.Tls;
 
 /**
- * A cluster of node processes in a directory of its own. Verbs return when what they say has happened, and fail with
+ * A cluster of nodes in a directory of its own. Verbs return when what they say has happened, and fail with
  * the end of a node's log when a node died that nobody killed.
  */
 public final class TestCluster implements AutoCloseable {
@@ -88,7 +88,10 @@ public final class TestCluster implements AutoCloseable {
     }
 
     private NodeProcess processOf(NodeId id, Distribution program) {
-        return new NodeProcess(spec.nodeCommand(program, directory, file(), id), directory.resolve(id + ".log"));
+        Path log = directory.resolve(id + ".log");
+        return spec.embedded()
+                ? new NodeProcess(flags -> EmbeddedNode.start(config, id, flags, log), log)
+                : new NodeProcess(spec.nodeCommand(program, directory, file(), id), log);
     }
 
     /** Returns the specification that this cluster was started with. */
@@ -250,6 +253,11 @@ public final class TestCluster implements AutoCloseable {
     /** SIGKILL to all, one right after the other. */
     public void killAll() {
         processes.values().forEach(NodeProcess::kill);
+    }
+
+    /** Ends all nodes for good, wherever they run, and keeps their files. */
+    public void endNodes() {
+        processes.values().forEach(NodeProcess::end);
     }
 
     /** Whether nodes can have disks of which {@link #cutPower} takes what was not forced to them. */
@@ -425,6 +433,9 @@ public final class TestCluster implements AutoCloseable {
 
     /** Everything that the node has printed since the cluster began. */
     public String log(NodeId id) {
+        if (spec.embedded()) {
+            throw new IllegalStateException("nodes in the test's JVM share one log; use a cluster of processes");
+        }
         try {
             return Files.readString(directory.resolve(id + ".log"));
         } catch (IOException e) {

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  */
 public final class TerminalSession implements AutoCloseable {
     /** A JVM that starts on busy cores needs seconds; this is only where patience ends. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     /** Longer than a busy machine takes to obey, or the next press would hit what comes afterwards. */
     private static final long BETWEEN_PRESSES_MILLIS = 3_000;

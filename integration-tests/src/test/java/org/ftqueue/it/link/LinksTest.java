@@ -14,13 +14,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** One connection from n1 to n2. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class LinksTest {
     private static final Link THERE = new Link(1, 2);
     private static final int A_WHILE_MILLIS = 200;

@@ -6,7 +6,6 @@ import static org.ftqueue.outbox.OnceScenario.balance;
 import static org.ftqueue.outbox.OnceScenario.book;
 
 import com.zaxxer.hikari.HikariDataSource;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,24 +13,22 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.WorkOptions;
-import org.ftqueue.it.process.DatabaseServer;
 import org.ftqueue.it.process.MySql;
 import org.ftqueue.it.process.PgBouncer;
 import org.ftqueue.it.process.Postgres;
+import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.outbox.Once;
 import org.ftqueue.outbox.OnceCases;
 import org.ftqueue.outbox.OnceScenario;
@@ -53,15 +50,17 @@ class OnceOnServersIT {
     private static MySql mariaDb;
 
     @BeforeAll
-    static void start() throws IOException {
-        postgres = new Postgres();
+    static void start() throws Exception {
+        postgres = SharedDatabases.postgres();
         pooler = new PgBouncer(postgres);
-        mariaDb = new MySql();
+        mariaDb = SharedDatabases.mariaDb();
     }
 
     @AfterAll
     static void stop() {
-        Stream.of(pooler, postgres, mariaDb).filter(Objects::nonNull).forEach(DatabaseServer::close);
+        if (pooler != null) {
+            pooler.close();
+        }
     }
 
     private static HikariDataSource pool(String url) {

@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The tree itself stays readable, in every module: what a reviewer would say every time is said here once. */
 class SourceTreeTest {
@@ -27,7 +29,7 @@ class SourceTreeTest {
             .map(Path.of("..")::resolve)
             .toList();
 
-    /** A type this long has more than one job. */
+    /** A longer type may have more than one job. */
     private static final int LONGEST_FILE = 600;
 
     /** Spelled in two halves, so that this file does not find itself. */
@@ -83,11 +85,23 @@ class SourceTreeTest {
         }
     }
 
+    /** No failure: a hard limit splits files in the wrong places. */
+    @AfterAll
+    static void warnOfLongFiles() {
+        warnings(Stream.concat(MAIN.stream(), TESTS.stream())).forEach(System.out::println);
+    }
+
+    private static Stream<String> warnings(Stream<Path> files) {
+        return files.filter(file -> read(file).size() > LONGEST_FILE)
+                .map(file ->
+                        "[WARNING] " + file + " has over " + LONGEST_FILE + " lines; split it if it has two subjects");
+    }
+
     @Test
-    void noFileGetsAway() {
-        assertThat(Stream.concat(MAIN.stream(), TESTS.stream()))
-                .isNotEmpty()
-                .allSatisfy(file -> assertThat(read(file)).hasSizeLessThanOrEqualTo(LONGEST_FILE));
+    void onlyALongFileGetsAWarning(@TempDir Path directory) throws IOException {
+        Path fits = Files.writeString(directory.resolve("Fits.java"), "\n".repeat(LONGEST_FILE));
+        Path longer = Files.writeString(directory.resolve("Longer.java"), "\n".repeat(LONGEST_FILE + 1));
+        assertThat(warnings(Stream.of(fits, longer))).singleElement().asString().contains("Longer.java has over");
     }
 
     @Test

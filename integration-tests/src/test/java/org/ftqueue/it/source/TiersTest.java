@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TiersTest {
     private static final Path REPOSITORY = Path.of("..");
     private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
+    private static final String TEST = "^ +@(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate)\\b";
 
     /** The classes that only the third tier runs, each with a class that covers its feature in the other tiers. */
     private static final Map<String, String> THIRD_TIER = Map.ofEntries(
@@ -29,6 +30,7 @@ class TiersTest {
             Map.entry("/LargestItemsIT.java", "/BacklogIT.java"),
             Map.entry("/PipelineIT.java", "/WorkerIT.java"),
             Map.entry("/RestoreDrillIT.java", "/BackupIT.java"),
+            Map.entry("/SlowDisksIT.java", "/SlowVotesTest.java"),
             Map.entry("/SmallContainerIT.java", "/LargeItemConsumersTest.java"),
             Map.entry("/SnapshotIT.java", "/BacklogIT.java"),
             Map.entry("/TwoClustersThroughGrpcIT.java", "/TwoClustersIT.java"));
@@ -51,6 +53,7 @@ class TiersTest {
             shell/AIT.java                | class AIT {~    @Test                     | Maven does not find it
             shell/ATest.java              | @Disabled~class ATest {~    @Test         | it is disabled
             integration-tests/AIT.java    | @Tag("full")~class AIT {~    @Test        | only single methods
+            integration-tests/AIT.java    | class AIT {~    @Tag("full")~    @Test    | only single methods
             integration-tests/AIT.java    | class AIT {~    @Tag("nightly")~    @Test | no tier has its tag
             integration-tests/AIT.java    | @Smoke~@NeedsRoot~class AIT {~    @Test   | needs root
             shell/ATest.java              | class ATest {~    @Test~    assumeTrue(a) | can be skipped
@@ -68,8 +71,7 @@ class TiersTest {
         if (has(source, "new (Splittable)?Random\\(\\)|(?i:seed\\w* =|Random\\().*System\\.(nanoTime|currentTime)")) {
             problems.add("it has no fixed seed; take one from Tier.seed()");
         }
-        if (!has(source, "^ +@(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate)\\b")
-                || has(source, "^(public )?abstract class")) {
+        if (!has(source, TEST) || has(source, "^(public )?abstract class")) {
             return problems;
         }
         boolean integration = file.startsWith("integration-tests/") && file.endsWith("IT.java");
@@ -79,7 +81,9 @@ class TiersTest {
         if (has(source, "^ *@Disabled")) {
             problems.add("it is disabled; fix it or delete it");
         }
-        if (has(source, "^@Tag\\(\"full\"") && THIRD_TIER.keySet().stream().noneMatch(file::endsWith)) {
+        boolean onlyThird =
+                has(source, "^@Tag\\(\"full\"") || count(source, "^ +@Tag\\(\"full\"") >= count(source, TEST);
+        if (onlyThird && THIRD_TIER.keySet().stream().noneMatch(file::endsWith)) {
             problems.add("only single methods may be left to -Pfull; give the class small counts with Tier.sized");
         }
         if (has(source, "^ *@Tag\\((?!\"full\")")) {
@@ -94,6 +98,13 @@ class TiersTest {
             problems.add("it is in the first tier and can be skipped; move it to the second");
         }
         return problems;
+    }
+
+    private static long count(String source, String regex) {
+        return Pattern.compile(regex, Pattern.MULTILINE)
+                .matcher(source)
+                .results()
+                .count();
     }
 
     private static boolean has(String source, String regex) {

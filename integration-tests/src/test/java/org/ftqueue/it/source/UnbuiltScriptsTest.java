@@ -24,7 +24,7 @@ class UnbuiltScriptsTest {
     void afterABuildWithoutTests() throws IOException, InterruptedException {
         Files.createDirectories(clone.resolve("integration-tests/target/classes"));
         Files.createDirectories(clone.resolve("shell/target/ftqueue-1/lib"));
-        Files.createFile(clone.resolve("shell/target/ftqueue-1.tar.gz"));
+        Files.createFile(clone.resolve("shell/target/ftqueue-1.built"));
         assertThat(refusal()).startsWith("the tests are not compiled; run: mvn");
     }
 

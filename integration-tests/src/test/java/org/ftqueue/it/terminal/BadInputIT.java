@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ class BadInputIT {
     private static final String NO_ID = "there is no queue with id 99999 (NO_SUCH_QUEUE)";
 
     @RegisterExtension
-    static final Desk DESK = new Desk();
+    static final Desk DESK = new Desk(SharedCluster.THREE_NODES);
 
     private InProcessFtq ftq;
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,7 +24,7 @@ class ChatIT {
     private static final String PASSWORD = "correct horse battery";
 
     @RegisterExtension
-    static final Desk DESK = new Desk();
+    static final Desk DESK = new Desk(SharedCluster.PROCESSES);
 
     @Test
     void twoPeopleTalk() {

@@ -16,13 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ftqueue.edge.http.ConsoleToken;
+import org.ftqueue.it.process.SharedCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The token that {@code ftq console} prints opens the items of its node, and is stored in one file only. */
 class ConsoleTokenIT {
     @RegisterExtension
-    static final Desk DESK = new Desk();
+    static final Desk DESK = new Desk(SharedCluster.THREE_NODES);
 
     @Test
     void theTokenShowsItemsAndReachesNoLogDumpOrBackup() throws Exception {

@@ -20,23 +20,32 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Somebody in front of the {@link SharedCluster}, which is whole before each test, with a home directory that is new for each. */
+/** Somebody in front of a {@link SharedCluster}, which is whole before each test, with a home directory that is new for each. */
 final class Desk implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback {
     static final String XTERM = "xterm-256color";
 
     private final Deque<TerminalSession> opened = new ArrayDeque<>();
+    private final SharedCluster nodes;
     private TestCluster cluster;
     private Path home;
 
+    Desk() {
+        this(SharedCluster.ONE_NODE);
+    }
+
+    Desk(SharedCluster nodes) {
+        this.nodes = nodes;
+    }
+
     @Override
     public void beforeAll(ExtensionContext context) {
-        SharedCluster.destroyQueues();
+        nodes.destroyQueues();
     }
 
     @Override
     public void beforeEach(ExtensionContext context) throws IOException {
         home = Files.createTempDirectory("ftq-home-");
-        cluster = SharedCluster.take();
+        cluster = nodes.take();
     }
 
     @Override
@@ -51,7 +60,7 @@ final class Desk implements BeforeAllCallback, BeforeEachCallback, AfterEachCall
         }
         FileTree.delete(home);
         if (context.getExecutionException().isPresent()) {
-            SharedCluster.discard();
+            nodes.discard();
         }
     }
 
@@ -103,15 +112,11 @@ final class Desk implements BeforeAllCallback, BeforeEachCallback, AfterEachCall
 
     /** Waits until the prompt names the leader and term of this moment, and is followed by the typed text. */
     void awaitCurrentPrompt(TerminalSession shell, String typed) {
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .pollDelay(Duration.ZERO)
-                .untilAsserted(() -> {
-                    NodeId leader = cluster.awaitLeader();
-                    assertThat(shell.screen().beforeCursor())
-                            .endsWith(
-                                    "ftq:it " + leader + "* t" + status(leader).term() + "> " + typed);
-                });
+        Awaitility.await().pollDelay(Duration.ZERO).untilAsserted(() -> {
+            NodeId leader = cluster.awaitLeader();
+            assertThat(shell.screen().beforeCursor())
+                    .endsWith("ftq:it " + leader + "* t" + status(leader).term() + "> " + typed);
+        });
     }
 
     NodeStatus status(NodeId node) {
@@ -124,6 +129,6 @@ final class Desk implements BeforeAllCallback, BeforeEachCallback, AfterEachCall
 
     /** Waits until a command that changes something has begun: it opens a session. */
     void awaitMoreSessionsThan(long before) {
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> sessions() > before);
+        Awaitility.await().until(() -> sessions() > before);
     }
 }

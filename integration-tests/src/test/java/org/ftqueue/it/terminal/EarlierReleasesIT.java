@@ -36,9 +36,9 @@ import org.ftqueue.config.CausalConfig;
 import org.ftqueue.config.CausalConfigFile;
 import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.DataCentreConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.it.process.ConfigPorts;
 import org.ftqueue.it.process.FileTree;
-import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.protocol.Json;
 import org.ftqueue.it.release.Releases;
 import org.ftqueue.it.upgrade.Release;
@@ -49,7 +49,6 @@ import org.ftqueue.shell.repl.LineParser;
 import org.ftqueue.shell.repl.Statement;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -63,7 +62,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * release itself gave. {@code integration-tests/fixtures} lets a release leave files and answer.
  */
 class EarlierReleasesIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration ANSWER_TIME = Duration.ofSeconds(2);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -116,11 +114,6 @@ class EarlierReleasesIT {
 
     static Stream<Arguments> clustersToRaise() {
         return Tier.sized(richestClusters(), allClusters());
-    }
-
-    @BeforeAll
-    static void stopIdleNodes() {
-        SharedCluster.discard();
     }
 
     @BeforeEach
@@ -191,7 +184,7 @@ class EarlierReleasesIT {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/"))
                 .header("Content-Type", "application/x-amz-json-1.0")
                 .header("X-Amz-Target", targetAndBody[0])
-                .timeout(PATIENCE)
+                .timeout(Waits.TIMEOUT)
                 .POST(HttpRequest.BodyPublishers.ofString(targetAndBody[1]))
                 .build();
         HttpResponse<String> response =
@@ -206,7 +199,7 @@ class EarlierReleasesIT {
     }
 
     private NodeStatus status(String directory) {
-        return NodeProbe.status(node(directory), PATIENCE).join();
+        return NodeProbe.status(node(directory), Waits.TIMEOUT).join();
     }
 
     private void assertSameTransactions(Path release, String directory) throws IOException {
@@ -226,7 +219,6 @@ class EarlierReleasesIT {
         long index = Long.parseLong(((String) verified.get("position")).split("-")[0]);
         NodeAddress node = node(directory);
         Digest now = Awaitility.await("digests at entry " + index)
-                .atMost(PATIENCE)
                 .ignoreExceptions()
                 .until(() -> NodeProbe.digest(node, index, ANSWER_TIME).join(), digest -> true);
         assertThat(now.chainHex()).isEqualTo(then.get("chain"));
@@ -312,7 +304,7 @@ class EarlierReleasesIT {
                 config,
                 Files.readString(config).replaceFirst("snapshotEveryEntries: \\d+", "snapshotEveryEntries: 10"));
         succeed(cluster, "local restart n1");
-        Awaitility.await("a snapshot at the newest level").atMost(PATIENCE).until(() -> {
+        Awaitility.await("a snapshot at the newest level").until(() -> {
             // Each read is a log entry.
             succeed(cluster, "queue limits");
             return status(cluster).snapshotIndex() >= raisedIndex;

@@ -13,6 +13,7 @@ import org.awaitility.Awaitility;
 import org.ftqueue.Tier;
 import org.ftqueue.it.process.ConfigPorts;
 import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.release.Releases;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.shell.environment.ExitCode;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What real processes tell their caller: one test for each exit code. */
 class ExitCodeIT {
     @RegisterExtension
-    static final Desk DESK = new Desk();
+    static final Desk DESK = new Desk(SharedCluster.PROCESSES);
 
     /** What a test needs and does not prove, in this process; returns what it says. */
     private static String given(String commands) {

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** When {@code bin/ftq} makes and uses a CDS archive. Java is a script here; {@link ClassArchiveIT} has the real one. */
 class FirstUseArchiveIT {
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Ended WITHOUT = new Ended(0, "without\n", "");
     private static final Ended WITH = new Ended(0, "with\n", "");
 
@@ -171,21 +170,18 @@ class FirstUseArchiveIT {
 
     private String beginDump() {
         assertThat(ftq.run()).isEqualTo(WITHOUT);
-        return await().atMost(TIMEOUT)
-                .until(this::dumps, pids -> !pids.isEmpty())
-                .get(0);
+        return await().until(this::dumps, pids -> !pids.isEmpty()).get(0);
     }
 
     private void awaitArchive() {
-        await().atMost(TIMEOUT).until(archive().toFile()::exists);
+        await().until(archive().toFile()::exists);
         assertThat(ftq.run()).isEqualTo(WITH);
     }
 
     private void awaitFailure(String reason) throws IOException {
         Path log = files(".log").get(0);
-        await().atMost(TIMEOUT)
-                .until(() ->
-                        Files.readString(log).contains(reason) && files(".part").isEmpty());
+        await().until(() ->
+                Files.readString(log).contains(reason) && files(".part").isEmpty());
         assertThat(files(".jsa")).isEmpty();
     }
 

@@ -2,7 +2,6 @@ package org.ftqueue.it.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -11,6 +10,7 @@ import org.awaitility.Awaitility;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.Worker;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -150,11 +150,10 @@ class GroupsAndRatesIT {
             CompletableFuture<String> waiting =
                     CompletableFuture.supplyAsync(() -> done("queue take " + queue + " --wait 1m"));
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(30))
                     .until(() -> done("queue show " + queue + " -o json").contains("\"waiting\":1"));
             assertThat(waiting).isNotDone();
             done("queue ack " + queue + " " + first);
-            assertThat(waiting.get(1, TimeUnit.MINUTES)).endsWith("\tb\n");
+            assertThat(waiting.get(Waits.SECONDS, TimeUnit.SECONDS)).endsWith("\tb\n");
         }
     }
 
@@ -170,7 +169,7 @@ class GroupsAndRatesIT {
                     begun.complete(item.group().orElseThrow() + " " + item.text());
                     new CountDownLatch(1).await();
                 })) {
-            assertThat(begun.get(1, TimeUnit.MINUTES)).isEqualTo("ann a");
+            assertThat(begun.get(Waits.SECONDS, TimeUnit.SECONDS)).isEqualTo("ann a");
             worker.stopNow();
         }
 

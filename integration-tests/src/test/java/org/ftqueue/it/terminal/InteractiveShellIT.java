@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.regex.Pattern;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.it.process.SharedCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +24,7 @@ class InteractiveShellIT {
     private static final String TAB = "\t";
 
     @RegisterExtension
-    static final Desk DESK = new Desk();
+    static final Desk DESK = new Desk(SharedCluster.PROCESSES);
 
     @Test
     void thePromptTellsClusterLeaderAndTermAfterEveryCommand() {

@@ -81,7 +81,6 @@ class ItemCommandsIT {
         done("queue set dropping --drop-expired");
         done("queue push dropping a --ttl 1ms");
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> done("queue size expiring").equals("0\n")
                         && done("queue size dropping").equals("0\n"));
         assertThat(done("queue items dropping")).isEmpty();

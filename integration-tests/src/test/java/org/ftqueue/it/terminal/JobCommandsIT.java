@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +51,7 @@ class JobCommandsIT {
     void showAndTopHaveTheTimesOfJobs() {
         done("queue create timed");
         // 'top' may ask a node that has only just begun to measure.
-        Awaitility.await().pollInSameThread().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+        Awaitility.await().pollInSameThread().untilAsserted(() -> {
             done("queue push timed {\"task\":\"shop.send\"}");
             done("queue ack timed " + done("queue take timed").split("\t", -1)[0]);
             for (String command : List.of("queue show timed", "top --count 1 --interval 100ms")) {
@@ -80,7 +79,7 @@ class JobCommandsIT {
                 "\"acknowledged\":1,\"failed\":2,\"deadLettered\":1,\"dropped\":0,\"done\":1,\"doneEvicted\":0";
         for (String command : List.of("queue show out", "queue list out", "top --count 1 --interval 100ms")) {
             // 'top' may ask a node that is behind.
-            Awaitility.await().pollInSameThread().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            Awaitility.await().pollInSameThread().untilAsserted(() -> {
                 assertThat(done(command + " -o json")).contains(outcomes);
                 assertThat(done(command + " -o table")).contains("failed");
             });

@@ -10,13 +10,14 @@ import java.util.List;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.PageBlocks;
 import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.process.SharedCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs the reference's examples of a pipeline and of a schedule, as they are written. */
 class ManualExamplesIT {
     @RegisterExtension
-    static final Desk DESK = new Desk();
+    static final Desk DESK = new Desk(SharedCluster.THREE_NODES);
 
     /** The workers of the examples run until they are stopped. These end after two items. */
     private static final String WORKERS_END = """

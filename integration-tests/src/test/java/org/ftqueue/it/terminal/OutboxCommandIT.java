@@ -17,11 +17,13 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.it.PageBlocks;
 import org.ftqueue.it.process.DatabaseServer;
 import org.ftqueue.it.process.FreePorts;
 import org.ftqueue.it.process.MySql;
 import org.ftqueue.it.process.Postgres;
+import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.Sql;
@@ -45,19 +47,17 @@ class OutboxCommandIT {
 
     @Test
     void thePageWorksOnPostgres() throws Exception {
-        try (Postgres server = new Postgres()) {
-            Sql.run(server.dataSource(), "CREATE USER relay PASSWORD '" + PASSWORD + "'");
-            server.requirePasswordOf("relay");
-            followThePage(server, "relay", "");
-        }
+        Postgres server = SharedDatabases.postgres();
+        Sql.run(server.dataSource(), "CREATE USER relay PASSWORD '" + PASSWORD + "'");
+        server.requirePasswordOf("relay");
+        followThePage(server, "relay", "");
     }
 
     @Test
     void thePageWorksOnMySql() throws Exception {
-        try (MySql server = new MySql()) {
-            Sql.run(server.dataSource(), "CREATE USER relay@localhost IDENTIFIED BY '" + PASSWORD + "'");
-            followThePage(server, "relay@localhost", "?allowPublicKeyRetrieval=true");
-        }
+        MySql server = SharedDatabases.mariaDb();
+        Sql.run(server.dataSource(), "CREATE USER relay@localhost IDENTIFIED BY '" + PASSWORD + "'");
+        followThePage(server, "relay@localhost", "?allowPublicKeyRetrieval=true");
     }
 
     private void followThePage(DatabaseServer server, String account, String query) throws Exception {
@@ -116,7 +116,7 @@ class OutboxCommandIT {
             await().atMost(TIMEOUT).until(() -> server.number("SELECT count(*) FROM ftq_outbox") == 0);
             awaitPage("/readyz", 200, "ok");
             relay.destroy();
-            assertThat(relay.waitFor(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(relay.waitFor(Waits.SECONDS, TimeUnit.SECONDS)).isTrue();
             assertThat(relay.exitValue()).isZero();
         } finally {
             relay.destroyForcibly();

@@ -25,7 +25,6 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.it.process.FileTree;
-import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.release.JsonNames;
 import org.ftqueue.it.release.Releases;
 import org.ftqueue.it.terminal.OutputContract.Kind;
@@ -90,7 +89,6 @@ class OutputContractIT {
 
     @BeforeAll
     static void start() throws IOException {
-        SharedCluster.discard();
         directory = Files.createTempDirectory("ftq-contract-");
         ftq = new InProcessFtq(UserEnvironment.at(directory.resolve("home")));
         ftq.done("local", "start", "--nodes", "1", "--dir", alone());

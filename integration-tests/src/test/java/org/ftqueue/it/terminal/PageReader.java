@@ -21,7 +21,7 @@ final class PageReader {
     private final Desk desk;
 
     /** The page was written on a new cluster, whose first queue has the id 1. */
-    private final int earlierQueues = SharedCluster.destroyQueues();
+    private final int earlierQueues = SharedCluster.THREE_NODES.destroyQueues();
 
     PageReader(Desk desk) {
         this.desk = desk;

@@ -22,6 +22,8 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.harness.Waits;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.AfterEach;
@@ -31,7 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A command of several requests says at a signal or an error how far it came, and its advice completes the work. */
 class PartialWorkIT {
     @RegisterExtension
-    static final Desk DESK = new Desk();
+    static final Desk DESK = new Desk(SharedCluster.PROCESSES);
 
     private static final int RECORDS = 40_000;
 
@@ -161,7 +163,7 @@ class PartialWorkIT {
     /** Sends SIGTERM, leaves the streams open, and returns standard error. */
     private static String signalled(Process process) throws IOException, InterruptedException {
         process.toHandle().destroy();
-        assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(process.waitFor(Waits.SECONDS, TimeUnit.SECONDS)).isTrue();
         return Files.readString(DESK.home().resolve("said"));
     }
 

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.ftqueue.it.PageBlocks;
 import org.ftqueue.it.process.FreePorts;
-import org.ftqueue.it.process.SharedCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,7 +43,6 @@ class RestoreDrillIT {
 
     @Test
     void everyJobOfTheScheduledBackupFinishesAfterAllDisksAreLost() throws IOException {
-        SharedCluster.discard();
         Iterator<String> page = PageBlocks.of("operating/backups.md", "bash").iterator();
         install();
         fill();

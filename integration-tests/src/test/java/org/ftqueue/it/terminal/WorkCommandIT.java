@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -86,9 +85,7 @@ class WorkCommandIT {
         CompletableFuture<Ended> worker = CompletableFuture.supplyAsync(
                 () -> work("--to outcomes", "until [ -e '" + go + "' ]; do sleep 0.1; done; echo result"));
         QueueRef tasks = QueueRef.of(Label.of("tasks"));
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> ask(client -> client.details(tasks)).leased() == 1);
+        Awaitility.await().until(() -> ask(client -> client.details(tasks)).leased() == 1);
 
         ask(client -> client.destroy(QueueRef.of(Label.of("outcomes")), false));
         Files.createFile(go);
@@ -410,7 +407,7 @@ class WorkCommandIT {
         ProcessHandle sleeping =
                 ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).orElseThrow();
         closed.hangUp();
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> !sleeping.isAlive());
+        Awaitility.await().until(() -> !sleeping.isAlive());
     }
 
     private TerminalSession working(String script) {

@@ -18,12 +18,13 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.UnavailableException;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Through a tunnel, the addresses that a node reports can lead to another cluster. That cluster gets no request. */
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = Waits.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AnotherClusterTest extends ClientFixture {
     private static final Optional<UUID> OTHER_ID = Optional.of(new UUID(8, 8));
     private static final Duration TIMEOUT = Duration.ofSeconds(20);

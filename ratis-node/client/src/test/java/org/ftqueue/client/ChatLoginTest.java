@@ -21,6 +21,7 @@ import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.UserName;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.NodeFrame;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a login says to its node, and what it makes of what the node says. */
-@Timeout(30)
+@Timeout(Waits.TEST_SECONDS)
 class ChatLoginTest {
     private static final LoginId LOGIN = new LoginId(2, new Position(50, 0), 7);
     private static final UserName BERT = UserName.parse("bert");
@@ -96,7 +97,7 @@ class ChatLoginTest {
     }
 
     private ClientFrame next() throws Exception {
-        return node.watches().poll(20, TimeUnit.SECONDS);
+        return node.watches().poll(Waits.SECONDS, TimeUnit.SECONDS);
     }
 
     private ClientFrame.Watch nextWatch() throws Exception {
@@ -104,7 +105,7 @@ class ChatLoginTest {
     }
 
     private String told() throws Exception {
-        return told.poll(20, TimeUnit.SECONDS);
+        return told.poll(Waits.SECONDS, TimeUnit.SECONDS);
     }
 
     /** The listener has returned, and what the client's thread does then is done when it has run two tasks more. */
@@ -162,12 +163,12 @@ class ChatLoginTest {
     void aLoginThatIsFencedIsToldAtOnceWithAndWithoutAListener() throws Exception {
         ChatLogin quiet = login();
         node.push(new NodeFrame.LoginEnded(nextWatch().correlation(), Reason.FENCED));
-        assertThat(quiet.ended().get(20, TimeUnit.SECONDS)).isEqualTo(Reason.FENCED);
+        assertThat(quiet.ended().get(Waits.SECONDS, TimeUnit.SECONDS)).isEqualTo(Reason.FENCED);
 
         ChatLogin listened = login();
         node.push(new NodeFrame.LoginEnded(listening(listened), Reason.NO_SUCH_ACCOUNT));
         assertThat(told()).isEqualTo("NO_SUCH_ACCOUNT");
-        assertThat(listened.ended().get(20, TimeUnit.SECONDS)).isEqualTo(Reason.NO_SUCH_ACCOUNT);
+        assertThat(listened.ended().get(Waits.SECONDS, TimeUnit.SECONDS)).isEqualTo(Reason.NO_SUCH_ACCOUNT);
     }
 
     @Test

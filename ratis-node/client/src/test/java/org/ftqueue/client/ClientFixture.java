@@ -12,6 +12,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.AfterEach;
 
 /** For tests of real clients with fake servers; closes both after each test. */
@@ -50,7 +51,7 @@ abstract class ClientFixture {
     }
 
     static Answer answer(CompletableFuture<Answer> future) {
-        return future.copy().orTimeout(40, TimeUnit.SECONDS).join();
+        return future.copy().orTimeout(Waits.SECONDS, TimeUnit.SECONDS).join();
     }
 
     static Answer assertApplied(CompletableFuture<Answer> future) {

@@ -16,12 +16,13 @@ import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.env.VirtualClock;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.StatusCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A change of members waits for the copy of a backlog as long as that makes progress. Each answer takes half the deadline. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class ClusterAdminTest {
     private static final Duration DEADLINE = Duration.ofHours(1);
     private static final Membership MEMBERS = new Membership(new UUID(0, 1), 0, false, List.of());

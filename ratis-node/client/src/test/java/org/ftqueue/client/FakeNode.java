@@ -1,7 +1,6 @@
 package org.ftqueue.client;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -150,7 +149,7 @@ final class FakeNode implements AutoCloseable {
 
     /** Returns when it has welcomed so many connections. */
     void awaitGreeted(int times) {
-        Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> greeted() >= times);
+        Awaitility.await().until(() -> greeted() >= times);
     }
 
     /** How many connections it has welcomed. */

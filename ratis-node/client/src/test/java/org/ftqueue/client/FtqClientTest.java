@@ -22,6 +22,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a client does with every kind of answer, and with none. */
-@Timeout(30)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class FtqClientTest extends ClientFixture {
     private static final Duration PATIENCE = Duration.ofSeconds(20);

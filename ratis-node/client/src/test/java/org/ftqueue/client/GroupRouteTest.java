@@ -17,6 +17,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.UserName;
 import org.ftqueue.client.FakeGroup.Said;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.datagram.Packet;
 import org.ftqueue.wire.datagram.Phase;
 import org.ftqueue.wire.datagram.RequestList;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a client over datagrams does with every kind of answer, and with none. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class GroupRouteTest extends ClientFixture {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
@@ -114,7 +115,7 @@ class GroupRouteTest extends ClientFixture {
         AtomicBoolean mute = new AtomicBoolean(true);
         FakeGroup group = group((number, frame) -> isOpen(frame) || !mute.get() ? Said.REPLIED : Said.NOTHING);
         FtqClient client = client(group);
-        client.session().get(20, TimeUnit.SECONDS);
+        client.session().get(Waits.SECONDS, TimeUnit.SECONDS);
         CompletableFuture<Answer> sent = push(client, 1);
         while (group.received().size() < 5) {
             Thread.onSpinWait();

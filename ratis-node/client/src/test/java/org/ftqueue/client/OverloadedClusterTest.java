@@ -177,7 +177,7 @@ class OverloadedClusterTest extends ClientFixture {
     }
 
     private static void pushUntil(FtqClient client, BooleanSupplier done) {
-        Awaitility.await().atMost(Duration.ofSeconds(40)).until(() -> {
+        Awaitility.await().until(() -> {
             assertApplied(push(client, 1));
             return done.getAsBoolean();
         });

@@ -3,7 +3,6 @@ package org.ftqueue.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +19,6 @@ class StandbysTest extends ClientFixture {
     void noAddressesAreNeededWhileEnoughNodesHaveGreeted() throws IOException {
         FakeNode other = opening(new FakeNode(Optional.empty(), (count, request) -> Optional.empty()));
         Awaitility.await()
-                .atMost(Duration.ofSeconds(40))
                 .until(() -> CompletableFuture.supplyAsync(
                                 () -> {
                                     standbys.extend(

@@ -7,7 +7,6 @@ import static org.ftqueue.outbox.OnceScenario.balance;
 import static org.ftqueue.outbox.OnceScenario.book;
 
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -57,9 +56,8 @@ public abstract class OnceCases {
             int call = calls.incrementAndGet();
             String value = book(connection, call);
             if (call == 1) {
-                await().atMost(Duration.ofMinutes(1))
-                        .until(() ->
-                                threads.stream().filter(OnceCases::isInserting).count() == 3);
+                await().until(() ->
+                        threads.stream().filter(OnceCases::isInserting).count() == 3);
                 if (!firstCommits) {
                     throw new PermanentFailureException("the first run fails");
                 }

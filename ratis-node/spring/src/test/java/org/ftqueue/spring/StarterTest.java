@@ -33,6 +33,7 @@ import org.ftqueue.api.UnavailableException;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.testing.FullNode;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.Test;
@@ -180,7 +181,7 @@ class StarterTest {
                     };
                     ftq.push("receipts", "[]", "[]");
                     assertThat(ftq.runDueJobs()).isOne();
-                    assertThat(stopped.await(1, TimeUnit.MINUTES)).isTrue();
+                    assertThat(stopped.await(Waits.SECONDS, TimeUnit.SECONDS)).isTrue();
                     assertThat(ftq.items("receipts"))
                             .hasSize(finishes ? 1 : 2)
                             .allMatch(item -> item.deliveries() == 0);

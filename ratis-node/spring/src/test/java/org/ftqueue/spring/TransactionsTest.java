@@ -8,7 +8,6 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +18,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.testing.FullNode;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.Test;
@@ -202,13 +202,12 @@ class TransactionsTest {
                                             afterCompletion(() -> jobs.push("jobs", "c"));
                                         });
                                     }))
-                                    .succeedsWithin(Duration.ofMinutes(1));
+                                    .succeedsWithin(Waits.TIMEOUT);
                         } finally {
                             answers.complete(true);
                         }
                         QueueRef queue = QueueRef.of(Label.of("jobs"));
-                        await().atMost(Duration.ofMinutes(1))
-                                .ignoreExceptions()
+                        await().ignoreExceptions()
                                 .until(() -> node.client().size(queue).join() == 3);
                         if (!outbox) {
                             assertThat(node.client().pop(queue, 3).join())
@@ -238,8 +237,7 @@ class TransactionsTest {
                             } finally {
                                 answers.complete(true);
                             }
-                            await().atMost(Duration.ofMinutes(1))
-                                    .until(() -> log.lines().size() == 64);
+                            await().until(() -> log.lines().size() == 64);
                             assertThat(log.lines()).allMatch(line -> line.contains("queue 'jobs' may be lost"));
                         }
                         commit(context, "jobs");

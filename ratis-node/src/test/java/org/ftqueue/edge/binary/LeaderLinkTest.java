@@ -26,6 +26,7 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.edge.FakeNode;
 import org.ftqueue.env.ServerSockets;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The leader is a process that was stopped: the system accepts connections for it, and it says nothing. */
-@Timeout(30)
+@Timeout(Waits.TEST_SECONDS)
 class LeaderLinkTest {
     private static final NodeId STOPPED = new NodeId("n2");
 
@@ -69,7 +70,7 @@ class LeaderLinkTest {
     void whatWasForwardedWhileTheLinkWasBeingMadeIsAnsweredWhenAnotherLeads() throws Exception {
         CompletableFuture<Outcome> answer = forward();
         links.abandon(STOPPED);
-        assertThat(answer.get(10, TimeUnit.SECONDS))
+        assertThat(answer.get(Waits.SECONDS, TimeUnit.SECONDS))
                 .isEqualTo(Outcome.rejected(Reason.NO_LEADER, "the leader n2 cannot be reached"));
     }
 
@@ -79,7 +80,7 @@ class LeaderLinkTest {
         try (Socket link = silent.accept()) {
             hangUp(link, Reason.WRONG_CLUSTER, "node n2 belongs to another cluster");
         }
-        assertThat(answer.get(10, TimeUnit.SECONDS))
+        assertThat(answer.get(Waits.SECONDS, TimeUnit.SECONDS))
                 .isEqualTo(Outcome.rejected(
                         Reason.NO_LEADER,
                         "the leader n2 has closed the connection: node n2 belongs to another cluster"));
@@ -110,7 +111,7 @@ class LeaderLinkTest {
         }
         try (Socket second = silent.accept()) {
             send(second, new NodeFrame.Welcome(1, STOPPED, Optional.empty(), "demo", NodeLevels.FIRST));
-            assertThat(answer.get(10, TimeUnit.SECONDS))
+            assertThat(answer.get(Waits.SECONDS, TimeUnit.SECONDS))
                     .isEqualTo(Outcome.rejected(
                             Reason.NOT_YET,
                             "'move' begins at level 2, and the leader, n2, runs FTQueue " + Level.FIRST.since()));
@@ -143,7 +144,7 @@ class LeaderLinkTest {
         LeaderLinks nowhere = new LeaderLinks(sockets, node -> Optional.empty(), new FakeNode());
         CompletableFuture<Outcome> answer = new CompletableFuture<>();
         nowhere.forward(STOPPED, Envelope.open(), answer::complete);
-        assertThat(answer.get(10, TimeUnit.SECONDS))
+        assertThat(answer.get(Waits.SECONDS, TimeUnit.SECONDS))
                 .isEqualTo(Outcome.rejected(Reason.NO_LEADER, "node n2 is not a member"));
     }
 }

@@ -33,6 +33,7 @@ import org.ftqueue.edge.ObservedNode;
 import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.ServerSockets;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.statemachine.RandomRequests;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.wire.ClientFrame;
@@ -50,7 +51,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a client of the binary listener hears as rejected has changed nothing, at the size limits too. */
 @Slow
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class RejectionTest {
     /** 2, and 10 with {@code -Pfull}. */
     private static final int SEEDS = Math.min(10, Integer.getInteger("ftq.sim.seeds", 500) / 250);
@@ -75,7 +76,7 @@ class RejectionTest {
         int port = FreePorts.take();
         server.listen(sockets, "127.0.0.1", port);
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
-        socket.setSoTimeout(60_000);
+        socket.setSoTimeout(Waits.MILLIS);
         write(new ClientFrame.Hello(FrameCodec.VERSION, false, Optional.empty(), "test"));
         session = new SessionId(((Outcome.Applied) send(Envelope.open())).position());
     }

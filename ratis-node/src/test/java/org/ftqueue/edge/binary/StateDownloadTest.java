@@ -23,6 +23,7 @@ import org.ftqueue.edge.ChunksInMemory;
 import org.ftqueue.edge.StateCopies;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.ReplicatedStateMachine;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A copy is read whole, there is one at a time, and nothing is left of it whichever way it ends. */
-@Timeout(30)
+@Timeout(Waits.TEST_SECONDS)
 class StateDownloadTest {
     private static final NodeId NODE = new NodeId("n1");
     private static final byte[] STATE = new byte[5 * StateCopies.PART_BYTES / 2];
@@ -113,7 +114,7 @@ class StateDownloadTest {
     private static Outcome read(StateDownload download, long offset) throws Exception {
         CompletableFuture<Outcome> answer = new CompletableFuture<>();
         download.read(offset, answer::complete);
-        return answer.get(10, TimeUnit.SECONDS);
+        return answer.get(Waits.SECONDS, TimeUnit.SECONDS);
     }
 
     private static Reason refusal(Outcome outcome) {

@@ -13,11 +13,12 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.StoredPassword;
 import org.ftqueue.env.PasswordHashing;
 import org.ftqueue.env.Randomness;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The bounded thread on which a node hashes the passwords that come as text. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class PasswordThreadTest {
     private static final PasswordRecipe CHEAP = new PasswordRecipe(1, new byte[16]);
 
@@ -28,7 +29,7 @@ class PasswordThreadTest {
     void hashesElsewhereAndForgetsTheText() throws Exception {
         char[] password = "secret".toCharArray();
         try (PasswordThread thread = new PasswordThread(hashing)) {
-            byte[] hash = thread.hash(CHEAP, password).get(30, TimeUnit.SECONDS);
+            byte[] hash = thread.hash(CHEAP, password).get(Waits.SECONDS, TimeUnit.SECONDS);
             assertThat(hash).isEqualTo(PasswordHashing.hash(CHEAP, "secret".toCharArray()));
         }
         assertThat(password).containsOnly('\0');

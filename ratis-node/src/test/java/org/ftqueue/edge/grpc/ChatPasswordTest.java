@@ -26,6 +26,7 @@ import org.ftqueue.grpc.v1.CreateAccountRequest;
 import org.ftqueue.grpc.v1.CreateAccountResponse;
 import org.ftqueue.grpc.v1.LogInResponse;
 import org.ftqueue.grpc.v1.Rejected;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.AfterEach;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What becomes of a password at the server, and of a log-in on its way to the right account. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class ChatPasswordTest {
     private static final PasswordRecipe RECIPE = new PasswordRecipe(1_000, new byte[] {1, 2, 3, 4, 5, 6, 7, 8});
 

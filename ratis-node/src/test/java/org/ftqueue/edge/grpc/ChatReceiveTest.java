@@ -21,6 +21,7 @@ import org.ftqueue.grpc.v1.ReceiveRequest;
 import org.ftqueue.grpc.v1.ReceiveResponse;
 import org.ftqueue.grpc.v1.Rejected;
 import org.ftqueue.grpc.v1.StatusRequest;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.ChatCodec;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Messages that are pushed: their order, the end, and clients that read slowly or go away. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class ChatReceiveTest {
     private static final int PAGE = 4;

@@ -26,13 +26,14 @@ import org.ftqueue.edge.FakeEngine;
 import org.ftqueue.grpc.v1.ListAccountsRequest;
 import org.ftqueue.grpc.v1.Rejected;
 import org.ftqueue.grpc.v1.Unknown;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.ChatCodec;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What the chat's calls become, and what a client hears of outcomes. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class ChatServiceTest {
     private static final Map<String, ChatCommand> COMMANDS = Map.of(
             "CreateAccount name: 'Anna'", new ChatCommand.CreateAccount(UserName.parse("Anna"), Optional.empty()),

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.harness.Waits;
 
 /** The responses of a stream, read as fast as the test says, and how it ended. */
 final class Collected<Q, R> implements ClientResponseObserver<Q, R> {
@@ -40,11 +41,11 @@ final class Collected<Q, R> implements ClientResponseObserver<Q, R> {
 
     /** The first one. */
     void awaitResponse() throws Exception {
-        first.get(20, TimeUnit.SECONDS);
+        first.get(Waits.SECONDS, TimeUnit.SECONDS);
     }
 
     Status end() throws Exception {
-        return end.get(20, TimeUnit.SECONDS);
+        return end.get(Waits.SECONDS, TimeUnit.SECONDS);
     }
 
     @Override

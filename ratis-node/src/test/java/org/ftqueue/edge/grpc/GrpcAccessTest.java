@@ -39,6 +39,7 @@ import org.ftqueue.grpc.v1.OpenSessionRequest;
 import org.ftqueue.grpc.v1.Queue;
 import org.ftqueue.grpc.v1.QueuesGrpc;
 import org.ftqueue.grpc.v1.WorkGrpc;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.tls.TestIdentities;
 import org.ftqueue.tls.Tls;
 import org.ftqueue.wire.ChatCodec;
@@ -54,7 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Every call of a client with a certificate, and of one with an access key, under different rights: {@code docs/operating/access.md} says what
  * must come of it.
  */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class GrpcAccessTest {
     /** Fields of a request of each call; SESSION is one of this client. */

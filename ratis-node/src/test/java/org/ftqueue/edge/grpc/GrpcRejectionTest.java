@@ -17,6 +17,7 @@ import org.ftqueue.api.RejectionHints;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.edge.ObservedNode;
 import org.ftqueue.grpc.v1.Rejected;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.statemachine.RandomRequests;
 import org.ftqueue.statemachine.Rig;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The calls with the largest answers change the state if, and only if, the client of the gRPC listener hears "applied". */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class GrpcRejectionTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -33,6 +33,7 @@ import org.ftqueue.grpc.v1.Rejected;
 import org.ftqueue.grpc.v1.SizeResponse;
 import org.ftqueue.grpc.v1.StatusRequest;
 import org.ftqueue.grpc.v1.StatusResponse;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.ItemReplies;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.AutoClose;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a client hears of outcomes, and of messages that are no requests. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class GrpcServerTest {
     @AutoClose
     private final GrpcTestServer server = new GrpcTestServer();
@@ -120,7 +121,7 @@ class GrpcServerTest {
     @Test
     void aConnectionThatSpeaksSomethingElseIsClosed() throws Exception {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.grpc.port())) {
-            socket.setSoTimeout(20_000);
+            socket.setSoTimeout(Waits.MILLIS);
             socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             byte[] all = socket.getInputStream().readAllBytes();
             assertThat(all.length).isLessThan(1024);

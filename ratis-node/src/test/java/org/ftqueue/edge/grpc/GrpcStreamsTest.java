@@ -33,6 +33,7 @@ import org.ftqueue.grpc.v1.PushStreamResponse;
 import org.ftqueue.grpc.v1.QueuesGrpc;
 import org.ftqueue.grpc.v1.Rejected;
 import org.ftqueue.grpc.v1.StatusRequest;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.AutoClose;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Calls with many messages: their order, their ends, and clients that read slowly or not at all. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class GrpcStreamsTest {
     private static final int LAST_QUEUE = 40_000;

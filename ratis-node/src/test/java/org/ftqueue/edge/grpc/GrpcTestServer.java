@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.ftqueue.api.LoginId;
@@ -94,7 +93,7 @@ final class GrpcTestServer implements AutoCloseable {
 
     /** For what comes over the network. */
     static ConditionFactory await() {
-        return Awaitility.await().atMost(20, TimeUnit.SECONDS);
+        return Awaitility.await();
     }
 
     /** One connection. */

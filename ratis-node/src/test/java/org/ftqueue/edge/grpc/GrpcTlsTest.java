@@ -17,6 +17,7 @@ import org.ftqueue.edge.FakeNode;
 import org.ftqueue.grpc.v1.QueuesGrpc;
 import org.ftqueue.grpc.v1.StatusRequest;
 import org.ftqueue.grpc.v1.StatusResponse;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.tls.TestIdentities;
 import org.ftqueue.tls.Tls;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients of other makers, with what their libraries offer. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class GrpcTlsTest {
     @TempDir
     private Path directory;

@@ -11,6 +11,7 @@ import org.ftqueue.api.AccessCommand;
 import org.ftqueue.edge.GuardedNode;
 import org.ftqueue.grpc.v1.Command;
 import org.ftqueue.grpc.v1.OpenSessionRequest;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The calls of levels 3 and 4 against a real state machine. Its queue 1, {@code jobs}, has one item from the start. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class ItemCallsTest {
     private static final String JOBS = " queue { label: 'jobs' } ";
 

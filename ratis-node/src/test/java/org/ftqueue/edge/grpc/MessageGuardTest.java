@@ -22,6 +22,7 @@ import org.ftqueue.api.Position;
 import org.ftqueue.grpc.v1.PushRequest;
 import org.ftqueue.grpc.v1.QueuesGrpc;
 import org.ftqueue.grpc.v1.StatusRequest;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Bytes that are no message end their call with a reason, and nothing else. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class MessageGuardTest {
     private static final byte[] NO_MESSAGE = {(byte) 0xFF, (byte) 0xFF, 1};
 

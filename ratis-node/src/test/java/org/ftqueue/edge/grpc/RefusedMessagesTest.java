@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ftqueue.grpc.v1.GiveBackRequest;
 import org.ftqueue.grpc.v1.ListItemsRequest;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A message that is no request is refused with the reason, and nothing comes of it. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class RefusedMessagesTest {
     /** {@code <3 x>} stands for xxx. */
     private static final Pattern REPEATED = Pattern.compile("<([0-9]+) ([^>]+)>");

@@ -24,6 +24,7 @@ import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.edge.FakeNode;
 import org.ftqueue.grpc.v1.ListQueuesRequest;
 import org.ftqueue.grpc.v1.WorkGrpc;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.ItemReplies;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Each call orders the command of the binary protocol, and says what it answered. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class WorkCallsTest {
     private static final Position AT = new Position(7, 0);
     private static final Lease LEASE = new Lease(3, 1042, 1);

@@ -21,6 +21,7 @@ import org.ftqueue.Slow;
 import org.ftqueue.edge.FakeNode;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.env.ServerSockets;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.observe.Health;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class HttpServerTest {
     private static final String HOST = "127.0.0.1";

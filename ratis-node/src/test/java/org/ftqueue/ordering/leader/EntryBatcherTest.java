@@ -17,11 +17,12 @@ import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.env.Clock;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.LogEntryCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = Waits.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class EntryBatcherTest extends BatcherRig {
     private static final Outcome LOST = new Outcome.Unknown("the leader lost its office");
 

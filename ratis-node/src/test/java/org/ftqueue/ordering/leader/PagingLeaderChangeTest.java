@@ -8,12 +8,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.statemachine.queue.HeapChunks;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The leader dies at each spill and each load of a backlog's life, after it has ordered it. Its client asks the next leader again. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class PagingLeaderChangeTest {
     private static final int MEMORY_BYTES = 16 << 10;
 

@@ -23,6 +23,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.leader.NumberedQueue;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with a backlog crashes at each step of its first spill and of a snapshot, and starts again from what is left. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class BacklogRestartTest {
     private static final int MEMORY_BYTES = 16 << 10;

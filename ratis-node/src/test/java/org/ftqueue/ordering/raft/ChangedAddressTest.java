@@ -10,6 +10,7 @@ import org.ftqueue.Slow;
 import org.ftqueue.api.Member;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.raft.rpc.ElectionPace;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader reaches a node whose address is not what it was. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class ChangedAddressTest {
     @TempDir

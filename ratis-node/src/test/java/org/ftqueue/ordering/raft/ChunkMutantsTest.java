@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.ftqueue.PlantedBug;
 import org.ftqueue.Slow;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Bugs that lose chunks, each compiled into one class, and the test that must fail for it. These tests have one node on a simulated
  * disk. In a fault run, repairs from the other nodes can hide such a bug.
  */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class ChunkMutantsTest {
 

@@ -26,6 +26,7 @@ import org.awaitility.core.ConditionFactory;
 import org.ftqueue.Slow;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.disk.SnapshotFile;
 import org.ftqueue.ordering.raft.rpc.LogPins;
@@ -42,7 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What both transports do while chunks are copied, and how they carry the messages for it. The copying itself is played. */
-@Timeout(90)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class ChunksBeforeSnapshotTest {
     private static final int SNAPSHOT_BYTES = 3 << 19;
@@ -217,6 +218,6 @@ class ChunksBeforeSnapshotTest {
     }
 
     private static ConditionFactory await() {
-        return Awaitility.await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(10));
+        return Awaitility.await().pollInterval(Duration.ofMillis(10));
     }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.entry;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.ratis.statemachine.StateMachine;
@@ -18,13 +17,14 @@ import org.ftqueue.Slow;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.observe.RaftFigures;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ratis can close what orders the requests while its server, and the process, live on. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class ClosedDivisionTest {
     private static final NodeId N1 = new NodeId("n1");
@@ -37,7 +37,7 @@ class ClosedDivisionTest {
         NodeConfig node = TestServer.node("n1");
         try (TestServer server = TestServer.start(
                 RaftConfig.DEFAULT, node, List.of(node), directory, new BaseStateMachine(), TestServer.SOON_MILLIS)) {
-            Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            Awaitility.await().untilAsserted(() -> {
                 assertThat(status(server).state()).isEqualTo("running");
                 assertThat(status(server).role()).isEqualTo("leader");
                 assertThat(RatisFigures.of(server.ratis(), TestServer.GROUP)
@@ -62,9 +62,7 @@ class ClosedDivisionTest {
 
             cluster.engine(follower).division().orElseThrow().close();
 
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(30))
-                    .untilAsserted(() -> assertThat(cluster.halted).containsOnlyKeys(follower));
+            Awaitility.await().untilAsserted(() -> assertThat(cluster.halted).containsOnlyKeys(follower));
             assertThat(cluster.halted.get(follower)).startsWith("Ratis closed its log unexpectedly");
         }
     }

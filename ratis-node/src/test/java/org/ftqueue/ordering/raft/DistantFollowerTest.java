@@ -17,6 +17,7 @@ import org.ftqueue.Slow;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.raft.rpc.DistantLink;
 import org.ftqueue.ordering.raft.rpc.PlayedLeader;
 import org.junit.jupiter.api.AfterEach;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A leader sends entries to its only follower, a distant one, without waiting for the replies to earlier ones. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class DistantFollowerTest {
     /** No heartbeat and no timeout comes between the steps of a test. */

@@ -12,6 +12,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.ftqueue.Slow;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.raft.rpc.PlayedPeers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node fsyncs the directory of its term and vote before others rely on them. The flight recorder counts the fsyncs. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class DurableVoteTest {
     @TempDir

@@ -9,13 +9,14 @@ import java.util.concurrent.CompletableFuture;
 import org.ftqueue.Slow;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.LogEntryCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** As many entries may be on their way as the configuration allows, however large they are. */
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = Waits.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Slow
 class EntriesInFlightTest {
     @TempDir

@@ -23,6 +23,7 @@ import org.ftqueue.Slow;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.raft.disk.MetadataChecksumWriter;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.ordering.raft.disk.StorageVerifier;
@@ -37,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Running nodes whose small files cannot be written for a while. A directory in place of a temporary file makes the write fail. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class FailedWritesTest {
     private static final String VOTE = "current/raft-meta";

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -15,6 +14,7 @@ import org.awaitility.Awaitility;
 import org.ftqueue.Slow;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A leader and the only follower that it has, which is reached over a narrow link: without it nothing is committed. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class FollowerLinkTest {
     private static final RaftConfig CONFIG = new RaftConfig(1_000, 2_000, 1, 100_000, 256, 3_600, 64, false);
@@ -80,7 +80,7 @@ class FollowerLinkTest {
 
         // The appender may have asked already before it sends this entry, so it can fail after the commit.
         assertThat(leader.write("during").get()).isTrue();
-        Awaitility.await("the failure").atMost(Duration.ofSeconds(30)).untilFalse(failing);
+        Awaitility.await("the failure").untilFalse(failing);
 
         assertThat(leader.write("after").get()).isTrue();
         assertThat(appenders()).isEqualTo(before);

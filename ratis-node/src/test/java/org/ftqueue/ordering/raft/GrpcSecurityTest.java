@@ -42,6 +42,7 @@ import org.ftqueue.Slow;
 import org.ftqueue.api.Member;
 import org.ftqueue.certificate.TestCompany;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.raft.rpc.LogPins;
 import org.ftqueue.ordering.raft.rpc.LogSpace;
 import org.ftqueue.ordering.raft.rpc.PeerMessages;
@@ -64,10 +65,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Node n2 calls node n1 through Ratis' gRPC, or somebody else calls, or somebody else is called. */
 @Slow
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = Waits.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class GrpcSecurityTest {
     private static final ByteString HELLO = ByteString.copyFromUtf8("hello");
-    private static final int TIMEOUT_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = Waits.MILLIS;
 
     @TempDir
     Path directory;

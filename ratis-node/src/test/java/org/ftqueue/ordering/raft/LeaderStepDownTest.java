@@ -8,12 +8,13 @@ import org.ftqueue.Slow;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ratis may let a leader lead on that cannot do its work. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class LeaderStepDownTest {
     @TempDir

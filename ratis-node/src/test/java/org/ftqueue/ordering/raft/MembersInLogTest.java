@@ -13,6 +13,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.raft.rpc.PlayedPeers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A follower takes those for members that the newest configuration in its log names, whatever order its leaders sent it in. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class MembersInLogTest {
     private static final String ALL = "n1 n2 n3";
 

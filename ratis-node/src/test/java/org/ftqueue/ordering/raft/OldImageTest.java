@@ -17,6 +17,7 @@ import org.ftqueue.Tier;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.FileTree;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.raft.disk.ForgottenMark;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.junit.jupiter.api.AfterEach;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** One node comes back from an older copy of its directory, while another was down. Only the third has the newest entries. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class OldImageTest {
     private static final int SNAPSHOT_ENTRIES = 100;

@@ -19,6 +19,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.awaitility.Awaitility;
 import org.ftqueue.Slow;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.raft.rpc.PlayedPeers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Schedules in which Ratis breaks a rule of Raft. Each runs twice: without the guard the violation must show, and with
  * the guard there must be none. If a run without the guard stops showing it, Ratis has been fixed.
  */
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = Waits.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Slow
 class RaftRulesTest {
     private static final LogEntryProto FOUNDERS = configuration(1, 0, "n1 n2 n3");

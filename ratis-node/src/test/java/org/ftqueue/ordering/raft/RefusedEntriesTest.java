@@ -17,6 +17,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.ftqueue.Slow;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.raft.rpc.LogSpace;
 import org.ftqueue.ordering.raft.rpc.PlayedPeers;
 import org.junit.jupiter.api.AfterEach;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real follower n1 whose disk has no space. Its log has one entry from the leader n2. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class RefusedEntriesTest implements LogSpace {
     private static final LogEntryProto FOUNDERS = configuration(1, 0, "n1 n2 n3");

@@ -21,6 +21,7 @@ import org.awaitility.Awaitility;
 import org.ftqueue.Slow;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.raft.rpc.PlayedLeader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A node whose disk is slow acknowledges nothing that is not on it, whatever leaders send meanwhile. The node is real, with the
  * settings of any other; the leaders are played.
  */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class SlowDiskTest {
     private static final RaftPeerId SELF = RaftPeers.id(new NodeId("n1"), 1);

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.server.RaftServer;
 import org.ftqueue.api.NodeDisk;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.raft.SlowLeader.Follower;
 import org.ftqueue.ordering.raft.rpc.PeerMessages;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When a leader with a slow disk hands over, in simulated time. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class SlowLeaderTest {
     private static final NodeId N2 = new NodeId("n2");
     private static final NodeId N3 = new NodeId("n3");

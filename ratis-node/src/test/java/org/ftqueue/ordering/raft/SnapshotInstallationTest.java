@@ -20,6 +20,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.awaitility.Awaitility;
 import org.ftqueue.Slow;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.raft.disk.CrashLeftover;
 import org.ftqueue.ordering.raft.disk.MetadataChecksumWriter;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A snapshot of the leader meets a follower's log, its apply thread, or a kill. Log and members must be right afterwards. */
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = Waits.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Slow
 class SnapshotInstallationTest {
     private static final LogEntryProto FOUNDERS = configuration(1, 0, "n1 n2 n3");

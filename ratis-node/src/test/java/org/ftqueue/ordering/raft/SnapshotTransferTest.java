@@ -22,6 +22,7 @@ import org.ftqueue.Slow;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.raft.rpc.BrokenFollower;
 import org.ftqueue.ordering.raft.rpc.PlayedPeers;
 import org.junit.jupiter.api.AfterEach;
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A snapshot on its way from a leader to a follower: the members that come with it, and what a broken transfer leaves. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class SnapshotTransferTest {
     private static final LogEntryProto FOUNDERS = configuration(1, 0, "n1 n2 n3");
@@ -174,6 +175,6 @@ class SnapshotTransferTest {
     }
 
     private static ConditionFactory await() {
-        return Awaitility.await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(10));
+        return Awaitility.await().pollInterval(Duration.ofMillis(10));
     }
 }

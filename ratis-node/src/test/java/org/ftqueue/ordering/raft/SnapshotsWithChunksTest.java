@@ -22,6 +22,7 @@ import org.apache.ratis.util.SizeInBytes;
 import org.ftqueue.Tier;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.VirtualClock;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.ReplicatedStateMachine;
@@ -43,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real snapshot files beside chunks on a simulated disk, whose power is cut at every step of a snapshot. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class SnapshotsWithChunksTest implements SnapshotWriter.Listener {
     private static final int POWER_CUTS = 5;
 

@@ -14,6 +14,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Leadership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.raft.rpc.PlayedPeers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Three real engines, of which one or all wait for their disks. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class StalledLeaderTest {
     @TempDir

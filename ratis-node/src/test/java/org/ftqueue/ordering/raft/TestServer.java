@@ -2,7 +2,6 @@ package org.ftqueue.ordering.raft;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -138,9 +137,7 @@ record TestServer(RaftServer ratis) implements AutoCloseable {
     }
 
     void awaitLeading() {
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> division().getInfo().isLeaderReady());
+        Awaitility.await().until(() -> division().getInfo().isLeaderReady());
     }
 
     /** Sends a request for a pre-vote through this server's transport, in the name of {@code sender}. Returns whether it is granted. */

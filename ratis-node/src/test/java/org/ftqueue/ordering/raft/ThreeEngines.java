@@ -24,6 +24,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.Clock;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.observe.NodeMetrics;
 import org.ftqueue.ordering.leader.MajorityClock;
@@ -36,7 +37,6 @@ import org.ftqueue.statemachine.Replica;
 
 /** Three engines of one group in this JVM, each with its own replica, log and metrics; nothing is in front of them. */
 final class ThreeEngines implements AutoCloseable {
-    private static final Duration LONGEST_ELECTION = Duration.ofSeconds(30);
     private static final UUID GROUP = new UUID(1, 1);
 
     private final Path data;
@@ -160,7 +160,7 @@ final class ThreeEngines implements AutoCloseable {
     Outcome open(NodeId at) throws Exception {
         CompletableFuture<Outcome> answer = new CompletableFuture<>();
         engine(at).submit(Envelope.open(), answer::complete);
-        return answer.get(LONGEST_ELECTION.toSeconds(), TimeUnit.SECONDS);
+        return answer.get(Waits.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     void awaitTermAfter(long term) {
@@ -172,7 +172,7 @@ final class ThreeEngines implements AutoCloseable {
     }
 
     static ConditionFactory await() {
-        return Awaitility.await().atMost(LONGEST_ELECTION).pollInterval(Duration.ofMillis(5));
+        return Awaitility.await().pollInterval(Duration.ofMillis(5));
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.List;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.datagram.Datagram;
 import org.ftqueue.wire.datagram.FrameId;
 import org.ftqueue.wire.datagram.Header;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a member answers to a client, on real sockets. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class LoopbackClientTest {
     private static final long CLIENT = 4711;
     private static final byte[] OPEN = RequestList.encode(List.of(Envelope.open()));

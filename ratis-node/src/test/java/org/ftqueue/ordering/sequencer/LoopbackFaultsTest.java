@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.ftqueue.env.DatagramFaults;
 import org.ftqueue.env.DatagramFaults.Direction;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.datagram.Drop;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Members on real sockets that lose, double and swap datagrams: nothing is lost, nothing is twice, all are equal. */
-@Timeout(240)
+@Timeout(Waits.TEST_SECONDS)
 class LoopbackFaultsTest {
     private static final int PUSHES = 120;
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import org.ftqueue.Tier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.env.Randomness;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.datagram.Drop;
 import org.ftqueue.wire.datagram.FrameId;
 import org.ftqueue.wire.datagram.Header;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A running member gets 20,000 datagrams that nobody should send, while it orders. */
-@Timeout(240)
+@Timeout(Waits.TEST_SECONDS)
 class LoopbackGarbageTest {
     private static final int DATAGRAMS = 20_000;
 

@@ -15,6 +15,7 @@ import org.ftqueue.env.Clock;
 import org.ftqueue.env.DatagramFaults;
 import org.ftqueue.env.Datagrams;
 import org.ftqueue.env.Randomness;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.datagram.JoinRefusal;
 import org.ftqueue.wire.datagram.Packet;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A group begins with one member on a real socket; others come, and go again. */
-@Timeout(240)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class LoopbackGrowthTest {
     /** Small, so that a state has many parts. */

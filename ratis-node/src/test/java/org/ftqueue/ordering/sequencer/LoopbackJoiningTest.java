@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.FreePorts;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.datagram.Header;
 import org.ftqueue.wire.datagram.Packet;
 import org.ftqueue.wire.datagram.Phase;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who belongs to a group and who does not, on real sockets. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class LoopbackJoiningTest {
 
     @Test
@@ -61,7 +62,7 @@ class LoopbackJoiningTest {
         try (LoopbackGroup group = LoopbackGroup.running(3)) {
             LoopbackMember again = group.another(1);
             again.start();
-            assertThat(again.end.get(60, TimeUnit.SECONDS))
+            assertThat(again.end.get(Waits.SECONDS, TimeUnit.SECONDS))
                     .startsWith("member 1 was restarted while its group was running");
             again.close();
             assertThat(again.lines)
@@ -92,7 +93,7 @@ class LoopbackJoiningTest {
             LoopbackMember stranger =
                     group.stranger(LoopbackGroup.settings(name, id, addresses.subList(0, members), configuration));
             stranger.start();
-            assertThat(stranger.end.get(60, TimeUnit.SECONDS)).contains(hint);
+            assertThat(stranger.end.get(Waits.SECONDS, TimeUnit.SECONDS)).contains(hint);
             LoopbackSession session = new LoopbackSession(group.member(0));
             session.push("the group goes on");
             session.awaitApplied();

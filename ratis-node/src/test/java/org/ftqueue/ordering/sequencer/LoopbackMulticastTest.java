@@ -17,12 +17,13 @@ import org.ftqueue.env.Clock;
 import org.ftqueue.env.DatagramFaults;
 import org.ftqueue.env.Datagrams;
 import org.ftqueue.env.Randomness;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.observe.GroupLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Members that share a multicast address, and messages that are ordered for their own sake. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class LoopbackMulticastTest {
     private static final int MEMBERS = 3;
     private static final int MESSAGES = 2_000;

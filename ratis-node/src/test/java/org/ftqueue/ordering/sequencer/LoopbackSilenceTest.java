@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.datagram.MemberReport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A member that stands still for a while. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class LoopbackSilenceTest {
 
     @Test

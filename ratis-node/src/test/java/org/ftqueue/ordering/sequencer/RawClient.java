@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.List;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.wire.WireWriter;
 import org.ftqueue.wire.datagram.Datagram;
 import org.ftqueue.wire.datagram.FrameId;
@@ -17,7 +18,7 @@ import org.ftqueue.wire.datagram.ReplyAddress;
 
 /** A socket that speaks packets to members, the wrong ones included. */
 final class RawClient implements AutoCloseable {
-    private static final int LONGEST_MILLIS = 60_000;
+    private static final int LONGEST_MILLIS = Waits.MILLIS;
     private static final int GROUP = Header.groupOf("test");
 
     private final DatagramSocket socket;

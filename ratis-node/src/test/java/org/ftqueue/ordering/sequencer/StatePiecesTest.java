@@ -7,11 +7,12 @@ import java.io.OutputStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.ftqueue.Slow;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class StatePiecesTest {
     private final Semaphore arrived = new Semaphore(0);

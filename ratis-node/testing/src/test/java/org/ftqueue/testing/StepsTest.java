@@ -20,6 +20,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.Worker;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -184,7 +185,7 @@ class StepsTest {
             stepping.handle(item);
         });
         ftq.runDueJobs();
-        assertThat(awaited).succeedsWithin(Duration.ofMinutes(1)).matches(QueuedItem::cancelled);
+        assertThat(awaited).succeedsWithin(Waits.TIMEOUT).matches(QueuedItem::cancelled);
         assertThat(ran).containsExactly("a");
         assertThat(ftq.cancelled("jobs")).hasSize(1);
         assertThat(List.of(ftq.items("next"), ftq.done("jobs"), ftq.deadLetters("jobs")))

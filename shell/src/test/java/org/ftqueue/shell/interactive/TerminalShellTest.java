@@ -15,6 +15,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.shell.command.FtqRoot;
 import org.ftqueue.shell.environment.ClusterView.Availability;
 import org.ftqueue.shell.environment.Environment;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keys go in, statements come out; what draws the line is the library's. */
-@Timeout(30)
+@Timeout(Waits.TEST_SECONDS)
 class TerminalShellTest {
     private static final String CONTROL_C = "\u0003";
     private static final String CONTROL_D = "\u0004";

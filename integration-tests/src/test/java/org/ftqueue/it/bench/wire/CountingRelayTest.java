@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ class CountingRelayTest {
 
     private Socket client() throws IOException {
         Socket client = new Socket(relay.address().host(), relay.address().port());
-        client.setSoTimeout(10_000);
+        client.setSoTimeout(Waits.MILLIS);
         return client;
     }
 

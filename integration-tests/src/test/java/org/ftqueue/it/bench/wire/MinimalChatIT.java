@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ftqueue.api.UserName;
 import org.ftqueue.client.ChatClient;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.it.bench.wire.chat.MinimalChat;
 import org.ftqueue.it.bench.wire.chat.MinimalChat.Message;
 import org.ftqueue.it.process.Distribution;
@@ -24,9 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The small chat clients that the comparison counts and measures, each against a real node. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class MinimalChatIT {
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int PATIENCE_MILLIS = Waits.MILLIS;
     private static final Duration PATIENCE = Duration.ofMillis(PATIENCE_MILLIS);
 
     /** Ends a line, a field or an escape elsewhere, turns text around, and lies outside 16 bits. */

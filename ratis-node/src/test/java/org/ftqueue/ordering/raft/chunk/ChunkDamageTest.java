@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Files that are flipped, cut, swapped or deleted, and reads that fail or hang. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class ChunkDamageTest {
     private static final int LENGTH = 100;
 
@@ -338,11 +339,9 @@ class ChunkDamageTest {
     }
 
     private static void lookUntil(ChunkStore store, BooleanSupplier done) {
-        await().pollInterval(Duration.ofMillis(5))
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> {
-                    store.look();
-                    return done.getAsBoolean();
-                });
+        await().pollInterval(Duration.ofMillis(5)).until(() -> {
+            store.look();
+            return done.getAsBoolean();
+        });
     }
 }

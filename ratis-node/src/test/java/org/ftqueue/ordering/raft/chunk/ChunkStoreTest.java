@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.space.ChunkRoom;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writing, reading and deleting, while nothing is damaged. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class ChunkStoreTest {
     private static final int MEBIBYTE = 1 << 20;
 

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.ftqueue.Slow;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.SearchResult;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A store gives up no copy, and calls no chunk absent, because of a table of contents or an earlier read. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class LastCopyTest {
     private static final int LENGTH = 100;
@@ -75,7 +76,7 @@ class LastCopyTest {
         assertUndecided(store, "cannot open a chunk file");
 
         disk.beforeRead((operation, file) -> {});
-        await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(5)).until(() -> {
+        await().pollInterval(Duration.ofMillis(5)).until(() -> {
             store.look();
             return !disk.files().contains(9L);
         });
@@ -128,7 +129,7 @@ class LastCopyTest {
         } finally {
             diskWorks.countDown();
         }
-        await().atMost(Duration.ofMinutes(1)).until(() -> store.missingNames().isEmpty());
+        await().until(() -> store.missingNames().isEmpty());
     }
 
     private void copyTo(long file) throws IOException {

@@ -12,12 +12,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.awaitility.Awaitility;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.ChunkName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class RangeReadsTest {
     private static final int OFFSET = 300;
     private static final int LENGTH = 100;

@@ -12,11 +12,12 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.util.PeerProxyMap;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class GrpcRedialTest {
     private static final RaftPeerId PEER = RaftPeerId.valueOf("n2");
 

@@ -12,10 +12,11 @@ import java.net.Socket;
 import java.nio.channels.SocketChannel;
 import org.ftqueue.env.FakeNameService;
 import org.ftqueue.env.NameResolver;
+import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class PeerAddressTest {
     private static final int MILLIS = 10_000;
 

@@ -18,6 +18,7 @@ import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.ftqueue.Slow;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.tls.TestIdentities;
 import org.ftqueue.tls.Tls;
 import org.junit.jupiter.api.AfterEach;
@@ -27,10 +28,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Node n2 calls node n1, or somebody else calls, or somebody else is called. */
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = Waits.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Slow
 class PeerSecurityTest {
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int PATIENCE_MILLIS = Waits.MILLIS;
     private static final TermIndexProto ANSWER =
             TermIndexProto.newBuilder().setTerm(3).setIndex(7).build();
 

@@ -26,11 +26,12 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.awaitility.Awaitility;
 import org.ftqueue.FreePorts;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.observe.EventLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = Waits.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PeerServerTest {
     private static final RaftPeerId SELF = RaftPeerId.valueOf("n2");
     private static final RaftPeerId LEADER = RaftPeerId.valueOf("n1");

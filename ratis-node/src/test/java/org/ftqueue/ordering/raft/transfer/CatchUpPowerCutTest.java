@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.ftqueue.Tier;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** n3 catches up on a simulated disk, and loses power before each message and each change of a file. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class CatchUpPowerCutTest {
     private static final int LENGTH = 300;
     private static final int POWER_CUTS = 2;

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.awaitility.Awaitility;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.ChunkName;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node gets a chunk from any member that has a good copy, without a leader, and gives chunks to members only. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class ChunkFetcherTest {
     private static final int LENGTH = 100;
     private static final List<ChunkName> CHUNKS = names(1, 3, LENGTH);

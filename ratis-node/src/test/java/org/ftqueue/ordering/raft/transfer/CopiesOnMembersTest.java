@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.SearchResult;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What members say about a chunk, and whether one installs a snapshot, follows from reading the chunk. */
-@Timeout(60)
+@Timeout(Waits.TEST_SECONDS)
 class CopiesOnMembersTest {
     private static final List<ChunkName> NAMES = PlayedGroup.names(1, 2, 100);
     private static final ChunkName FIRST = NAMES.get(0);

@@ -23,6 +23,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.awaitility.Awaitility;
 import org.ftqueue.Slow;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
@@ -37,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A follower gets the chunks of a snapshot. n1 and n2 have them; n3 is behind, and n4 is new. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 @Slow
 class CopyRoundsTest {
     /** Two are fetched together. */

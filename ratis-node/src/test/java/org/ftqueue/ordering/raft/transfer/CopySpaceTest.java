@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What catching up takes of the disk of the follower n3, and what it gives back. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class CopySpaceTest {
     /** Each is fetched alone. */
     private static final int LENGTH = 250 << 10;

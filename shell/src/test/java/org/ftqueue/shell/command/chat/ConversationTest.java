@@ -19,13 +19,14 @@ import org.ftqueue.api.InboxPage;
 import org.ftqueue.api.Reason;
 import org.ftqueue.client.InboxListener;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(Waits.TEST_SECONDS)
 class ConversationTest {
     private final OneUser world = new OneUser();
 

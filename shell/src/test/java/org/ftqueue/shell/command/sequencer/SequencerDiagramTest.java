@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.lab.spacetime.Event;
 import org.ftqueue.lab.spacetime.Message;
 import org.ftqueue.lab.spacetime.SpaceTime;
@@ -19,12 +20,11 @@ import org.junit.jupiter.api.Test;
 
 /** One real run over loopback. A slow machine may add probes and repeated packets, so these tests allow for more events. */
 class SequencerDiagramTest {
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static LossExperiment.Run run;
 
     @BeforeAll
     static void recordOnce() throws InterruptedException {
-        run = LossExperiment.run(TIMEOUT);
+        run = LossExperiment.run(Waits.TIMEOUT);
     }
 
     private static List<MemberEvent> eventsOf(int member) {
@@ -132,7 +132,7 @@ class SequencerDiagramTest {
         }
         recording.add(new Recording.Answered("A"));
         assertThat(recording.entries()).hasSize(Recording.MAX_ENTRIES);
-        assertThatThrownBy(() -> recording.await(Recording.Answered.class::isInstance, TIMEOUT, "the reply"))
+        assertThatThrownBy(() -> recording.await(Recording.Answered.class::isInstance, Waits.TIMEOUT, "the reply"))
                 .hasMessageContaining("limit of 10000 events before the reply");
     }
 

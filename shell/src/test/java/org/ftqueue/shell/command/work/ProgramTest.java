@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nothing of a run is left when its item comes again, however the processes hide. */
-@Timeout(120)
+@Timeout(Waits.TEST_SECONDS)
 class ProgramTest {
     /** Each child writes its pid to a file of its own when it is in place, and sleeps. */
     private static final String CHILDREN = """
@@ -63,7 +64,6 @@ class ProgramTest {
             Path file = directory.resolve(name);
             Awaitility.await()
                     .pollInterval(Duration.ofMillis(10))
-                    .atMost(Duration.ofSeconds(30))
                     .until(() -> Files.exists(file) && Files.size(file) > 0);
             children.add(ProcessHandle.of(Long.parseLong(Files.readString(file).strip()))
                     .orElseThrow());
@@ -118,7 +118,7 @@ class ProgramTest {
             Results results = new Results();
             run.await(results, dropped, () -> {
                 assertThatCode(() -> Files.createFile(directory.resolve("go"))).doesNotThrowAnyException();
-                Awaitility.await().atMost(Duration.ofSeconds(30)).until(run::hasEnded);
+                Awaitility.await().until(run::hasEnded);
                 throw new InterruptedException();
             });
             assertThat(Thread.interrupted()).isTrue();
@@ -133,10 +133,7 @@ class ProgramTest {
             program.start(new byte[0], Map.of());
             awaitChildren(NAMES);
         }
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .ignoreExceptions()
-                .until(() -> running().isEmpty());
+        Awaitility.await().ignoreExceptions().until(() -> running().isEmpty());
     }
 
     /** A run can be ended long after its program, if the worker waited for the reader of its output. */

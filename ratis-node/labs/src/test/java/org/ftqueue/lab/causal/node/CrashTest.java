@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.ftqueue.api.OutcomeUnknownException;
 import org.ftqueue.api.UnavailableException;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.lab.causal.Write;
 import org.ftqueue.lab.causal.client.CausalClient;
 import org.ftqueue.lab.causal.log.ForwardingLogFile;
@@ -70,7 +71,7 @@ class CrashTest {
     }
 
     @Test
-    @Timeout(30)
+    @Timeout(Waits.TEST_SECONDS)
     void aDiskThatIsFullHaltsTheDataCentreAndNothingIsAcknowledged() throws Exception {
         AtomicBoolean full = new AtomicBoolean();
         try (DataCentres run = new DataCentres(data, 2)) {
@@ -111,7 +112,7 @@ class CrashTest {
 
     /** The event loop would swallow it, and the data centre would look well and do nothing. */
     @Test
-    @Timeout(30)
+    @Timeout(Waits.TEST_SECONDS)
     void whateverGoesWrongInTheEventThreadHaltsTheDataCentre() throws Exception {
         for (Throwable mistake : List.of(new StackOverflowError("deep"), new IllegalArgumentException("odd"))) {
             Path directory = data.resolve(mistake.getMessage());
@@ -139,7 +140,7 @@ class CrashTest {
     }
 
     @Test
-    @Timeout(30)
+    @Timeout(Waits.TEST_SECONDS)
     void aDataCentreThatHasLostItsLogHalts() throws Exception {
         try (DataCentres run = new DataCentres(data, 2).start(1, 2)) {
             run.put(run.client("alice", 1), "k", "v");

@@ -18,6 +18,7 @@ import org.ftqueue.config.CausalConfig;
 import org.ftqueue.config.DataCentreConfig;
 import org.ftqueue.config.LinkConfig;
 import org.ftqueue.config.LinkDelay;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.lab.causal.Write;
 import org.ftqueue.lab.causal.client.CausalClient;
 import org.ftqueue.lab.causal.client.CausalOperator;
@@ -28,7 +29,7 @@ import org.ftqueue.observe.CausalLog;
 
 /** The data centres of a run in this JVM, on free ports, with what they say. */
 final class DataCentres implements AutoCloseable {
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration PATIENCE = Waits.TIMEOUT;
 
     private final Path data;
     private final CausalConfig config;

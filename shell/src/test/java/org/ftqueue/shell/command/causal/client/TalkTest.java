@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.harness.Waits;
 import org.ftqueue.lab.causal.Answer;
 import org.ftqueue.lab.causal.Dependency;
 import org.ftqueue.lab.causal.Prerequisite;
@@ -28,7 +29,7 @@ import org.ftqueue.shell.repl.LineSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(Waits.TEST_SECONDS)
 class TalkTest {
     private static final Duration SHORT = Duration.ofMillis(1);
 
