@@ -100,8 +100,9 @@
     <test.jvm.access/>
     <!-- Decides which ports are a test JVM's own; Surefire and Failsafe put the number in. -->
     <test.jvm.number>-Dftq.jvm=${surefire.forkNumber}</test.jvm.number>
-    <!-- How many JVMs run unit tests at the same time: many wait, for elections and leases. -->
-    <test.jvms>4</test.jvms>
+    <!-- How many JVMs run unit tests, and integration tests, at once. Each must warm up; in the later tiers many tests wait. -->
+    <test.jvms>2</test.jvms>
+    <test.integration.jvms>1</test.integration.jvms>
     <!-- The same on every machine, with the longest first. -->
     <test.order>reversealphabetical</test.order>
     <!-- Tag expressions that select the first tier of unit tests and of integration tests. Profiles select the other tiers. -->
@@ -729,6 +730,8 @@
         <test.unit>(slow | root) &amp; !full</test.unit>
         <test.integration>!smoke &amp; !full</test.integration>
         <ftq.classes>true</ftq.classes>
+        <test.jvms>4</test.jvms>
+        <test.integration.jvms>3</test.integration.jvms>
         <packages.phase>package</packages.phase>
       </properties>
     </profile>
@@ -754,6 +757,8 @@
       <properties>
         <test.integration>!full</test.integration>
         <ftq.classes>true</ftq.classes>
+        <test.jvms>4</test.jvms>
+        <test.integration.jvms>3</test.integration.jvms>
         <packages.phase>package</packages.phase>
       </properties>
     </profile>
@@ -764,6 +769,8 @@
         <test.unit>!nothing</test.unit>
         <test.integration>!nothing</test.integration>
         <ftq.classes>true</ftq.classes>
+        <test.jvms>4</test.jvms>
+        <test.integration.jvms>3</test.integration.jvms>
         <packages.phase>package</packages.phase>
         <ftq.size>full</ftq.size>
         <ftq.sim.seeds>50000</ftq.sim.seeds>

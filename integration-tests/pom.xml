@@ -313,8 +313,7 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <!-- Each waits about a third of its time. -->
-              <forkCount>3</forkCount>
+              <forkCount>${test.integration.jvms}</forkCount>
               <groups>${test.integration}</groups>
               <excludedGroups>alone,${test.without}</excludedGroups>
             </configuration>

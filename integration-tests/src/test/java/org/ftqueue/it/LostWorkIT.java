@@ -38,7 +38,7 @@ class LostWorkIT {
     private static final byte[] BODY = Item.of("x");
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.on(new ClusterSpec(1, RaftConfig.DEFAULT, Set.of(), 0, 0));
+    static final Scenario SCENARIO = Scenario.on(ClusterSpec.inThisJvm(1));
 
     @Test
     void eachBadOutcomeMovesAFigure(@TempDir Path home) {

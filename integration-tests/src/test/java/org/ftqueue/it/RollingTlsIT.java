@@ -1,5 +1,6 @@
 package org.ftqueue.it;
 
+import org.ftqueue.it.process.ClusterSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -18,10 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A cluster without certificates gets them node by node, while programs work that notice nothing of it. */
-@Alone
 class RollingTlsIT {
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onThreeNodes();
+    static final Scenario SCENARIO = Scenario.on(ClusterSpec.inThisJvm(3));
 
     /** Pushes and pops numbers in turn; a request that fails ends it. */
     private static final class Program implements AutoCloseable {

@@ -57,6 +57,9 @@ final class ShopProcess implements AutoCloseable {
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+"-XX:CompileThresholdScaling=5",
+"-XX:+UnlockDiagnosticVMOptions",
+"-XX:-BytecodeVerificationRemote",
                 "-jar",
                 jar.toString()));
         command.addAll(List.of(properties));

@@ -92,7 +92,7 @@ class TlsIT {
 
     @Test
     void onlyThoseWithAGoodCertificateGetInAndTheOthersReadWhy() throws Exception {
-        ClusterSpec alone = new ClusterSpec(1, RaftConfig.DEFAULT, Set.of(), 0, 0);
+        ClusterSpec alone = ClusterSpec.inThisJvm(1);
         certify("n1", GOOD);
         TlsConfig tls = new TlsConfig(certificates, TlsConfig.Mode.REQUIRED);
         try (TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), alone, Optional.of(tls))) {

@@ -23,7 +23,7 @@ import org.ftqueue.env.PasswordHashing;
 public final class ClassArchive {
     public static final String WANTED = "ftq.classes";
 
-    private static final int SECONDS = 120;
+    private static final int SECONDS = 600;
 
     /** Cheap passwords; and since most of these JVMs live for seconds, only what runs often is compiled, and no counters are kept. */
     private static final List<String> SHORT_LIVED = List.of(

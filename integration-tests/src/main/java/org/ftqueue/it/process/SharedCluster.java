@@ -25,7 +25,7 @@ public enum SharedCluster {
     private static final int MOST_QUEUES = 1_000;
 
     /** Idling for longer would cost a large part of a new start. */
-    private static final Executor WHEN_IDLE = CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES);
+    private static final Executor WHEN_IDLE = CompletableFuture.delayedExecutor(20, TimeUnit.SECONDS);
 
     private final ClusterSpec spec;
     private @Nullable TestCluster cluster;
@@ -49,7 +49,7 @@ public enum SharedCluster {
         return cluster;
     }
 
-    /** Stops the cluster unless it is taken again within a minute. Called after each test class. */
+    /** Stops the cluster unless it is taken again within 20 s. Called after each test class. */
     public void release() {
         release(WHEN_IDLE);
     }

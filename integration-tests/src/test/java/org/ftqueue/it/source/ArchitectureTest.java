@@ -1,5 +1,6 @@
 package org.ftqueue.it.source;
 
+import org.ftqueue.Slow;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The package tree is the architecture: who may know whom, and who may touch time, chance, sockets and the disk. */
+@Slow
 class ArchitectureTest {
     private static final String ROOT = "org.ftqueue.";
     private static final String QUEUE = ROOT + "statemachine.queue";

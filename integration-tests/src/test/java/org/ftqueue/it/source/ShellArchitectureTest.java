@@ -1,5 +1,6 @@
 package org.ftqueue.it.source;
 
+import org.ftqueue.Slow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** The folders of commands know what all commands are made of, and few of each other. */
+@Slow
 class ShellArchitectureTest {
     private static final String ROOT = "org.ftqueue.shell.";
 

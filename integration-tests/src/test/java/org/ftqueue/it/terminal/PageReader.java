@@ -1,5 +1,8 @@
 package org.ftqueue.it.terminal;
 
+import org.ftqueue.shell.repl.LineSyntaxException;
+import org.ftqueue.shell.repl.Statement;
+import org.ftqueue.shell.repl.LineParser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -21,7 +24,7 @@ final class PageReader {
     private final Desk desk;
 
     /** The page was written on a new cluster, whose first queue has the id 1. */
-    private final int earlierQueues = SharedCluster.THREE_NODES.destroyQueues();
+    private final int earlierQueues = SharedCluster.ONE_NODE.destroyQueues();
 
     PageReader(Desk desk) {
         this.desk = desk;
@@ -56,12 +59,24 @@ final class PageReader {
 
     private FtqCommand.Ended run(String command) {
         if (command.startsWith("ftq ") && !command.startsWith("ftq work ")) {
-            return desk.inProcess().run("-o", "table", "-e", command.substring("ftq ".length()));
+            List<String> words = new ArrayList<>(List.of("-o", "table"));
+            words.addAll(wordsOf(command.substring("ftq ".length())));
+            return desk.inProcess().run(words);
         }
         return desk.ftq()
                 .with("PYTHONPATH", Python.project().resolve("src").toString())
                 .with("PYTHONDONTWRITEBYTECODE", "1")
                 .shell("cd; exec 2>&1; " + command);
+    }
+
+    private static List<String> wordsOf(String command) {
+        try {
+            List<Statement> statements = LineParser.parse(command);
+            assertThat(statements).as(command).hasSize(1);
+            return statements.get(0).words();
+        } catch (LineSyntaxException e) {
+            throw new AssertionError(command, e);
+        }
     }
 
     private static String shifted(String text, int queues) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The commands of the task pages print what the pages show. */
 class TaskPagesIT {
     @RegisterExtension
-    static final Desk DESK = new Desk(SharedCluster.THREE_NODES);
+    static final Desk DESK = new Desk();
 
     @ParameterizedTest
     @ValueSource(
