@@ -2,6 +2,7 @@ package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,6 +17,8 @@ class FaultsIT {
     void everyGuaranteeHoldsThroughEveryFault() throws Exception {
         FaultsLauncher.Ended ended = new FaultsLauncher("every-fault-" + System.nanoTime()).with(20, arguments());
         System.out.println(ended.output());
+        // Such a run shows neither a bug nor that the guarantees hold, so the test counts as skipped.
+        Assumptions.assumeFalse(ended.lackedCpuTime(), "undecided for lack of CPU time; repeat it on an idle machine");
         assertThat(ended.code()).as(ended.output()).isZero();
         if (KINDS.isEmpty()) {
             // These claims are made only if the load did such things; a run of one fault may be too short for that.

@@ -7,13 +7,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.Tier;
+import org.ftqueue.it.check.progress.CpuShortage;
 import org.ftqueue.it.process.ClassArchive;
 
 /** {@code integration-tests/faults} as a person runs it. What a run leaves is kept under {@code target/faults}. */
 record FaultsLauncher(String run) {
 
     /** How it ended, and what it said. */
-    record Ended(int code, String output) {}
+    record Ended(int code, String output) {
+        /** Returns whether nothing was broken, but progress was missed while other work filled the machine. */
+        boolean lackedCpuTime() {
+            return code == 3 && output.contains(CpuShortage.EXCUSE);
+        }
+    }
 
     Ended with(int minutes, String... arguments) throws IOException, InterruptedException {
         Path directory = Files.createDirectories(Path.of("target", "faults")).resolve(run);

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.client.ClientOptions;
@@ -26,6 +27,7 @@ import org.ftqueue.it.fault.Fault;
 import org.ftqueue.it.fault.FaultChoice;
 import org.ftqueue.it.fault.FaultKind;
 import org.ftqueue.it.fault.ViolationException;
+import org.ftqueue.it.load.Incident;
 import org.ftqueue.it.load.Recorder;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.ClusterSpec.Own;
@@ -59,10 +61,11 @@ public final class Campaign implements AutoCloseable {
     private final Recorder recorder;
     private final long electionTimeoutNanos;
     private final List<FaultInterval> strikes = new ArrayList<>();
-    private final List<String> violations = new ArrayList<>();
+    private final List<Incident> violations = new ArrayList<>();
     private final Queue<Observation> observations = new ConcurrentLinkedQueue<>();
     private final TestCluster cluster;
     private final Clients clients;
+    private final ProcessorWatch processors;
 
     /**
      * Starts the cluster. Does not wait for it.
@@ -99,6 +102,7 @@ public final class Campaign implements AutoCloseable {
                         .withItemMemory(plan.itemsInHeap() ? 0 : ITEM_MEMORY_KIBIBYTES));
         this.clients = new Clients(plan, cluster, progress);
         this.recorder = clients.queues;
+        this.processors = new ProcessorWatch(recorder::now);
         this.electionTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(raft.electionTimeoutMaxMillis());
     }
 
@@ -130,7 +134,7 @@ public final class Campaign implements AutoCloseable {
                 try {
                     strike(step, observer);
                 } catch (ViolationException e) {
-                    violations.add(step.choice() + ": " + e.getMessage());
+                    violations.add(Incident.of(step.choice() + ": " + e.getMessage(), e));
                     break;
                 } finally {
                     clients.setIdle(false);
@@ -212,9 +216,10 @@ public final class Campaign implements AutoCloseable {
     }
 
     /** What was seen until {@link #run} failed, and what can still be found out. */
-    public Recorded soFar(String why) throws InterruptedException {
+    public Recorded soFar(RuntimeException why) throws InterruptedException {
         ClientOptions options = ClientOptions.of(cluster.addresses()).withDeadline(DEADLINE);
-        Verdict replicas = new Verdict.Undecided("the run did not come to its end: " + why);
+        Incident end = Incident.of("the run did not come to its end: " + why, why);
+        Verdict replicas = new Verdict.Undecided(processors.verdict(end).toString());
         try {
             cluster.heal();
             clients.drain(servedPushes());
@@ -222,15 +227,16 @@ public final class Campaign implements AutoCloseable {
                 replicas = Verdict.worst(List.of(Replicas.verdict(cluster, asker), replicas));
             }
         } catch (RuntimeException e) {
-            replicas = new Verdict.Violated(List.of("the cluster did not come back: " + why + "; then " + e));
+            replicas = processors.verdict(Incident.of("the cluster did not come back: " + why + "; then " + e, e));
         }
         return recorded(List.of(), replicas);
     }
 
     private Recorded recorded(List<LeaderInterval> leaders, Verdict replicas) {
         clients.reviewStalls();
-        List<String> incidents = new ArrayList<>(violations);
-        incidents.addAll(clients.violations());
+        List<String> incidents = new ArrayList<>();
+        Stream.concat(violations.stream(), clients.violations().stream())
+                .forEach(incident -> incidents.add(processors.verdict(incident).toString()));
         incidents.addAll(cluster.incidents());
         return new Recorded(
                 plan,
@@ -242,7 +248,8 @@ public final class Campaign implements AutoCloseable {
                 clients.jobHistory(),
                 replicas,
                 incidents,
-                Optional.of(List.copyOf(observations)));
+                Optional.of(List.copyOf(observations)),
+                processors.shortages());
     }
 
     /** Leaves out the times at which a debugger may have held the thread that runs schedules, and no other. */
@@ -263,6 +270,7 @@ public final class Campaign implements AutoCloseable {
     /** Kills all nodes and deletes what they left. */
     @Override
     public void close() {
+        processors.close();
         clients.close();
         cluster.close();
     }

@@ -11,6 +11,7 @@ import org.ftqueue.it.check.OrderCheck;
 import org.ftqueue.it.check.ScheduleCheck;
 import org.ftqueue.it.check.work.WorkHistory;
 import org.ftqueue.it.load.Drain;
+import org.ftqueue.it.load.Incident;
 import org.ftqueue.it.load.Load;
 import org.ftqueue.it.load.Recorder;
 import org.ftqueue.it.load.RecordingClient;
@@ -162,10 +163,10 @@ final class Clients implements AutoCloseable {
     }
 
     /** Returns the violations that the clients without a stored history have found so far, one line each. */
-    List<String> violations() {
-        List<String> violations = new ArrayList<>();
+    List<Incident> violations() {
+        List<Incident> violations = new ArrayList<>();
         backlogs.forEach(backlog -> backlog.violation().ifPresent(violations::add));
-        stalls.violation().ifPresent(violations::add);
+        stalls.violation().map(Incident::of).ifPresent(violations::add);
         violations.addAll(schedule.violations());
         violations.addAll(sqs.violations());
         return violations;

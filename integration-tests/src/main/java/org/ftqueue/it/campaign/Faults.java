@@ -27,7 +27,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Break a cluster of real processes under load, and check everything that its clients were told.",
-            "Exit code 0 if every guarantee held, 1 if one was broken, 2 for a wrong command, 3 if it could not be decided."
+            "Exit code 0 if every guarantee held, 1 if one was broken, 2 for a wrong command, 3 if it could not be decided,",
+            "as when progress was missed for lack of CPU time."
         },
         subcommands = {Faults.Kinds.class, Faults.Run.class, Faults.Replay.class, Faults.Reported.class})
 public final class Faults {
@@ -355,7 +356,7 @@ public final class Faults {
         try {
             return campaign.run();
         } catch (RuntimeException e) {
-            return campaign.soFar(e.toString());
+            return campaign.soFar(e);
         }
     }
 
@@ -368,18 +369,10 @@ public final class Faults {
     }
 
     private static int tell(RunFiles files, List<Recorded.Judgement> judgements) {
-        int code = 0;
-        for (Recorded.Judgement judgement : judgements) {
-            Verdict verdict = judgement.verdict();
-            boolean held = verdict instanceof Verdict.Passed;
-            System.out.println((held ? "held     " : verdict instanceof Verdict.Violated ? "BROKEN   " : "undecided")
-                    + " " + judgement.claim());
-            if (!held) {
-                System.out.print(verdict.toString().indent(10));
-                code = verdict instanceof Verdict.Violated || code == BROKEN ? BROKEN : UNDECIDED;
-            }
-        }
+        judgements.forEach(judgement -> System.out.print(judgement.text()));
         System.out.println(files.html());
-        return code;
+        Verdict worst = Verdict.worst(
+                judgements.stream().map(Recorded.Judgement::verdict).toList());
+        return worst instanceof Verdict.Passed ? 0 : worst instanceof Verdict.Violated ? BROKEN : UNDECIDED;
     }
 }

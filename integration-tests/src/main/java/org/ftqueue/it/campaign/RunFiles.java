@@ -21,6 +21,7 @@ import org.ftqueue.it.check.HistoryText;
 import org.ftqueue.it.check.Verdict;
 import org.ftqueue.it.check.chat.ChatHistory;
 import org.ftqueue.it.check.chat.ChatHistoryText;
+import org.ftqueue.it.check.progress.CpuShortage;
 import org.ftqueue.it.check.progress.Observation;
 import org.ftqueue.it.check.work.WorkHistory;
 import org.ftqueue.it.check.work.WorkHistoryText;
@@ -39,6 +40,7 @@ public record RunFiles(Path directory) {
     private static final String REIGNS = "leaders.txt";
     private static final String REPLICAS = "replicas.txt";
     private static final String INCIDENTS = "incidents.txt";
+    private static final String SHORTAGES = "cpu-shortages.txt";
     private static final String QUEUES = "queues.txt.gz";
     private static final String CHAT = "chat.txt.gz";
     private static final String WORK = "work.txt.gz";
@@ -78,6 +80,9 @@ public record RunFiles(Path directory) {
                                 ? UNDECIDED + undecided.why()
                                 : run.replicas().toString());
         Files.write(directory.resolve(INCIDENTS), run.incidents());
+        Files.write(
+                directory.resolve(SHORTAGES),
+                run.shortages().stream().map(CpuShortage::toString).toList());
         pack(QUEUES, HistoryText.write(run.queues()));
         pack(CHAT, ChatHistoryText.write(run.chat()));
         pack(WORK, WorkHistoryText.write(run.work()));
@@ -112,6 +117,7 @@ public record RunFiles(Path directory) {
         ChatHistory chat = ChatHistoryText.read(unpack(CHAT));
         WorkHistory work = plan.workers() > 0 ? WorkHistoryText.read(unpack(WORK)) : WorkHistory.EMPTY;
         Path incidents = directory.resolve(INCIDENTS);
+        Path shortages = directory.resolve(SHORTAGES);
         return new Recorded(
                 plan,
                 Files.readAllLines(directory.resolve(STRIKES)).stream()
@@ -136,7 +142,10 @@ public record RunFiles(Path directory) {
                 Files.exists(directory.resolve(PROGRESS))
                         ? Optional.of(
                                 unpack(PROGRESS).lines().map(Observation::parse).toList())
-                        : Optional.empty());
+                        : Optional.empty(),
+                Files.exists(shortages)
+                        ? Files.readAllLines(shortages).stream().map(CpuShortage::parse).toList()
+                        : List.of());
     }
 
     public Plan plan() throws IOException {

@@ -57,7 +57,7 @@ final class BacklogHead implements AutoCloseable {
                                     client.top(QueueRef.of(Label.of(label))).join()),
                             now -> now > before);
         } catch (ConditionTimeoutException e) {
-            throw new ViolationException("the backlog in '" + label + "' does not get past item " + before);
+            throw new ViolationException("the backlog in '" + label + "' does not get past item " + before, e);
         }
     }
 

@@ -96,7 +96,7 @@ record ChangeBesideFailure() implements SecondCluster.Experiment {
             admin.change(before, before.member(healthy), Optional.empty(), false);
             throw new ViolationException(removal + "was accepted");
         } catch (OutcomeUnknownException | UnavailableException stopped) {
-            throw new ViolationException(removal + "stopped the cluster: " + stopped.getMessage());
+            throw new ViolationException(removal + "stopped the cluster: " + stopped.getMessage(), stopped);
         } catch (RejectedException refused) {
             if (refused.reason() != Reason.QUORUM_AT_RISK) {
                 throw refused;

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
@@ -64,7 +65,7 @@ public final class DatedJobs implements AutoCloseable {
                 .stream()
                 .map(TakenItem::item)
                 .findFirst()
-                .orElseThrow(() -> new ViolationException(situation + ", no item of '" + queue + "' becomes due"));
+                .orElseThrow(() -> new ViolationException(situation + ", no item of '" + queue + "' becomes due", new TimeoutException()));
     }
 
     private static void requireSince(Instant before, Instant time, String what) {

@@ -36,7 +36,7 @@ record NewAddress(TestCluster cluster, NodeId node) implements Fault {
                             cluster.status(node).flatMap(NodeStatus::leader).isPresent());
         } catch (ConditionTimeoutException e) {
             throw new ViolationException(
-                    "no leader reached " + node + " at its new address within " + BOUND.toSeconds() + " s");
+                    "no leader reached " + node + " at its new address within " + BOUND.toSeconds() + " s", e);
         }
         cluster.awaitCaughtUp(node);
     }

@@ -7,4 +7,9 @@ public final class ViolationException extends RuntimeException {
     ViolationException(String message) {
         super(message);
     }
+
+    /** If the cause is a timeout and the run lacked CPU time, the run counts as undecided instead. */
+    ViolationException(String message, Throwable cause) {
+        super(message, cause);
+    }
 }

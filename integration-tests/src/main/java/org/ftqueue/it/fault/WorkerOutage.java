@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -132,7 +133,7 @@ final class WorkerOutage implements SecondCluster.Experiment {
             try {
                 action.run();
             } catch (CompletionException | IllegalStateException | ConditionTimeoutException e) {
-                throw new ViolationException("no progress " + when + ", with " + pushed + " jobs: " + e.getMessage());
+                throw new ViolationException("no progress " + when + ", with " + pushed + " jobs: " + e.getMessage(), e);
             }
         }
 
@@ -196,7 +197,7 @@ final class WorkerOutage implements SecondCluster.Experiment {
                 if (left.summary().size() + left.delayed() + left.leased() == 0) {
                     return;
                 } else if (System.nanoTime() - lastNanos > TIMEOUT.toNanos()) {
-                    throw new IllegalStateException("no job is delivered from " + left);
+                    throw new IllegalStateException("no job is delivered from " + left, new TimeoutException());
                 }
             }
         }

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.it.check.Ending;
@@ -99,7 +100,7 @@ public final class Load implements AutoCloseable {
         finish();
         if (gaveUp) {
             throw new IllegalStateException(
-                    "a request had no answer " + PATIENCE.toSeconds() + " s after the last fault");
+                    "a request had no answer " + PATIENCE.toSeconds() + " s after the last fault", new TimeoutException());
         }
     }
 

@@ -31,7 +31,7 @@ public final class RunningSchedule {
     private static final int MOST_VIOLATIONS = 10;
 
     private final List<ScheduleCheck.Pushed> items = new ArrayList<>();
-    private final List<String> violations = new ArrayList<>();
+    private final List<Incident> violations = new ArrayList<>();
     private Instant added = Instant.MAX;
     private List<Instant> required = List.of();
     private boolean running;
@@ -63,7 +63,7 @@ public final class RunningSchedule {
             try {
                 judge(client);
             } catch (CompletionException | ConditionTimeoutException e) {
-                violations.add("the schedule or its items did not outlast the faults: " + e.getMessage());
+                violations.add(Incident.of("the schedule or its items did not outlast the faults: " + e.getMessage(), e));
                 client.removeSchedule(NAME).exceptionally(gone -> null).join();
             }
             client.purge(QUEUE).join();
@@ -87,9 +87,9 @@ public final class RunningSchedule {
                     .forEach(this::add);
         }
         if (info.failures() > 0) {
-            violations.add(info.failures() + " pushes of the schedule were rejected");
+            violations.add(Incident.of(info.failures() + " pushes of the schedule were rejected"));
         }
-        ScheduleCheck.skipped(items, required).stream().limit(MOST_VIOLATIONS).forEach(violations::add);
+        ScheduleCheck.skipped(items, required).stream().limit(MOST_VIOLATIONS).map(Incident::of).forEach(violations::add);
         ScheduleCheck.violations(
                         items,
                         INTERVAL.toMillis(),
@@ -97,14 +97,14 @@ public final class RunningSchedule {
                         info.last().orElseThrow().due())
                 .stream()
                 .limit(MOST_VIOLATIONS)
-                .forEach(violations::add);
+                .map(Incident::of).forEach(violations::add);
     }
 
     private void add(QueuedItem item) {
         Map<String, String> attributes = item.attributes().values();
         String due = attributes.get(ScheduleDefinition.DUE_ATTRIBUTE);
         if (due == null || !NAME.equals(attributes.get(ScheduleDefinition.NAME_ATTRIBUTE))) {
-            violations.add("item " + item.id() + " of the schedule has the attributes " + attributes);
+            violations.add(Incident.of("item " + item.id() + " of the schedule has the attributes " + attributes));
         } else {
             items.add(new ScheduleCheck.Pushed(
                     item.id().toString(), Instant.parse(due), item.pushedAt().orElseThrow()));
@@ -112,7 +112,7 @@ public final class RunningSchedule {
     }
 
     /** Returns what {@link #finish} found wrong, one line each. */
-    public List<String> violations() {
+    public List<Incident> violations() {
         return List.copyOf(violations);
     }
 

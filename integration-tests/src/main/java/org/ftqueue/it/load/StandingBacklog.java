@@ -44,7 +44,7 @@ public final class StandingBacklog implements AutoCloseable {
     private final Thread thread = new Thread(this::turnOver, "standing-backlog");
     private volatile boolean idle;
     private volatile boolean ending;
-    private volatile @Nullable RuntimeException failure;
+    private volatile @Nullable Incident failure;
     private boolean finished;
 
     /**
@@ -118,15 +118,15 @@ public final class StandingBacklog implements AutoCloseable {
                 TimeUnit.MILLISECONDS.sleep(size.pauseMillis());
             }
         } catch (RuntimeException e) {
-            failure = e;
+            failure = Incident.of(String.valueOf(e.getMessage()), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     /** Returns what has ended the thread early, if anything has. */
-    public Optional<String> violation() {
-        return Optional.ofNullable(failure).map(RuntimeException::getMessage);
+    public Optional<Incident> violation() {
+        return Optional.ofNullable(failure);
     }
 
     /** Ends the thread and drains the queue, which is empty afterwards. All nodes must run. Does nothing a second time. Blocks. */
@@ -136,7 +136,7 @@ public final class StandingBacklog implements AutoCloseable {
         if (thread.isAlive()) {
             client.abort();
             thread.join();
-            failure = new IllegalStateException(items + " got no answer while all nodes ran");
+            failure = Incident.timeout(items + " got no answer while all nodes ran");
         }
         if (finished) {
             return;
@@ -147,7 +147,7 @@ public final class StandingBacklog implements AutoCloseable {
                 drain();
             }
         } catch (RuntimeException e) {
-            failure = e;
+            failure = Incident.of(String.valueOf(e.getMessage()), e);
         }
         // A cluster that has lost a command refuses the later ones of that session.
         try (FtqClient fresh = FtqClient.connect(options)) {

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.ftqueue.it.check.HistoryText;
 import org.ftqueue.it.check.Verdict;
 import org.ftqueue.it.check.chat.ChatHistory;
+import org.ftqueue.it.check.progress.CpuShortage;
 import org.ftqueue.it.check.progress.Observation;
 import org.ftqueue.it.check.work.WorkHistory;
 import org.ftqueue.it.check.work.WorkHistoryText;
@@ -18,6 +19,8 @@ import org.ftqueue.it.fault.FaultChoice;
 import org.ftqueue.it.fault.FaultKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a run leaves can be judged again, and the report says what was found. */
 class RunFilesTest {
@@ -61,7 +64,8 @@ class RunFilesTest {
                 Optional.empty(),
                 new Verdict.Passed(),
                 List.of(incidents),
-                Optional.of(List.of(Observation.parse("5 faulty,silent,0,0 healthy,ok,4,3 healthy,fails,4,4 1>2"))));
+                Optional.of(List.of(Observation.parse("5 faulty,silent,0,0 healthy,ok,4,3 healthy,fails,4,4 1>2"))),
+                List.of(new CpuShortage(0, 60 * SECOND)));
     }
 
     @Test
@@ -113,7 +117,7 @@ class RunFilesTest {
         return written(Optional.empty(), observations);
     }
 
-    private RunFiles written(Optional<WorkHistory> jobs, Optional<List<Observation>> observations) throws Exception {
+    private RunFiles written(Optional<WorkHistory> jobs, Optional<List<Observation>> observations, CpuShortage... shortages) throws Exception {
         Recorded run = run("[5]");
         RunFiles files = new RunFiles(directory);
         files.begin(run.plan());
@@ -127,7 +131,8 @@ class RunFilesTest {
                 jobs,
                 run.replicas(),
                 List.of(),
-                observations));
+                observations,
+                List.of(shortages)));
         return files;
     }
 
@@ -144,12 +149,49 @@ class RunFilesTest {
 
     @Test
     void aStopBreaksTheRunAlsoWhenItIsJudgedAgain() throws Exception {
-        RunFiles files = written(Optional.of(IntStream.range(0, 20)
-                .mapToObj(second -> Observation.parse(second * SECOND + " faulty,ok,2,2 healthy,ok,2,2 healthy,ok,2,2"))
-                .toList()));
+        RunFiles files = written(stopSeenAt(IntStream.range(0, 20)));
         files.report(files.read());
         assertThat(Files.readString(files.html()))
                 .contains("A guarantee was broken", "for 17.1 s from second 1.9, no push", "/readyz of n1 said ok");
+    }
+
+    /** No push is acknowledged from second 1.9 to 19. */
+    @ParameterizedTest
+    @CsvSource({
+        "0,  20, 3, Not everything could be judged",
+        "5,  15, 3, Not everything could be judged",
+        "5,  10, 1, A guarantee was broken",
+        "19, 60, 1, A guarantee was broken"
+    })
+    void aStopIsUndecidedOnlyIfLackOfCpuTimeExplainsIt(int from, int to, int code, String title) throws Exception {
+        RunFiles files = written(Optional.empty(), stopSeenAt(IntStream.range(0, 20)), new CpuShortage(from * SECOND, to * SECOND));
+        assertThat(Faults.commands().execute("report", directory.toString())).isEqualTo(code);
+        assertThat(Files.readString(files.html())).contains(title, "for 17.1 s from second 1.9, no push");
+    }
+
+    @Test
+    void aStopDoesNotPassBecauseTheObserverLackedCpuTimeToo() throws Exception {
+        RunFiles files = written(Optional.empty(), stopSeenAt(IntStream.of(0, 1, 18, 19)), new CpuShortage(SECOND, 18 * SECOND));
+        files.report(files.read());
+        assertThat(Files.readString(files.html())).contains("not decided: the run lacked CPU time: for 17.1 s");
+    }
+
+    private static Optional<List<Observation>> stopSeenAt(IntStream seconds) {
+        return Optional.of(seconds
+                .mapToObj(second -> Observation.parse(second * SECOND + " faulty,ok,2,2 healthy,ok,2,2 healthy,ok,2,2"))
+                .toList());
+    }
+
+    @Test
+    void lackOfCpuTimeExcusesNeitherAWrongAnswerNorACrash() {
+        String timeout = CpuShortage.EXCUSE + ": no leader reached n2";
+        assertThat(worst(run("[5]", timeout))).isEqualTo(new Verdict.Undecided(timeout));
+        assertThat(worst(run("[6]", timeout))).isInstanceOf(Verdict.Violated.class);
+        assertThat(worst(run("[5]", timeout, "n2 exited"))).isEqualTo(Verdict.of(List.of("n2 exited")));
+    }
+
+    private static Verdict worst(Recorded run) {
+        return Verdict.worst(run.judge().stream().map(Recorded.Judgement::verdict).toList());
     }
 
     @Test

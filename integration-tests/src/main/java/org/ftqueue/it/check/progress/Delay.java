@@ -20,13 +20,25 @@ public record Delay(long from, long nanos, String what) {
 
     private static final int MOST_REASONS = 5;
 
-    /** Returns a violation that names the longest delays beyond {@link #BOUND}, if there are any. */
-    public static Verdict verdict(List<Delay> delays) {
-        return Verdict.of(longestFirst(delays)
-                .filter(delay -> delay.nanos > BOUND.toNanos())
+    /**
+     * Judges the delays beyond {@link #BOUND}, and names the longest. One that exceeds it even without the shortages is a violation;
+     * any other leaves the verdict undecided.
+     */
+    public static Verdict verdict(List<Delay> delays, List<CpuShortage> shortages) {
+        List<String> violations = beyondBound(delays, shortages);
+        List<String> late = beyondBound(delays, List.of());
+        return violations.isEmpty() && !late.isEmpty()
+                ? new Verdict.Undecided(CpuShortage.EXCUSE + ": " + late.get(0))
+                : Verdict.of(violations);
+    }
+
+    private static List<String> beyondBound(List<Delay> delays, List<CpuShortage> excused) {
+        return longestFirst(delays)
+                .filter(delay -> delay.nanos - CpuShortage.nanosWithin(excused, delay.from, delay.from + delay.nanos)
+                        > BOUND.toNanos())
                 .limit(MOST_REASONS)
                 .map(Delay::toString)
-                .toList());
+                .toList();
     }
 
     /** Returns the delays in descending order of length. */

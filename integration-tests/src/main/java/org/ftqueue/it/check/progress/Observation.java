@@ -1,8 +1,10 @@
 package org.ftqueue.it.check.progress;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -60,6 +62,25 @@ public record Observation(long at, List<NodeView> nodes, Set<Link> impaired) {
     /** Returns whether the time since the earlier observation is short enough to count as observed. */
     boolean closelyFollows(Observation earlier) {
         return at - earlier.at <= LONGEST_GAP_NANOS;
+    }
+
+    /**
+     * Returns the observations, with copies of the earlier one in each gap that counts.
+     *
+     * @param counts gets the times at which a gap begins and ends
+     */
+    public static List<Observation> bridged(List<Observation> observations, BiPredicate<Long, Long> counts) {
+        List<Observation> all = new ArrayList<>();
+        for (Observation now : observations) {
+            Observation before = all.isEmpty() ? now : all.get(all.size() - 1);
+            if (!now.closelyFollows(before) && counts.test(before.at, now.at)) {
+                for (long at = before.at + LONGEST_GAP_NANOS; at < now.at; at += LONGEST_GAP_NANOS) {
+                    all.add(new Observation(at, before.nodes, before.impaired));
+                }
+            }
+            all.add(now);
+        }
+        return all;
     }
 
     /** Returns one line: the time, the nodes, and the impaired links as {@code 1>2}, where 0 stands for the clients. */

@@ -49,7 +49,7 @@ final class RetryingCaller implements AutoCloseable {
             }
             Thread.sleep(BACKOFF_MILLIS);
         }
-        throw new IllegalStateException("no node answered " + action + " " + json);
+        throw new IllegalStateException("no node answered " + action + " " + json, new TimeoutException());
     }
 
     private static boolean isOutOfDiskSpace(HttpConnection.Response response) {

@@ -9,6 +9,7 @@ import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.check.SqsCheck;
+import org.ftqueue.it.load.Incident;
 import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.load.UserThreads;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ public final class SqsTraffic implements AutoCloseable {
     private static final int MOST_VIOLATIONS = 10;
 
     private final List<SqsUser> users;
-    private final List<String> violations = new ArrayList<>();
+    private final List<Incident> violations = new ArrayList<>();
     private @Nullable UserThreads threads;
     private int checkedMessages;
 
@@ -52,7 +53,7 @@ public final class SqsTraffic implements AutoCloseable {
             running.finish();
             users.forEach(this::judge);
         } catch (IllegalStateException e) {
-            violations.add("SQS: " + e.getMessage());
+            violations.add(Incident.of("SQS: " + e.getMessage(), e));
             // The other checks would report the remaining messages as items that no client pushed.
             try (FtqClient client = FtqClient.connect(options)) {
                 users.forEach(user ->
@@ -65,11 +66,11 @@ public final class SqsTraffic implements AutoCloseable {
         checkedMessages += user.sentMessages();
         SqsCheck.violations(user.history()).stream()
                 .limit(MOST_VIOLATIONS)
-                .forEach(violation -> violations.add("SQS queue " + user.queue() + ": " + violation));
+                .forEach(violation -> violations.add(Incident.of("SQS queue " + user.queue() + ": " + violation)));
     }
 
     /** Returns the violations that {@link #finish} found, one line each. */
-    public List<String> violations() {
+    public List<Incident> violations() {
         return List.copyOf(violations);
     }
 

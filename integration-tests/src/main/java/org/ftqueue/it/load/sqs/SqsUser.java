@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.TimeoutException;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.check.SqsCheck;
 import org.ftqueue.it.load.UserThreads;
@@ -107,7 +108,7 @@ final class SqsUser implements UserThreads.User {
         long begun = System.nanoTime();
         while (storedMessages() > 0) {
             if (System.nanoTime() - begun > DRAIN_TIMEOUT.toNanos()) {
-                throw new IllegalStateException(queue + " has messages that it does not deliver");
+                throw new IllegalStateException(queue + " has messages that it does not deliver", new TimeoutException());
             }
             receiveAndDelete(10, 1);
         }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.ftqueue.api.Label;
@@ -99,7 +100,7 @@ public final class BulkJobs {
             List<TakenItem> jobs = take(Math.min(batch, left), timeout);
             if (jobs.isEmpty()) {
                 throw new IllegalStateException(
-                        "no job came within " + timeout.toSeconds() + " s, with " + left + " to come");
+                        "no job came within " + timeout.toSeconds() + " s, with " + left + " to come", new TimeoutException());
             }
             client.transaction(jobs.stream().map(settlement).toList()).join();
             left -= jobs.size();

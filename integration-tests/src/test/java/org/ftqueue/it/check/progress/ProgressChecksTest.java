@@ -45,11 +45,11 @@ class ProgressChecksTest {
     }
 
     private static Verdict answers(IntFunction<String> atSecond, History history) {
-        return Delay.verdict(AnswerCheck.delays(observed(atSecond), history));
+        return Delay.verdict(AnswerCheck.delays(observed(atSecond), history), List.of());
     }
 
     private static Verdict readiness(IntFunction<String> atSecond) {
-        return Delay.verdict(ReadinessCheck.delays(observed(atSecond)));
+        return Delay.verdict(ReadinessCheck.delays(observed(atSecond)), List.of());
     }
 
     @Test
@@ -118,8 +118,8 @@ class ProgressChecksTest {
     void timeThatWasNotObservedDoesNotCount() {
         List<Observation> all = observed(second -> "healthy,ok,1,1 ".repeat(3));
         List<Observation> some = List.of(all.get(0), all.get(1), all.get(29), all.get(30));
-        assertThat(Delay.verdict(AnswerCheck.delays(some, SILENCE))).isEqualTo(HELD);
-        assertThat(Delay.verdict(ReadinessCheck.delays(some))).isEqualTo(HELD);
+        assertThat(Delay.verdict(AnswerCheck.delays(some, SILENCE), List.of())).isEqualTo(HELD);
+        assertThat(Delay.verdict(ReadinessCheck.delays(some), List.of())).isEqualTo(HELD);
     }
 
     @ParameterizedTest
