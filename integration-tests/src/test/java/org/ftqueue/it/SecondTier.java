@@ -2,7 +2,7 @@ package org.ftqueue.it;
 
 import java.util.List;
 
-/** The kinds of fault and the mutants that {@code .ci/run} runs. All others are in {@code .ci/slices}. */
+/** The kinds of fault and the mutants that {@code .ci/run} runs on processes. The others are in {@code MemoryRun} or {@code .ci/slices}. */
 public final class SecondTier {
     /** Some of each family: processes, disks, chunks, pauses and links. */
     public static final List<String> FAULTS = List.of(
@@ -22,7 +22,7 @@ public final class SecondTier {
             "hand-over",
             "long-absence");
 
-    /** One fault is enough to catch it. */
+    /** It runs on processes as well as in memory, to show that a fault run can fail. One fault is enough to catch it. */
     public static final List<String> MUTANTS = List.of("counts-one-delivery");
 
     private SecondTier() {}

@@ -24,7 +24,7 @@ import org.ftqueue.it.process.TestCluster;
  *
  * @param dueMillis length of the lease and of the delay
  */
-record QuietTime(int dueMillis) implements SecondCluster.Experiment {
+public record QuietTime(int dueMillis) implements SecondCluster.Experiment {
     /** In the end the key is the only thing that expires, so that no lease or delay keeps the time going for it. */
     private static final int KEY_OUTLIVES_MILLIS = 3_000;
 
@@ -39,33 +39,51 @@ record QuietTime(int dueMillis) implements SecondCluster.Experiment {
     @Override
     public void run(TestCluster cluster) throws InterruptedException {
         ClientOptions options = ClientOptions.of(cluster.addresses()).withDeadline(Fault.PATIENCE);
-        PushOptions key = new PushOptions(0, Optional.of(Label.of("key")), dueMillis + KEY_OUTLIVES_MILLIS);
         try (FtqClient client = FtqClient.connect(options)) {
-            List.of(DELAYED, LEASED, KEYED)
-                    .forEach(label -> client.create(label).join());
-            client.push(QueueRef.of(LEASED), ITEM).join();
-            client.take(List.of(QueueRef.of(LEASED)), 1, Duration.ofMillis(dueMillis), Duration.ZERO)
-                    .join();
-            client.push(QueueRef.of(DELAYED), ITEM, PushOptions.NONE.delayedBy(dueMillis))
-                    .join();
-            client.push(QueueRef.of(KEYED), ITEM, key).join();
-            client.closeSession().join();
+            begin(client);
         }
-        NodeId leader = awaitOneTermOf(cluster, key.keyMillis() + SLACK_MILLIS);
+        NodeId leader = awaitOneTermOf(cluster, quietMillis());
         cluster.kill(leader);
-        List<String> violations = new ArrayList<>();
         try (FtqClient client = FtqClient.connect(options)) {
-            for (Label label : List.of(DELAYED, LEASED)) {
-                if (client.size(QueueRef.of(label)).join() != 1) {
-                    violations.add("a " + label + " item that was due before the leader change is not ready after it");
-                }
-            }
-            if (client.push(QueueRef.of(KEYED), ITEM, key).join() == QueueCommand.STORED_BEFORE) {
-                violations.add("a key that had expired before the leader change drops a push after it");
+            SecondCluster.require(verdict(client));
+        }
+        cluster.restart(leader);
+    }
+
+    /** Starts the lease, the delay and the key, and closes the client's session. Blocks. */
+    public void begin(FtqClient client) {
+        List.of(DELAYED, LEASED, KEYED)
+                .forEach(label -> client.create(label).join());
+        client.push(QueueRef.of(LEASED), ITEM).join();
+        client.take(List.of(QueueRef.of(LEASED)), 1, Duration.ofMillis(dueMillis), Duration.ZERO)
+                .join();
+        client.push(QueueRef.of(DELAYED), ITEM, PushOptions.NONE.delayedBy(dueMillis))
+                .join();
+        client.push(QueueRef.of(KEYED), ITEM, key()).join();
+        client.closeSession().join();
+    }
+
+    /** Returns how long one leader must stay after {@link #begin}. */
+    public long quietMillis() {
+        return key().keyMillis() + SLACK_MILLIS;
+    }
+
+    /** Asks the next leader whether all three have expired. Blocks. */
+    public Verdict verdict(FtqClient client) {
+        List<String> violations = new ArrayList<>();
+        for (Label label : List.of(DELAYED, LEASED)) {
+            if (client.size(QueueRef.of(label)).join() != 1) {
+                violations.add("a " + label + " item that was due before the leader change is not ready after it");
             }
         }
-        SecondCluster.require(Verdict.of(violations));
-        cluster.restart(leader);
+        if (client.push(QueueRef.of(KEYED), ITEM, key()).join() == QueueCommand.STORED_BEFORE) {
+            violations.add("a key that had expired before the leader change drops a push after it");
+        }
+        return Verdict.of(violations);
+    }
+
+    private PushOptions key() {
+        return new PushOptions(0, Optional.of(Label.of("key")), dueMillis + KEY_OUTLIVES_MILLIS);
     }
 
     /** Returns a node that has led for this long. Time without a leader does not count, so an election restarts the wait. */

@@ -27,7 +27,12 @@ public final class RecordingClient implements AutoCloseable {
     private int values;
 
     public RecordingClient(ClientOptions options, Recorder recorder) {
-        this.client = FtqClient.connect(options);
+        this(FtqClient.connect(options), recorder);
+    }
+
+    /** Uses a client, and closes it in the end. */
+    public RecordingClient(FtqClient client, Recorder recorder) {
+        this.client = client;
         this.outcomes = new KnownOutcomes(client);
         this.recorder = recorder;
         this.translation = recorder.translation();

@@ -12,6 +12,7 @@ import org.ftqueue.it.SecondTier;
 import org.ftqueue.it.campaign.Faults;
 import org.ftqueue.it.fault.FaultKind;
 import org.ftqueue.it.fault.Victim;
+import org.ftqueue.it.mutant.MemoryRun;
 import org.ftqueue.it.mutant.Mutant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +42,7 @@ class SlicesTest {
 
     @Test
     void eachMutantRunsOnce() {
-        assertThat(slices.problems("mutants", List.of(Mutant.values()), SecondTier.MUTANTS))
+        assertThat(slices.problems("mutants", List.of(Mutant.values()), MemoryRun.allMutants()))
                 .isEmpty();
     }
 

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
-import org.ftqueue.client.ClientOptions;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.WorkOperation;
 import org.ftqueue.it.check.work.WorkOperation.Delete;
@@ -25,8 +24,8 @@ final class ItemOperator implements UserThreads.User {
     private final WorkClient client;
     private final List<Integer> queues;
 
-    ItemOperator(ClientOptions options, WorkRecorder recorder, List<Integer> queues) {
-        this.client = new WorkClient(options, recorder);
+    ItemOperator(WorkClient client, List<Integer> queues) {
+        this.client = client;
         this.queues = queues;
     }
 

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ftqueue.api.Rate;
-import org.ftqueue.client.ClientOptions;
 import org.ftqueue.it.check.work.WorkOperation.Push;
 import org.ftqueue.it.check.work.WorkOperation.SetPace;
 import org.ftqueue.it.load.RecordingClient;
@@ -30,12 +30,13 @@ record PacedWork(int grouped, int limited, int slow) {
     private static final int SLOW_ITEMS = 180;
 
     /** Creates the queues, and returns those who push to them, work on them and operate them. */
-    static List<User> users(RecordingClient creator, ClientOptions options, WorkRecorder recorder, WorkQueues others) {
+    static List<User> users(
+            RecordingClient creator, Supplier<WorkClient> clients, WorkRecorder recorder, WorkQueues others) {
         PacedWork queues = new PacedWork(
                 WorkQueues.createLikeTasks(creator, "work.grouped"),
                 WorkQueues.createLikeTasks(creator, "work.limited"),
                 WorkQueues.createLikeTasks(creator, "work.slow"));
-        try (WorkClient client = new WorkClient(options, recorder)) {
+        try (WorkClient client = clients.get()) {
             client.require(new SetPace(queues.limited, RATE, MAX_LEASED));
             client.require(new SetPace(queues.slow, SLOW_RATE, 0));
             List<Integer> values =
@@ -44,13 +45,13 @@ record PacedWork(int grouped, int limited, int slow) {
         }
         List<User> users = new ArrayList<>();
         for (int i = 0; i < WORKERS; i++) {
-            users.add(new Worker(() -> new WorkClient(options, recorder), recorder, others, queues::any, Opcodes.ALL));
+            users.add(new Worker(clients::get, recorder, others, queues::any, Opcodes.ALL));
         }
         List<Integer> withGroups = List.of(queues.grouped, queues.limited);
         for (int queue : withGroups) {
-            users.add(new Pusher(new WorkClient(options, recorder), recorder, queue, Opcodes.ALL, GROUPS));
+            users.add(new Pusher(clients.get(), recorder, queue, Opcodes.ALL, GROUPS));
         }
-        users.add(new ItemOperator(options, recorder, withGroups));
+        users.add(new ItemOperator(clients.get(), withGroups));
         return users;
     }
 

@@ -2,7 +2,6 @@ package org.ftqueue.it.load.work;
 
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import org.ftqueue.client.ClientOptions;
 import org.ftqueue.it.check.work.WorkOperation.SetPaused;
 import org.ftqueue.it.load.UserThreads;
 
@@ -24,8 +23,8 @@ final class Pauser implements UserThreads.User {
     /** The longest time that the queue stays in each state; the shortest is half of it. */
     record Rhythm(int pausedMillis, int runningMillis) {}
 
-    Pauser(ClientOptions options, WorkRecorder recorder, int queue, Rhythm rhythm) {
-        this.client = new WorkClient(options, recorder);
+    Pauser(WorkClient client, WorkRecorder recorder, int queue, Rhythm rhythm) {
+        this.client = client;
         this.recorder = recorder;
         this.queue = queue;
         this.rhythm = rhythm;

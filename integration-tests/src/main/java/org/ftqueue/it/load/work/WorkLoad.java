@@ -30,30 +30,42 @@ public final class WorkLoad extends UserThreads {
     public static WorkLoad start(
             int workers, Opcodes opcodes, ClientOptions options, WorkRecorder recorder, Recorder queues, long seed) {
         try (RecordingClient creator = new RecordingClient(options, queues)) {
-            WorkQueues work = WorkQueues.create(creator, opcodes);
-            List<User> all = new ArrayList<>();
-            for (int i = 0; i < workers; i++) {
-                boolean inPython = opcodes == Opcodes.ALL && i % WORKERS_PER_PYTHON == 0;
-                Supplier<RecordedWork> clients =
-                        () -> inPython ? new PythonWorkClient(options, recorder) : new WorkClient(options, recorder);
-                all.add(new Worker(clients, recorder, work, work::any, opcodes));
-                if (i % WORKERS_OF_A_PUSHER == 0) {
-                    all.add(new Pusher(clients.get(), recorder, work.tasks(), opcodes));
-                }
-            }
-            if (workers > 0 && opcodes == Opcodes.ALL) {
-                int mostlyPaused = work.mostlyPaused().orElseThrow();
-                all.add(new Pusher(new WorkClient(options, recorder), recorder, mostlyPaused, opcodes));
-                all.add(new ItemOperator(options, recorder, work.all()));
-                // Only this queue is long enough for deletions from its middle to last until a snapshot.
-                all.add(new ItemOperator(options, recorder, List.of(mostlyPaused)));
-                all.add(new Pauser(options, recorder, mostlyPaused, Pauser.MOSTLY));
-                // Otherwise workers take nearly every dead letter before an operator can retry it.
-                all.add(new Pauser(options, recorder, work.deadLetters(), Pauser.HALF_OF_THE_TIME));
-                all.add(new Pauser(options, recorder, work.tasks(), Pauser.RARELY));
-                all.addAll(PacedWork.users(creator, options, recorder, work));
-            }
-            return new WorkLoad(all, seed);
+            Supplier<WorkClient> java = () -> new WorkClient(options, recorder);
+            Supplier<RecordedWork> python = () -> new PythonWorkClient(options, recorder);
+            return new WorkLoad(newUsers(workers, opcodes, creator, java, python, recorder), seed);
         }
+    }
+
+    /** Creates the queues, and returns their users. The two suppliers open a new connection for each call. */
+    static List<User> newUsers(
+            int workers,
+            Opcodes opcodes,
+            RecordingClient creator,
+            Supplier<WorkClient> java,
+            Supplier<RecordedWork> python,
+            WorkRecorder recorder) {
+        WorkQueues work = WorkQueues.create(creator, opcodes);
+        List<User> all = new ArrayList<>();
+        for (int i = 0; i < workers; i++) {
+            boolean inPython = opcodes == Opcodes.ALL && i % WORKERS_PER_PYTHON == 0;
+            Supplier<RecordedWork> clients = inPython ? python : java::get;
+            all.add(new Worker(clients, recorder, work, work::any, opcodes));
+            if (i % WORKERS_OF_A_PUSHER == 0) {
+                all.add(new Pusher(clients.get(), recorder, work.tasks(), opcodes));
+            }
+        }
+        if (workers > 0 && opcodes == Opcodes.ALL) {
+            int mostlyPaused = work.mostlyPaused().orElseThrow();
+            all.add(new Pusher(java.get(), recorder, mostlyPaused, opcodes));
+            all.add(new ItemOperator(java.get(), work.all()));
+            // Only this queue is long enough for deletions from its middle to last until a snapshot.
+            all.add(new ItemOperator(java.get(), List.of(mostlyPaused)));
+            all.add(new Pauser(java.get(), recorder, mostlyPaused, Pauser.MOSTLY));
+            // Otherwise workers take nearly every dead letter before an operator can retry it.
+            all.add(new Pauser(java.get(), recorder, work.deadLetters(), Pauser.HALF_OF_THE_TIME));
+            all.add(new Pauser(java.get(), recorder, work.tasks(), Pauser.RARELY));
+            all.addAll(PacedWork.users(creator, java, recorder, work));
+        }
+        return all;
     }
 }
