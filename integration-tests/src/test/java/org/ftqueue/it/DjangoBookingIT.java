@@ -31,6 +31,11 @@ class DjangoBookingIT {
     }
 
     @Test
+    void killsOfAWorkerAndOfTheLeaderBookNothingTwice() throws Exception {
+        BookingRun.assertExactThroughKills(copyWith(ONCE), directory);
+    }
+
+    @Test
     @Tag("full")
     void theBalanceIsExactOnPostgres() throws Exception {
         BookingRun.assertExact(copyWith(ONCE), true, directory);

@@ -59,6 +59,11 @@ class DjangoImportIT {
     }
 
     @Test
+    void aShortImportOutlastsKillsOfWorkersAndOfTheLeader() throws Exception {
+        ImportRun.assertShortJobFinishes(siteWith(TASKS), directory);
+    }
+
+    @Test
     @Tag("full")
     void eachRowAndEachTaskArrivesOnce() throws Exception {
         ImportRun.assertFinishes(siteWith(TASKS), directory);

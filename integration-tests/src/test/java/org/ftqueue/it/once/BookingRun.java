@@ -75,6 +75,17 @@ public final class BookingRun implements AutoCloseable {
                 .allSatisfy((fault, cents) -> assertThat(cents).as(fault.name()).isZero());
     }
 
+    /** Requires the exact balance on PostgreSQL after two faults only: kill -9 of a worker, and of the leader. */
+    public static void assertExactThroughKills(BookingShop shop, Path directory) throws Exception {
+        try (BookingRun run = new BookingRun(shop, true, directory)) {
+            shop.prepare(run.address);
+            run.startCluster("first", "--nodes", "3");
+            run.killWorker();
+            run.killLeader(20);
+            assertThat(run.errors).isEqualTo(Map.of(Fault.KILLED_AFTER_COMMIT, 0L, Fault.LEADER_KILLED, 0L));
+        }
+    }
+
     /** Requires the exact balance without faults, and that no statement fails for its name. */
     public static void assertExactBehindPgBouncer(BookingShop shop, Path directory) throws Exception {
         try (BookingRun run = new BookingRun(shop, true, directory);
@@ -105,7 +116,7 @@ public final class BookingRun implements AutoCloseable {
             shop.prepare(run.address);
             run.startCluster("first", "--nodes", "3");
             run.interruptWorkers();
-            run.killLeader();
+            run.killLeader(200);
             if (run.database instanceof Postgres primary) {
                 run.promoteStandby(primary);
             }
@@ -116,14 +127,21 @@ public final class BookingRun implements AutoCloseable {
         }
     }
 
-    private void interruptWorkers() throws Exception {
+    /** Returns the worker that has taken over. */
+    private Process killWorker() throws Exception {
         Process first = startWorker();
         push(20);
         awaitAllDone();
         signalAfterCommit(first, "-KILL");
+        assertThat(first.waitFor()).as("the exit code after kill -9").isEqualTo(137);
+        assertThat(items()).as("the committed job is not acknowledged").isNotEmpty();
         Process second = startWorker();
         note(Fault.KILLED_AFTER_COMMIT);
+        return second;
+    }
 
+    private void interruptWorkers() throws Exception {
+        Process second = killWorker();
         signalAfterCommit(second, "-STOP");
         Process third = startWorker();
         note(Fault.PAUSED_AFTER_COMMIT);
@@ -153,12 +171,13 @@ public final class BookingRun implements AutoCloseable {
         proxy.holdRepliesWhile(() -> false);
     }
 
-    private void killLeader() throws Exception {
+    private void killLeader(int count) throws Exception {
         long before = balance();
         proxy.holdRepliesWhile(() -> balance() != before);
-        push(200);
+        push(count);
         until("a job has committed", () -> balance() != before);
         cluster.command("local", "kill", "leader");
+        assertThat(balance()).as("jobs are left at the kill").isLessThan(expectedCents);
         proxy.holdRepliesWhile(() -> false);
         note(Fault.LEADER_KILLED);
     }

@@ -29,7 +29,12 @@ import org.ftqueue.outbox.Sql;
 public final class ImportRun implements AutoCloseable {
     private static final QueueRef IMPORTS = QueueRef.of(Label.of("imports"));
     private static final int ROWS = 100_000;
-    private static final int READS = ROWS / 1_000;
+
+    /** Three workers cannot read so many, so two are killed in the middle of the job. */
+    private static final int FEW_ROWS = 60_000;
+
+    private static final int ROWS_OF_A_READ = 1_000;
+    private static final int READS = ROWS / ROWS_OF_A_READ;
     private static final int READS_OF_A_WORKER = 15;
     private static final int READS_AFTER_SIGTERM = 5;
 
@@ -51,21 +56,30 @@ public final class ImportRun implements AutoCloseable {
 
     /** Requires that the job finishes, with each row and each push once. The directory gets the cluster and the workers' log. */
     public static void assertFinishes(Importer importer, Path directory) throws Exception {
+        assertFinishes(importer, ROWS, directory);
+    }
+
+    private static void assertFinishes(Importer importer, int rows, Path directory) throws Exception {
         try (ImportRun run = new ImportRun(directory)) {
-            run.replaceWorkers(importer);
+            run.replaceWorkers(importer, rows);
             assertThat(run.status().state()).isEqualTo(ItemState.DONE);
             assertThat(run.kills).isGreaterThan(1);
-            assertThat(run.rows()).isEqualTo(ROWS);
+            assertThat(run.rows()).isEqualTo(rows);
             assertThat(run.database.number("SELECT count(DISTINCT n) FROM imported_rows"))
-                    .isEqualTo(ROWS);
-            assertThat(run.pushed()).hasSize(READS).doesNotHaveDuplicates();
+                    .isEqualTo(rows);
+            assertThat(run.pushed()).hasSize(rows / ROWS_OF_A_READ).doesNotHaveDuplicates();
         }
+    }
+
+    /** Requires the same of a job that is just long enough for two crashes, one deployment and the kill of the leader. */
+    public static void assertShortJobFinishes(Importer importer, Path directory) throws Exception {
+        assertFinishes(importer, FEW_ROWS, directory);
     }
 
     /** Requires that a job without checkpoints gets no further than one worker can. */
     public static void assertNeverFinishes(Importer importer, Path directory) throws Exception {
         try (ImportRun run = new ImportRun(directory)) {
-            run.replaceWorkers(importer);
+            run.replaceWorkers(importer, ROWS);
             assertThat(run.isDone()).isFalse();
             assertThat(run.reads()).isGreaterThan(READS);
             assertThat(run.rows()).isBetween(1L, ROWS / 2L);
@@ -73,10 +87,10 @@ public final class ImportRun implements AutoCloseable {
         }
     }
 
-    private void replaceWorkers(Importer importer) throws Exception {
+    private void replaceWorkers(Importer importer, int total) throws Exception {
         BookingShop.Database address = new BookingShop.Database(true, proxy.port());
         importer.prepare(address);
-        prepare(importer.job(ROWS));
+        prepare(importer.job(total));
         ProcessBuilder command = importer.worker(address)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
@@ -88,6 +102,7 @@ public final class ImportRun implements AutoCloseable {
             until("the worker has used its reads", this::isIdle);
             if (number == 2) {
                 betweenCommitAndCheckpoint(() -> cluster.command("local", "kill", "leader"));
+                assertThat(rows()).as("rows at the kill of the leader").isBetween(1L, total - 1L);
                 until("the job goes on with a new leader", this::isIdle);
             }
             if (number % 2 == 0 || isDone()) {
@@ -95,7 +110,8 @@ public final class ImportRun implements AutoCloseable {
             } else {
                 betweenCommitAndCheckpoint(
                         () -> worker.destroyForcibly().onExit().join());
-                kills++;
+                assertThat(worker.exitValue()).as("the exit code after kill -9").isEqualTo(137);
+                kills += isDone() ? 0 : 1;
             }
             QueuedItem status = status();
             System.out.println("after worker " + number + ": " + rows() + " rows, " + pushed().size() + " pushes, "
