@@ -13,7 +13,7 @@ sys.path.insert(0, str(SOURCE))
 logging.getLogger("ftqueue").addHandler(logging.NullHandler())
 
 #: Seconds after which a test gives up. No test waits for that long unless it fails.
-LIMIT = 90
+LIMIT = 60
 
 
 def eventually(condition):

@@ -1,12 +1,11 @@
 """What a handler and its worker tell each other about one run of a job, apart from its results."""
 
-import time
 from collections.abc import Awaitable, Callable, Sequence
 from concurrent.futures import Future
 from contextvars import Context
 from typing import Any, NamedTuple, Protocol, TypeVar
 
-from . import _checkpoints, commands
+from . import _checkpoints, _clock, commands
 from ._results import Committed
 from .commands import Command, Duration
 from .errors import FtqError, JobInterrupted, PermanentFailureError
@@ -125,7 +124,7 @@ class Run:
     limits = Limits()
     #: The cluster of the worker; None in a test. A handler process connects at its first use.
     cluster: Cluster | None = None
-    #: When the run times out, by `time.monotonic`, if its timeout has restarted since the take.
+    #: When the run times out, by `_clock.now`, if its timeout has restarted since the take.
     deadline: float | None = None
     #: What a task has raised, and its context variables at that moment. An error tracker reads both.
     failure: tuple[BaseException, Context] | None = None
@@ -178,7 +177,7 @@ class Run:
                 reply(JobInterrupted(str(error)))
 
     def restart_timeout(self, seconds: float) -> None:
-        self.deadline = time.monotonic() + seconds
+        self.deadline = _clock.now() + seconds
 
     def settled(self) -> None:
         """Drops the failure, whose frames refer to the item."""

@@ -6,7 +6,7 @@ from collections.abc import Coroutine
 from functools import partial
 from typing import Any, Protocol
 
-from . import _checkpoints, _tracing, commands
+from . import _checkpoints, _clock, _tracing, commands
 from ._engine import Engine
 from ._excuses import stops
 from ._held import Held, is_cancelled, is_lost, name_of
@@ -44,7 +44,7 @@ class Saves:
     """A checkpoint is stored or ends its run, since the handler no longer has the results that it carries."""
 
     def __init__(self, engine: Engine, worker: Owner) -> None:
-        self._engine, self._worker, self._now = engine, worker, engine.loop.time
+        self._engine, self._worker, self._now = engine, worker, _clock.now
         self._told_level = False
 
     def receive(self, held: Held, message: Message, reply: Reply) -> None:
@@ -124,7 +124,7 @@ class Saves:
                 if not self._told_level:
                     self._told_level = True
                     log.warning("progress is dropped: progress and %s. This is logged once", _UPGRADE)
-            self._engine.loop.call_at(sent_at + _PROGRESS_SECONDS, reply, False)
+            self._engine.loop.call_later(sent_at + _PROGRESS_SECONDS - self._now(), reply, False)
 
         sent_at, command = self._now(), commands.progress(held.item, progress.done, progress.total, progress.text)
         if held.lost or held.drops_progress:

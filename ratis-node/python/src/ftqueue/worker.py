@@ -9,7 +9,7 @@ from contextlib import suppress
 from functools import partial
 from typing import Any, Protocol
 
-from . import _deaths, _exits, _tracing, commands
+from . import _clock, _deaths, _exits, _tracing, commands
 from ._engine import Engine, ItemWait, complete
 from ._excuses import Excuses, uncounted_deliveries
 from ._failures import DescribedError, describe, retry_delay, stack_of, with_frames
@@ -81,7 +81,7 @@ class Worker:
     """Takes only as many items as handlers are free, since waiting uses up a lease. Confined to the engine's thread."""
 
     def __init__(self, engine: Engine, options: WorkOptions, handlers: Handlers) -> None:
-        self._engine, self._options, self._handlers, self._now = engine, options, handlers, engine.loop.time
+        self._engine, self._options, self._handlers, self._now = engine, options, handlers, _clock.now
         self._held: dict[Held, None] = {}
         #: Items that only need an acknowledgement, until the end of this turn of the loop.
         self._done: list[Held] = []
@@ -280,7 +280,7 @@ class Worker:
             self._plenty = False
             if isinstance(error, RejectedError) and error.reason in (Reason.LIMIT_EXCEEDED, Reason.NO_SPACE):
                 log.warning("cannot take items: %s; the worker tries again", error)
-                await asyncio.sleep(1)
+                await _clock.sleep(1)
             else:
                 self._fail(error)
         finally:
@@ -486,7 +486,7 @@ class Worker:
                         log.warning("checkpoint %r of item %s cannot be stored yet: %s", save.name, name_of(item), error)
                     elif pause == 1.6:
                         log.warning("the results of item %s cannot be pushed yet: %s", name_of(item), error)
-                await asyncio.sleep(pause)
+                await _clock.sleep(pause)
         finally:
             self._busy -= has_place
 

@@ -126,7 +126,6 @@ class LongHandlers(Job):
 
     async def lasts(self):
         await self.checkpoint("a", 1)
-        await self.until(lambda: self.item.interrupted)
 
     async def reports(self):
         for done in (1, 2, 3):

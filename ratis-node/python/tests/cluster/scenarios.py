@@ -8,17 +8,30 @@ import multiprocessing
 import os
 import signal
 import sys
-import time
-
-from long_handlers import LongHandlers, finished
+from unittest import mock
 
 import ftqueue
+from tests import LIMIT
+from tests.clock import virtual_clock
+from tests.cluster.long_handlers import LongHandlers, finished
 
 FAILURES = {"fails": OSError, "hangs": OSError, "rejects": ftqueue.PermanentFailureError, "broken": ftqueue.WorkerFaultError}
-WAITING = ("hangs", "swallows", "outlasts")
+WAITING = ("hangs", "swallows", "outlasts", "lasts")
 
 
-def work(mode, address, does):
+def slow_saves(clock):
+    """Stands for the answer 'slow': the worker sees its timeout pass during a save."""
+    store = ftqueue.worker.Worker._store
+
+    async def slowly(worker, *arguments):
+        clock.advance(1.2)
+        worker._watch(clock.now())
+        return await store(worker, *arguments)
+
+    return mock.patch.object(ftqueue.worker.Worker, "_store", slowly)
+
+
+def work(clock, mode, address, does):
     count, does, worker = 2 if does.startswith("good+") else 1, does.removeprefix("good+"), os.getpid()
     long, stop = vars(LongHandlers).get(does), multiprocessing.Event() if does == "yields" else None
 
@@ -29,8 +42,8 @@ def work(mode, address, does):
             finished(long(LongHandlers(item, stop)))
         if does == "outlasts" and mode != "tasks":
             os.kill(worker, signal.SIGTERM)
-        while does in WAITING and not item.interrupted:
-            time.sleep(0.01)
+        if does in WAITING:
+            clock.run_until(lambda: item.interrupted)
         if does in FAILURES:
             raise FAILURES[does]("on purpose")
         for result in "abc" if does in ("pushes", "inherits") else "":
@@ -39,16 +52,16 @@ def work(mode, address, does):
     async def handle_async(item):
         if long:
             await long(LongHandlers(item, stop))
-            return
         if does == "outlasts":
             os.kill(worker, signal.SIGTERM)
-        with contextlib.suppress(*[] if does == "hangs" else [asyncio.CancelledError]):
-            await asyncio.sleep(1000 if does in WAITING else 0)
-        if does not in WAITING:
+        if does in WAITING:
+            with contextlib.suppress(*[] if does in ("hangs", "lasts") else [asyncio.CancelledError]):
+                await clock.run_until_cancelled()
+        elif not long:
             handle(item)
 
     async def work_async():
-        async with ftqueue.connect_async(address) as client:
+        async with ftqueue.connect_async(address, timeout=LIMIT) as client:
             await client.work("jobs", handle_async, **options)
 
     timeout = 0.1 if does in ("hangs", "swallows") else 1 if does == "lasts" else 3600
@@ -57,7 +70,7 @@ def work(mode, address, does):
     if mode == "tasks":
         asyncio.run(work_async())
     else:
-        with ftqueue.connect(address) as client:
+        with ftqueue.connect(address, timeout=LIMIT) as client:
             client.work("jobs", handle, processes=1 if mode == "processes" else None, **options)
 
 
@@ -66,7 +79,8 @@ if __name__ == "__main__":
         told, end = io.StringIO(), "returns"
         logging.basicConfig(stream=told, level=logging.INFO, force=True)
         try:
-            work(sys.argv[1], *line.split())
+            with virtual_clock() as clock, slow_saves(clock) if "lasts" in line else contextlib.nullcontext():
+                work(clock, sys.argv[1], *line.split())
         except (ftqueue.FtqError, ftqueue.WorkerFaultError):
             end = "error"
         print(end, repr(told.getvalue()), flush=True)

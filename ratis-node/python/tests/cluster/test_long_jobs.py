@@ -10,6 +10,7 @@ from contextlib import closing, suppress
 import ftqueue
 from ftqueue import Cancelled, JobCancelledError, Progress, RejectedError, commands
 from tests import LIMIT
+from tests.clock import virtual_clock
 from tests.cluster.long_handlers import Job, finished
 from tests.cluster.nodes import WithNodes
 
@@ -116,10 +117,11 @@ class ThreadsTest(WithJob):
     def test_a_cancellation_interrupts_at_the_next_extension_and_is_no_failure(self):
         async def handler(job):
             self.client.cancel(self.jobs, self.id)
+            clock.advance(200)
             await job.until(lambda: job.item.interrupted)
 
-        with self.assertNoLogs("ftqueue", "WARNING"):
-            self.work(handler, lease=1)
+        with self.assertNoLogs("ftqueue", "WARNING"), virtual_clock() as clock:
+            self.work(handler, lease=600)
         self.assertEqual(self.outcomes(), {"cancelled": 1})
 
     def test_a_cancellation_keeps_only_the_pushes_of_what_once_has_committed(self):

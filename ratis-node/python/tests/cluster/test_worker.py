@@ -5,13 +5,12 @@ import signal
 import subprocess
 import sys
 import threading
-import time
 from queue import SimpleQueue
-from unittest import mock
 
 import ftqueue
 from ftqueue import PermanentFailureError, RejectedError, WorkerFaultError, worker
 from tests import LIMIT, eventually, start_python
+from tests.clock import virtual_clock
 from tests.cluster.nodes import WithNodes, ftq, listed
 
 PROGRAM = """
@@ -129,23 +128,26 @@ class WorkerTest(WithNodes):
 
     def test_the_lease_is_extended_while_the_handler_runs(self):
         jobs, started, finish = self.queue("a"), threading.Event(), threading.Event()
-        ended, _ = self.start_worker(jobs, lambda item: (started.set(), finish.wait(LIMIT)), lease=3, count=1)
-        started.wait(LIMIT)
-        first = listed(jobs)["a"]["dueAt"]
-        eventually(lambda: time.sleep(0.2) or (listed(jobs)["a"]["dueAt"] or first) > first)
-        finish.set()
-        self.assertEqual((ended.result(LIMIT), listed(jobs)), (None, {}))
+        with virtual_clock() as clock:
+            ended, _ = self.start_worker(jobs, lambda item: (started.set(), finish.wait(LIMIT)), lease=600, count=1)
+            started.wait(LIMIT)
+            first = listed(jobs)["a"]["dueAt"]
+            clock.advance(200)
+            eventually(lambda: listed(jobs)["a"]["dueAt"] > first)
+            finish.set()
+            self.assertEqual((ended.result(LIMIT), listed(jobs)), (None, {}))
 
     def test_a_lost_lease_interrupts_the_handler_and_drops_its_results(self):
         jobs, results = self.queue("a"), self.queue()
 
         def handler(item):
             self.client.purge(jobs)
+            clock.advance(200)
             eventually(lambda: item.interrupted)
             item.push(results, "too late")
 
-        with self.assertLogs("ftqueue") as logged:
-            self.client.work(jobs, handler, lease=1, count=1)
+        with self.assertLogs("ftqueue") as logged, virtual_clock() as clock:
+            self.client.work(jobs, handler, lease=600, count=1)
         self.assertEqual(self.client.size(results), 0)
         self.assertIn("results are dropped: LEASE_LOST", logged.output[0])
 
@@ -162,9 +164,13 @@ class WorkerTest(WithNodes):
 
     def test_after_its_timeout_a_handler_is_interrupted_and_another_worker_gets_the_item(self):
         jobs, others = self.queue("a"), []
-        with mock.patch.object(worker, "GRACE_SECONDS", 0.1):
-            handler = lambda item: others.extend([*self.client.take(jobs, wait=LIMIT), item.interrupted])  # noqa: E731
-            self.client.work(jobs, handler, lease=1, timeout=0.1, count=1)
+
+        def handler(item):
+            clock.advance(100 + worker.GRACE_SECONDS + 1)
+            others.extend([*self.client.take(jobs, wait=LIMIT), eventually(lambda: item.interrupted)])
+
+        with virtual_clock() as clock:
+            self.client.work(jobs, handler, lease=1, timeout=100, count=1)
         self.assertEqual((others[0].failure.reason, others[1]), ("lease expired", True))
 
     def test_results_wait_for_free_space_without_a_second_run_or_further_items(self):
@@ -256,7 +262,8 @@ class WorkerTest(WithNodes):
 
             async def handler(item):
                 started.put_nowait(item.text)
-                await asyncio.sleep(0 if item.text == "quick" else 1000)
+                if item.text != "quick":
+                    await clock.run_until_cancelled()
                 item.push(results, item.body)
 
             async with ftqueue.connect_async(timeout=LIMIT) as client:
@@ -269,7 +276,8 @@ class WorkerTest(WithNodes):
                 with self.assertRaises(asyncio.CancelledError):
                     await working
 
-        asyncio.run(main())
+        with virtual_clock() as clock:
+            asyncio.run(main())
         self.assertEqual(
             self.records(jobs), {"slow": ("delayed", 1, "timeout after 1 s: CancelledError"), "cancelled": ("ready", 0, None)}
         )

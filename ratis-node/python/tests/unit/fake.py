@@ -11,6 +11,7 @@ from contextlib import suppress
 import ftqueue
 from ftqueue import Reason, _wire
 from ftqueue._wire import frame, sized
+from tests import LIMIT
 
 Attempt = namedtuple("Attempt", "node kind session number acknowledged command")
 
@@ -151,7 +152,7 @@ class WithFakeNodes(unittest.TestCase):
         return cluster
 
     def connect(self, *nodes, **options):
-        client = ftqueue.connect([node.address for node in nodes], **options)
+        client = ftqueue.connect([node.address for node in nodes], **{"timeout": LIMIT} | options)
         self.addCleanup(client.close)
         return client
 

@@ -11,6 +11,7 @@ from unittest import mock
 
 import ftqueue
 from tests import LIMIT, eventually, start_python
+from tests.clock import virtual_clock
 from tests.unit.test_worker import ACK, GIVE_BACK, WithEndlessQueue
 
 PUSH = 0x03
@@ -68,9 +69,11 @@ class HandlerProcessesTest(WithEndlessQueue):
 
         def handler(item):
             with subprocess.Popen(["sleep", "1000"], stdout=theirs):
+                clock.advance(1)
                 sum(range(10**15))
 
-        self.client.work("q", handler, processes=1, timeout=0.2, count=2)
+        with virtual_clock() as clock:
+            self.client.work("q", handler, processes=1, timeout=0.2, count=2)
         os.close(theirs)
         with open(ours) as output:
             self.assertEqual(output.read(), "")

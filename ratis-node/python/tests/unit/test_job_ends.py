@@ -5,7 +5,6 @@ import os
 import signal
 import sys
 import threading
-import time
 import unittest
 from contextlib import suppress
 from unittest import mock
@@ -14,7 +13,8 @@ import ftqueue
 from ftqueue import WorkerFaultError, _replies, testing
 from ftqueue._excuses import Excuses
 from tests import LIMIT, eventually, start_python
-from tests.unit.test_worker import ACK, GIVE_BACK, TAKE, TRANSACTION, WithEndlessQueue
+from tests.clock import virtual_clock
+from tests.unit.test_worker import ACK, EXTEND, GIVE_BACK, TAKE, TRANSACTION, WithEndlessQueue
 
 PUSH, PUSH_WITH_OPTIONS, OPEN_BATCH, CLOSE_BATCH, COUNTED, UNCOUNTED = 0x03, 0x10, 0x22, 0x23, 1, 2
 MODES = ("threads", "tasks", "processes")
@@ -59,7 +59,9 @@ class JobEndsTest(WithEndlessQueue):
     def at_timeout_and_at_stop(self, mode, handler):
         stop = threading.Event()
         stopping = lambda item: stop.set() or handler(item)  # noqa: E731
-        return self.work(mode, handler, timeout=0.01, count=1) + self.work(mode, stopping, stop=stop, grace=0)
+        at_timeout = self.work(mode, handler, timeout=0.01, count=1)
+        with virtual_clock():
+            return at_timeout + self.work(mode, stopping, stop=stop, grace=0)
 
     def test_a_thread_that_has_seen_the_interrupt_is_done_only_if_it_clears_it(self):
         def gives_up(item):
@@ -125,8 +127,16 @@ class JobEndsTest(WithEndlessQueue):
 
     def test_a_job_may_finish_within_the_grace_period(self):
         stop = threading.Event()
-        handler = lambda item: (stop.set(), time.sleep(0.3), item.interrupted)  # noqa: E731
-        self.assertEqual(self.work("threads", handler, stop=stop, grace=LIMIT), [ACK])
+
+        def handler(item):
+            stop.set()
+            for extensions in (1, 2):
+                clock.advance(49)
+                eventually(lambda extensions=extensions: len(self.executed(EXTEND)) == extensions)
+            self.assertFalse(item.interrupted)
+
+        with virtual_clock() as clock:
+            self.assertEqual(self.work("threads", handler, stop=stop, grace=100, lease=30), [ACK])
         self.assertRaisesRegex(ValueError, "grace must be", self.work, "threads", id, grace=-1)
 
     def test_the_jobs_that_were_done_before_a_long_job_met_a_fault_prove_nothing(self):

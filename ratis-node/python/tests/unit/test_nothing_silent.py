@@ -11,8 +11,9 @@ from multiprocessing.pool import ThreadPool
 from unittest import mock
 
 import ftqueue
-from ftqueue import Reason, RejectedError, WorkerFaultError, _dispatcher, _engine, commands, worker
+from ftqueue import Reason, RejectedError, WorkerFaultError, _dispatcher, _engine, commands
 from tests import LIMIT, eventually
+from tests.clock import virtual_clock
 from tests.unit.fake import SAY_NOTHING
 from tests.unit.test_worker import ACK, GIVE_BACK, TAKE, WithEndlessQueue
 
@@ -74,16 +75,17 @@ class NothingSilentTest(WithEndlessQueue):
     def test_stuck_handlers_end_a_worker_that_has_no_others_or_that_stops(self):
         never, stop = threading.Event(), threading.Event()
         self.addCleanup(never.set)
+        both = threading.Barrier(2, lambda: clock.advance(100 + 61), LIMIT)
         with (
             self.assertLogs("ftqueue") as logged,
-            mock.patch.object(worker, "_STUCK_SECONDS", 0),
+            virtual_clock() as clock,
             self.assertRaisesRegex(WorkerFaultError, "ignores its timeout"),
         ):
-            self.client.work("q", lambda item: never.wait(LIMIT), parallel=2, timeout=0.01)
+            self.client.work("q", lambda item: (both.wait(), never.wait(LIMIT)), parallel=2, timeout=100)
         self.assertRegex("".join(logged.output), "has timed out.*is stuck")
         self.assertEqual(self.given_back(), [COUNTED] * 2)
-        with mock.patch.multiple(worker, GRACE_SECONDS=0.1, _STUCK_SECONDS=1000), self.assertRaises(WorkerFaultError):
-            self.client.work("q", lambda item: (stop.set(), never.wait(LIMIT)), timeout=0.01, stop=stop)
+        with virtual_clock() as clock, self.assertRaises(WorkerFaultError):
+            self.client.work("q", lambda item: (stop.set(), clock.advance(1 + 6), never.wait(LIMIT)), timeout=1, stop=stop)
 
     def test_a_failure_during_the_stop_is_logged(self):
         stop = threading.Event()

@@ -14,6 +14,7 @@ from ftqueue import OutcomeUnknownError, Reason, WorkerFaultError, _dispatcher, 
 from ftqueue._insisting import insist
 from ftqueue._wire import sized
 from tests import LIMIT, eventually
+from tests.clock import virtual_clock
 from tests.unit.fake import DROP, EXECUTE_AND_DROP, EXECUTE_AND_SAY_UNKNOWN, SAY_NOTHING, WithFakeNodes
 
 ACK, EXTEND, TRANSACTION, TAKE, GIVE_BACK = 0x0A, 0x0C, 0x0E, 0x12, 0x13
@@ -42,7 +43,7 @@ class WithEndlessQueue(WithFakeNodes):
 
     def work_async(self, handler, **options):
         async def main():
-            async with ftqueue.connect_async(self.fake.nodes[0].address) as client:
+            async with ftqueue.connect_async(self.fake.nodes[0].address, timeout=LIMIT) as client:
                 await client.work("q", handler, **options)
 
         asyncio.run(main())
@@ -52,20 +53,23 @@ class WorkerTest(WithEndlessQueue):
     def test_a_handler_that_blocks_the_event_loop_uses_up_only_its_own_timeout(self):
         async def handler(item):
             if item.body == b"\x01":
-                while not item.interrupted:
-                    time.sleep(0.01)  # noqa: ASYNC251
-                time.sleep(0.5)  # noqa: ASYNC251
+                clock.run_until(lambda: item.interrupted)
+                unblocked.set()
+            await unblocked.wait()
             await asyncio.sleep(0.01)
 
-        self.work_async(handler, parallel=3, count=3, timeout=1)
+        unblocked = asyncio.Event()
+        with virtual_clock() as clock:
+            self.work_async(handler, parallel=3, count=3, timeout=1)
         (failed,) = self.executed(GIVE_BACK)
         self.assertEqual((_replies.LEASE.unpack_from(failed, 1)[1], len(self.executed(ACK))), (1, 2))
         self.assertIn(b"timeout after 1 s", failed)
 
     def test_a_worker_whose_event_loop_hangs_stops_extending(self):
         handlers = mock.Mock(**{"blocker.return_value": "other code"})
-        engine = mock.Mock(**{"loop.time.return_value": 0})
-        watched = worker.Worker(engine, worker.WorkOptions("q", print, timeout=100), handlers)
+        engine = mock.Mock()
+        with virtual_clock():
+            watched = worker.Worker(engine, worker.WorkOptions("q", print, timeout=100), handlers)
         item = worker.WorkItem(b"", ftqueue.Lease(1, 1, 1), "1-1", "q", 1, {}, None, None)
         watched._begin(worker.Held(item, extend_at=10, deadline=100))
         for second in range(1000):
@@ -73,9 +77,9 @@ class WorkerTest(WithEndlessQueue):
         self.assertEqual((engine.execute.call_count, item.interrupted), (10, False))
 
     def test_a_lease_is_extended_at_once_if_the_answer_to_its_take_was_late(self):
-        client, late = self.connect(*self.fake.nodes, timeout=10_000), []
-        self.fake.script = lambda attempt: late.append(1500) if attempt.command[:1] == bytes([TAKE]) and not late else None
-        with mock.patch.object(client._engine().loop, "time", lambda: time.monotonic() + sum(late)):
+        client = self.connect(*self.fake.nodes)
+        self.fake.script = lambda attempt: clock.advance(1500 - clock.now()) if attempt.command[:1] == bytes([TAKE]) else None
+        with virtual_clock() as clock:
             client.work("q", lambda item: eventually(lambda: self.executed(EXTEND)), lease=3000, count=1)
             client.close()
         self.assertEqual((len(self.executed(EXTEND)), len(self.executed(ACK))), (1, 1))

@@ -10,10 +10,7 @@ import org.ftqueue.it.process.Python;
 
 /** The handlers of the long jobs in {@code worker-scenarios.txt}, in Java and as programs. */
 final class LongJobHandlers {
-    /**
-     * Sends what the two commands of {@code ftq} send, without the start of a JVM. Its start counts towards the handler's timeout, so it
-     * imports only modules that are written in C.
-     */
+    /** Sends what the two commands of {@code ftq} send, without the start of a JVM. */
     private static final String SEND = """
             send() { '%s' -S -c '
             import _socket, sys
@@ -78,10 +75,6 @@ final class LongJobHandlers {
                 catchThrowable(() -> item.checkpoint("a", "1"));
                 catchThrowable(() -> item.checkpoint("b", "2"));
             }
-            case "lasts" -> {
-                item.checkpoint("a", "1");
-                new CountDownLatch(1).await();
-            }
             case "reports" -> {
                 List.of(1, 2, 3).forEach(done -> item.progress(done, 3));
                 throw new IllegalStateException("on purpose");
@@ -127,7 +120,7 @@ final class LongJobHandlers {
                             case "bloats" -> ftq + "a " + "1".repeat(70_000) + "; true";
                             case "yields" ->
                                 "kill " + ProcessHandle.current().pid() + "; " + ftq + "a 1; send checkpoint b 2; true";
-                            case "lasts" -> "send checkpoint a 1; exec sleep 1000";
+                            case "lasts" -> "send checkpoint a 1; waiting; exec sleep 1000";
                             case "watches" -> "send progress 1 3 ''; exec sleep 1000";
                             default -> null;
                         })

@@ -12,8 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.shell.command.FtqRoot;
+import org.ftqueue.shell.environment.Clients;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Terminal;
 import org.ftqueue.text.TextLines;
@@ -27,8 +31,15 @@ public final class InProcessFtq {
     private static final Terminal WATCHED = new Terminal(false, true, false);
 
     private final Map<String, String> variables;
+    private final Function<ClientOptions, FtqClient> connect;
 
     public InProcessFtq(UserEnvironment user) {
+        this(user, FtqClient::connect);
+    }
+
+    /** Makes the clients of the commands with this function. */
+    public InProcessFtq(UserEnvironment user, Function<ClientOptions, FtqClient> connect) {
+        this.connect = connect;
         variables = new HashMap<>(user.variables());
         variables.put("PATH", System.getenv("PATH"));
     }
@@ -89,7 +100,7 @@ public final class InProcessFtq {
     private FtqCommand.Ended run(List<String> words, Terminal terminal) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
-        int code = FtqRoot.run(environment(out, err, terminal), words);
+        int code = FtqRoot.run(environment(out, err, terminal), words, new Clients(connect));
         return new FtqCommand.Ended(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 

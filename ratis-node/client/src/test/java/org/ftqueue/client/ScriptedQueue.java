@@ -6,8 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.api.Envelope;
@@ -46,9 +44,16 @@ public final class ScriptedQueue implements AutoCloseable {
     private final List<String> seen = new ArrayList<>();
     private final Map<Long, Outcome> answered = new HashMap<>();
     private final FakeNode node;
+    private final Runnable slowly;
 
     /** Starts a node of the release with this level. */
     public ScriptedQueue(Level level, String exchange) throws IOException {
+        this(level, exchange, () -> {});
+    }
+
+    /** Also runs {@code slowly} before the answer 'slow', on the node's thread. */
+    public ScriptedQueue(Level level, String exchange, Runnable slowly) throws IOException {
+        this.slowly = slowly;
         this.level = level;
         script = List.of(exchange.split(", "));
         node = new FakeNode(Optional.empty(), (count, request) -> Optional.of(once(request)));
@@ -117,11 +122,10 @@ public final class ScriptedQueue implements AutoCloseable {
                                 Integer.parseInt(words[2]),
                                 words.length > 3 ? words[3] : ""));
             case "good" -> new Outcome.Applied(AT, item(2, "good", 1, 0, ""));
-            case "slow" ->
-                CompletableFuture.supplyAsync(
-                                () -> new Outcome.Applied(AT, success(command)),
-                                CompletableFuture.delayedExecutor(1_200, TimeUnit.MILLISECONDS))
-                        .join();
+            case "slow" -> {
+                slowly.run();
+                yield new Outcome.Applied(AT, success(command));
+            }
             case "cancelled" -> Outcome.rejected(AT, Reason.LEASE_LOST, RejectionHints.cancelled(LEASE));
             case "full" -> full(3);
             case "group" ->

@@ -128,13 +128,18 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
 
     /** Runs the arguments of a process; returns its exit code. */
     public static int run(Environment environment, List<String> arguments) {
+        return run(environment, arguments, new Clients());
+    }
+
+    /** Does the same with these unused clients, and closes them. Tests give them another clock. */
+    public static int run(Environment environment, List<String> arguments, Clients clients) {
         ErrorLines errors = new ErrorLines(environment.err());
         if (arguments.stream().anyMatch(TextLines::isDamaged)) {
             errors.failure("an argument is not UTF-8 text; push items of any bytes with --file FILE --raw");
             return ExitCode.USAGE.code();
         }
         int code;
-        try (Clients clients = new Clients()) {
+        try (clients) {
             code = new FtqRoot(environment, clients, InputUse.COMMAND, Optional.empty()).execute(arguments);
         }
         environment.out().flush();

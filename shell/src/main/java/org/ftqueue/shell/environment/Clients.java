@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
@@ -29,10 +30,20 @@ public final class Clients implements AutoCloseable {
     private final Map<Key, FtqClient> clients = new HashMap<>();
     private final Set<FtqClient> usedSession = new HashSet<>();
     private final Logins logins = new Logins();
+    private final Function<ClientOptions, FtqClient> connect;
+
+    public Clients() {
+        this(FtqClient::connect);
+    }
+
+    /** Makes each client with this function. */
+    public Clients(Function<ClientOptions, FtqClient> connect) {
+        this.connect = connect;
+    }
 
     public synchronized FtqClient client(List<NodeAddress> nodes, Duration deadline) {
         return clients.computeIfAbsent(
-                new Key(nodes, deadline, false), key -> FtqClient.connect(options(nodes, deadline)));
+                new Key(nodes, deadline, false), key -> connect.apply(options(nodes, deadline)));
     }
 
     /** One that asks no other node than this, and so has nothing to gain from leaving one that takes its time. */
@@ -40,7 +51,7 @@ public final class Clients implements AutoCloseable {
         List<NodeAddress> alone = List.of(node);
         return clients.computeIfAbsent(
                 new Key(alone, deadline, true),
-                key -> FtqClient.connect(
+                key -> connect.apply(
                         options(alone, deadline).withAttemptTimeout(deadline).withOnlyThese()));
     }
 
