@@ -7,6 +7,8 @@ import org.ftqueue.env.LogOutput;
 import org.ftqueue.shell.command.FtqRoot;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.ShutdownHook;
 
 /** Entry point of the command line. */
 public final class Ftq {
@@ -17,7 +19,11 @@ public final class Ftq {
         if (arguments.length > 1 && arguments[0].equals("node") && arguments[1].equals("start")) {
             // Here and not in logback.xml, of which an upgrade keeps the operator's copy.
             System.setOut(new PrintStream(LogOutput.standard(), false, StandardCharsets.UTF_8));
-            Runtime.getRuntime().addShutdownHook(new Thread(LogOutput.standard()::drain, "drain-log"));
+            try {
+                ShutdownHook.add(new Thread(LogOutput.standard()::drain, "drain-log"));
+            } catch (Failure interrupted) {
+                return;
+            }
         }
         System.exit(exitCode(arguments));
     }

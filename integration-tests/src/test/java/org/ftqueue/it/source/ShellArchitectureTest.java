@@ -100,6 +100,16 @@ class ShellArchitectureTest {
         return target.equals(from) || MAY_IMPORT.getOrDefault(from, List.of()).contains(target);
     }
 
+    /** After Ctrl-C the methods of {@link Runtime} throw, which the shell would report as a bug. */
+    @Test
+    void onlyOneClassAddsAndRemovesShutdownHooks() {
+        assertThat(SHELL.stream()
+                        .flatMap(type -> type.getAccessesFromSelf().stream())
+                        .filter(call -> call.getName().matches("(add|remove)ShutdownHook"))
+                        .map(call -> call.getOriginOwner().getSimpleName()))
+                .containsOnly("ShutdownHook");
+    }
+
     @Test
     void everyPackageHasItsRow() {
         assertThat(SHELL.stream()

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.ftqueue.env.FileTree;
 import org.ftqueue.shell.command.cluster.ClusterSwitch;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.invocation.GracefulShutdown;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.local.LocalCluster;
@@ -44,11 +45,9 @@ final class DemoCommand extends ShellCommand {
                 ? LocalCluster.open(directory)
                 : new NewCluster("demo", NODES).writeTo(directory);
         ClusterSwitch current = new ClusterSwitch(shell);
-        Thread cleanUp = new Thread(() -> cleanUp(cluster, current, kept.isPresent()), "stop-demo");
-        Runtime.getRuntime().addShutdownHook(cleanUp);
-        try {
+        try (var shutdown = new GracefulShutdown(shell, () -> cleanUp(cluster, current, kept.isPresent()))) {
             Invocation demo = shell.forDirectory(directory.root());
-            ExitCode code = new DemoTour(demo.forPerson(), cluster).run();
+            ExitCode code = shutdown.run(() -> new DemoTour(demo.forPerson(), cluster).run());
             if (code == ExitCode.APPLIED
                     && !exit
                     && shell.environment().terminal().interactive()) {
@@ -61,23 +60,15 @@ final class DemoCommand extends ShellCommand {
                     .tell("Stopping the demo's nodes"
                             + (kept.isPresent() ? "; their data stays in " + directory.root() : "."));
             return code;
-        } finally {
-            Runtime.getRuntime().removeShutdownHook(cleanUp);
-            cleanUp(cluster, current, kept.isPresent());
         }
     }
 
-    private static void cleanUp(LocalCluster cluster, ClusterSwitch current, boolean keep) {
-        try {
-            cluster.stop();
-            current.stopped(cluster.root(), !keep);
-            if (!keep) {
-                FileTree.delete(cluster.root());
-            }
-        } catch (IOException e) {
-            System.err.println("ftq: the demo did not clean up: " + e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private static void cleanUp(LocalCluster cluster, ClusterSwitch current, boolean keep)
+            throws IOException, InterruptedException {
+        cluster.stopAlsoStarting();
+        current.stopped(cluster.root(), !keep);
+        if (!keep) {
+            FileTree.delete(cluster.root());
         }
     }
 }

@@ -27,7 +27,7 @@ public final class Logins implements AutoCloseable {
     public synchronized ChatClient client(List<NodeAddress> nodes, Duration deadline) {
         if (onExit.isEmpty()) {
             Thread hook = new Thread(this::logOut, "log-out");
-            Runtime.getRuntime().addShutdownHook(hook);
+            ShutdownHook.add(hook);
             onExit = Optional.of(hook);
         }
         return connections

@@ -18,12 +18,13 @@ public final class ShutdownHook {
         }
     }
 
-    /** Nothing happens if the process is ending: the hook runs already, or is about to. */
-    public static void remove(Thread hook) {
+    /** Returns false if the process is ending: the hook runs already, or is about to. */
+    public static boolean remove(Thread hook) {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
+            return true;
         } catch (IllegalStateException shuttingDown) {
-            // said above
+            return false;
         }
     }
 }

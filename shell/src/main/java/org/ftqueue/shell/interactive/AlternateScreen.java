@@ -51,7 +51,7 @@ final class AlternateScreen implements FullScreen {
         this.before = terminal.enterRawMode();
         // A stopped process would leave the shell that called it on this page.
         Terminals.disable(terminal, Attributes.ControlChar.VSUSP);
-        Runtime.getRuntime().addShutdownHook(onExit);
+        ShutdownHook.add(onExit);
         terminal.puts(Capability.enter_ca_mode);
         terminal.puts(Capability.keypad_xmit);
         terminal.puts(Capability.cursor_invisible);

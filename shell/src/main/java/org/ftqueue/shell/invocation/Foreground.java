@@ -3,6 +3,7 @@ package org.ftqueue.shell.invocation;
 import org.ftqueue.config.Loopback;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.ShutdownHook;
 
 /** A node or member that is this process: it runs until it stops by itself, or somebody ends the process. */
 public final class Foreground {
@@ -23,7 +24,7 @@ public final class Foreground {
                     Runtime.getRuntime().halt(ExitCode.APPLIED.code());
                 },
                 "stop-node");
-        Runtime.getRuntime().addShutdownHook(stopper);
+        ShutdownHook.add(stopper);
         try {
             return ExitCode.ofNode(stopped.await());
         } finally {
@@ -32,9 +33,7 @@ public final class Foreground {
     }
 
     private static void removeHook(Thread stopper) throws InterruptedException {
-        try {
-            Runtime.getRuntime().removeShutdownHook(stopper);
-        } catch (IllegalStateException shuttingDown) {
+        if (!ShutdownHook.remove(stopper)) {
             // The hook is what stopped it; it ends the process.
             stopper.join();
         }

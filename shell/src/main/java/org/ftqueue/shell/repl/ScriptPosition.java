@@ -33,7 +33,7 @@ final class ScriptPosition implements AutoCloseable {
         this.resumable = resumable;
         this.err = err;
         try {
-            Runtime.getRuntime().addShutdownHook(hook);
+            ShutdownHook.add(hook);
         } catch (IllegalStateException shuttingDown) {
             signalled = true;
         }

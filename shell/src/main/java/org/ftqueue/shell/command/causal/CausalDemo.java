@@ -11,6 +11,7 @@ import org.ftqueue.config.LinkDelay;
 import org.ftqueue.env.FileTree;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.GracefulShutdown;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.local.LocalRun;
@@ -48,13 +49,8 @@ final class CausalDemo extends ShellCommand {
         requireEmpty(root);
         boolean kept = keep || chosen.isPresent();
         LocalRun run = new NewRun("demo", DATA_CENTRES, List.of(SLOW)).writeTo(root);
-        Thread cleanUp = new Thread(() -> cleanUp(run, kept), "stop-demo");
-        Runtime.getRuntime().addShutdownHook(cleanUp);
-        try {
-            return new CausalDemoTour(shell, run, kept).show();
-        } finally {
-            Runtime.getRuntime().removeShutdownHook(cleanUp);
-            cleanUp(run, kept);
+        try (var shutdown = new GracefulShutdown(shell, () -> cleanUp(run, kept))) {
+            return shutdown.run(new CausalDemoTour(shell, run, kept)::show);
         }
     }
 
@@ -66,16 +62,10 @@ final class CausalDemo extends ShellCommand {
         }
     }
 
-    private static void cleanUp(LocalRun run, boolean keep) {
-        try {
-            run.stop();
-            if (!keep) {
-                FileTree.delete(run.root());
-            }
-        } catch (IOException e) {
-            System.err.println("ftq: the demo did not clean up: " + e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private static void cleanUp(LocalRun run, boolean keep) throws IOException, InterruptedException {
+        run.stopAlsoStarting();
+        if (!keep) {
+            FileTree.delete(run.root());
         }
     }
 }

@@ -12,6 +12,7 @@ import org.ftqueue.lab.clock.plan.RunPlan;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
+import org.ftqueue.shell.invocation.GracefulShutdown;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Progress;

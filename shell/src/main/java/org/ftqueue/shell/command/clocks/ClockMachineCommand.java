@@ -7,6 +7,7 @@ import org.ftqueue.lab.clock.MachineNames;
 import org.ftqueue.lab.clock.log.RunDirectory;
 import org.ftqueue.lab.clock.process.MachineProgram;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.ShutdownHook;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import picocli.CommandLine.Command;
@@ -37,7 +38,7 @@ final class ClockMachineCommand extends ShellCommand {
                 shell.environment().out(),
                 Clock.system());
         Thread stop = new Thread(program::close, "stop-machine");
-        Runtime.getRuntime().addShutdownHook(stop);
+        ShutdownHook.add(stop);
         program.run(port);
         return ExitCode.APPLIED;
     }

@@ -18,6 +18,7 @@ import org.ftqueue.lab.clock.log.SweepCsv;
 import org.ftqueue.lab.clock.report.Reports;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.GracefulShutdown;
 import org.ftqueue.shell.invocation.InUnit;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
