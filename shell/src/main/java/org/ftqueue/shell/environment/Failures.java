@@ -55,7 +55,9 @@ public final class Failures {
                 || thrown instanceof RecordException) {
             return new Failure(ExitCode.CONFIGURATION, thrown.getMessage(), Optional.empty(), thrown);
         }
-        if (thrown instanceof InterruptedException || thrown instanceof InterruptedIOException) {
+        // Shutdown hooks close things that a command still uses, as JLine does with the terminal.
+        boolean closedByHook = thrown instanceof IllegalStateException && ShutdownHook.isEnding();
+        if (closedByHook || thrown instanceof InterruptedException || thrown instanceof InterruptedIOException) {
             return new Failure(ExitCode.INTERRUPTED, "interrupted", Optional.empty(), thrown);
         }
         if (thrown instanceof UncheckedIOException && thrown.getCause() != null) {

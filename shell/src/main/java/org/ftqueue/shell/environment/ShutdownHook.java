@@ -18,6 +18,11 @@ public final class ShutdownHook {
         }
     }
 
+    /** Returns whether the process has begun to run its hooks. */
+    static boolean isEnding() {
+        return !remove(new Thread(() -> {}, "no-hook"));
+    }
+
     /** Returns false if the process is ending: the hook runs already, or is about to. */
     public static boolean remove(Thread hook) {
         try {
