@@ -24,6 +24,11 @@ class DjangoBookingIT {
     private Path directory;
 
     @Test
+    void killsOfAWorkerAndOfTheLeaderBookNothingTwice() throws Exception {
+        BookingRun.assertExactThroughKills(copyWith(ONCE), directory);
+    }
+
+    @Test
     @Tag("full")
     void theBalanceIsExactOnPostgres() throws Exception {
         BookingRun.assertExact(copyWith(ONCE), true, directory);

@@ -52,6 +52,11 @@ class DjangoImportIT {
     private Path directory;
 
     @Test
+    void aShortImportOutlastsKillsOfWorkersAndOfTheLeader() throws Exception {
+        ImportRun.assertShortJobFinishes(siteWith(TASKS), directory);
+    }
+
+    @Test
     @Tag("full")
     void eachRowAndEachTaskArrivesOnce() throws Exception {
         ImportRun.assertFinishes(siteWith(TASKS), directory);

@@ -18,12 +18,18 @@ public final class ShutdownHook {
         }
     }
 
-    /** Nothing happens if the process is ending: the hook runs already, or is about to. */
-    public static void remove(Thread hook) {
+    /** Returns whether the process has begun to run its hooks. */
+    static boolean isEnding() {
+        return !remove(new Thread(() -> {}, "no-hook"));
+    }
+
+    /** Returns false if the process is ending: the hook runs already, or is about to. */
+    public static boolean remove(Thread hook) {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
+            return true;
         } catch (IllegalStateException shuttingDown) {
-            // said above
+            return false;
         }
     }
 }
