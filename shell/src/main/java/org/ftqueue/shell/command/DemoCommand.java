@@ -65,7 +65,7 @@ final class DemoCommand extends ShellCommand {
 
     private static void cleanUp(LocalCluster cluster, ClusterSwitch current, boolean keep)
             throws IOException, InterruptedException {
-        cluster.stopAlsoStarting();
+        cluster.stop();
         current.stopped(cluster.root(), !keep);
         if (!keep) {
             FileTree.delete(cluster.root());

@@ -146,13 +146,6 @@ public abstract class LocalProcesses<I> {
         return stop(ids());
     }
 
-    /** Ends all processes, and looks again: one that has just been started has no command line during each {@code exec}. */
-    public final void stopAlsoStarting() throws IOException, InterruptedException {
-        stop();
-        TimeUnit.NANOSECONDS.sleep(BETWEEN_PROBES.toNanos());
-        stop();
-    }
-
     /** Ends processes: first with SIGTERM, and those that are left after a while with SIGKILL. Returns those that were running. */
     public final List<I> stop(List<I> some) throws IOException, InterruptedException {
         List<LocalProcess> stopped =

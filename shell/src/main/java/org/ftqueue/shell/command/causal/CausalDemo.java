@@ -63,7 +63,7 @@ final class CausalDemo extends ShellCommand {
     }
 
     private static void cleanUp(LocalRun run, boolean keep) throws IOException, InterruptedException {
-        run.stopAlsoStarting();
+        run.stop();
         if (!keep) {
             FileTree.delete(run.root());
         }
