@@ -59,7 +59,14 @@ final class NodeProcess {
                 .keySet()
                 .removeIf(name ->
                         name.startsWith("FTQ_") || name.startsWith("JAVA_TOOL") || name.endsWith("JAVA_OPTIONS"));
-        return builder.start();
+        long logged = log.toFile().length();
+        if (!RestartPriority.ON || logged == 0 || !command.contains("node")) {
+            return builder.start();
+        }
+        builder.command().addAll(0, RestartPriority.RAISE);
+        Process process = builder.start();
+        RestartPriority.lowerWhen(new NodeStart(process, log, logged)::isUp, process);
+        return process;
     }
 
     synchronized void start(String... furtherArguments) {
