@@ -62,7 +62,7 @@ class WrongClockIT {
     @ParameterizedTest
     @CsvSource({"1, false", "2, true"})
     @Tag("full")
-    void besideNodesOfTheLastRelease(int upgraded, boolean throughGrpc) {
+    void besideNodesThatTellNoTime(int upgraded, boolean throughGrpc) {
         Distribution old = Release.V0_5_0.distribution(line -> {});
         try (TestCluster cluster = TestCluster.start(old, throughGrpc ? SPEC.throughGrpc() : SPEC)) {
             cluster.nodes().forEach(cluster::awaitCaughtUp);

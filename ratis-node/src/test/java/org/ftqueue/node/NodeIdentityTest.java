@@ -144,9 +144,9 @@ class NodeIdentityTest {
 
     @Test
     void anotherFormatIsRefused() throws Exception {
-        write("{\"cluster\":\"demo\",\"id\":\"n1\",\"level\":7,\"needs\":\"1.4.0\",\"formatVersion\":4}");
+        write("{\"cluster\":\"demo\",\"id\":\"n1\",\"level\":99,\"needs\":\"1.4.0\",\"formatVersion\":4}");
         assertThat(refusal("demo", N1))
-                .isEqualTo(directory() + " is at level 7 and needs FTQueue 1.4.0 or newer; this is FTQueue "
+                .isEqualTo(directory() + " is at level 99 and needs FTQueue 1.4.0 or newer; this is FTQueue "
                         + Level.NEWEST.since());
         write("{\"cluster\":\"demo\",\"id\":\"n1\",\"level\":2,\"needs\":\"1.5.0\",\"formatVersion\":5}");
         assertThat(refusal("demo", N1)).contains("needs FTQueue 1.5.0 or newer");

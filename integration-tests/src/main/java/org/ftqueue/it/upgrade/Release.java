@@ -14,10 +14,11 @@ public enum Release {
     V0_2_0(Level.SECOND, "362a69b1206754f21e33c694769ee92c866ee503"),
     V0_3_0(Level.THIRD, "dd0d39afe771006bf6f4974988a6e140a5d7baac"),
     V0_4_0(Level.FOURTH, "7661c63c84882335c2c4213be0140c5782d50799"),
-    V0_5_0(Level.FIFTH, "c878cce6613be5a7347ebe425c18e31663f05b1f");
+    V0_5_0(Level.FIFTH, "c878cce6613be5a7347ebe425c18e31663f05b1f"),
+    V0_6_0(Level.SIXTH, "fca86d22d93c4663bf201eb668b2ae7467628d28");
 
     /** The release before this version. */
-    public static final Release PREVIOUS = V0_5_0;
+    public static final Release PREVIOUS = V0_6_0;
 
     private final Level level;
     private final String commit;

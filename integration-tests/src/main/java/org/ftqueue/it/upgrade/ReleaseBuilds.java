@@ -87,6 +87,8 @@ public record ReleaseBuilds(Path repository, Path kept, Consumer<String> progres
                 "-ntp",
                 "-DskipTests",
                 "-Dspotless.check.skip",
+                "-Dmaven.javadoc.skip",
+                "-Dmaven.source.skip",
                 "-Djdeb.skip",
                 "-pl",
                 "shell",

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.it.upgrade.Release;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,7 +60,8 @@ class LongProgramsIT {
     }
 
     @Test
-    void aWorkerOfTheLastReleaseGetsTheBodyAndLeavesTheCheckpoints() throws Exception {
+    @Tag("full")
+    void aWorkerWithoutCheckpointsGetsTheBodyAndLeavesThem() throws Exception {
         pushJob("mixed");
         Ended first = work(
                 "mixed",

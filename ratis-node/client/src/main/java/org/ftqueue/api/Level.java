@@ -32,11 +32,14 @@ public record Level(int number, String since) {
     /** The level of FTQueue 0.6.0; {@code changes.md} lists what it changes. */
     public static final Level SIXTH = new Level(6, "0.6.0");
 
+    /** The level of FTQueue 0.7.0; {@code changes.md} lists what it changes. */
+    public static final Level SEVENTH = new Level(7, "0.7.0");
+
     /** What this version can do. */
-    public static final Level NEWEST = SIXTH;
+    public static final Level NEWEST = SEVENTH;
 
     /** All levels that this version knows, in ascending order. */
-    public static final List<Level> KNOWN = List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH);
+    public static final List<Level> KNOWN = List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH);
 
     private static final int HIGHEST = 0xFFFF;
 

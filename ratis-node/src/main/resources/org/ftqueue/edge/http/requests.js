@@ -106,7 +106,7 @@ export const reportIn = element => failure => {
   if (!(failure instanceof Failure)) throw failure;
 };
 
-const FIRST_RELEASES = { 3: '0.3.0', 4: '0.4.0', 5: '0.5.0', 6: '0.6.0' };
+const FIRST_RELEASES = { 3: '0.3.0', 4: '0.4.0', 5: '0.5.0', 6: '0.6.0', 7: '0.7.0' };
 
 /** Returns what a cluster below a level cannot do, and the remedy; an empty text from that level on. */
 export const upgradeNote = (figures, what, level = 3) => figures.level >= level ? ''
