@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -34,16 +35,20 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.NodeProbe;
 import org.ftqueue.config.CausalConfig;
 import org.ftqueue.config.CausalConfigFile;
+import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.DataCentreConfig;
 import org.ftqueue.it.process.ConfigPorts;
 import org.ftqueue.it.process.FileTree;
+import org.ftqueue.it.process.Python;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.protocol.Json;
 import org.ftqueue.it.release.Releases;
 import org.ftqueue.it.upgrade.Release;
 import org.ftqueue.it.upgrade.StoredTransaction;
 import org.ftqueue.lab.causal.node.DataCentreNode;
+import org.ftqueue.node.FtqNode;
+import org.ftqueue.node.StartMode;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.repl.LineParser;
 import org.ftqueue.shell.repl.Statement;
@@ -74,6 +79,7 @@ class EarlierReleasesIT {
 
     private final Deque<Runnable> ends = new ArrayDeque<>();
     private InProcessFtq ftq;
+    private FtqNode running;
 
     static Stream<Path> releases() {
         return releasesWith("left.zip");
@@ -89,14 +95,14 @@ class EarlierReleasesIT {
         return Tier.sized(all.stream().skip(all.size() - 1L), all.stream());
     }
 
-    static Stream<Arguments> backupsWithChunks() {
-        return Stream.of("records", "jobs", "tenants")
+    static Stream<Arguments> backupsOfItemRecords() {
+        return Stream.of("records", "jobs", "tenants", "converting", "checkpoints")
                 .flatMap(cluster -> releasesWith(cluster + ".txt").map(release -> Arguments.of(release, cluster)));
     }
 
     /** Each release with the directory of each cluster that it left; a transcript has the same name. */
     private static Stream<Arguments> allClusters() {
-        return Stream.of("stopped", "killed", "secured", "records", "jobs", "tenants")
+        return Stream.of("stopped", "killed", "secured", "records", "jobs", "tenants", "converting", "checkpoints")
                 .flatMap(cluster -> Releases.files(cluster + ".txt").stream()
                         .map(transcript -> Arguments.of(transcript.getParent(), cluster)));
     }
@@ -131,6 +137,14 @@ class EarlierReleasesIT {
     @AfterEach
     void stop() {
         ends.forEach(Runnable::run);
+        stopNode();
+    }
+
+    private void stopNode() {
+        if (running != null) {
+            running.close();
+            running = null;
+        }
     }
 
     private void unpack(Path release) throws IOException {
@@ -169,7 +183,15 @@ class EarlierReleasesIT {
         String file = directory + "/cluster.yaml";
         ConfigPorts.renew(files.resolve(file));
         succeed(directory, "node readdress --id n1 --yes --config " + quoted(file));
-        start(directory, "local", "");
+        restartNode(directory);
+    }
+
+    /** Runs the only node of a cluster in this JVM, and waits until it answers. */
+    private void restartNode(String directory) {
+        stopNode();
+        ClusterConfig config = ClusterConfigFile.read(files.resolve(directory).resolve("cluster.yaml"));
+        running = FtqNode.start(config, config.nodes().get(0).id(), StartMode.REFUSE, line -> {});
+        succeed(directory, "queue limits --deadline 60s");
     }
 
     private void repeat(Path release, String transcript, String directory) throws IOException {
@@ -178,7 +200,30 @@ class EarlierReleasesIT {
         }
         Transcript recorded = Transcript.read(release.resolve(transcript + ".txt"), files);
         Transcript expected = directory.equals("restored") ? recorded.afterRestore() : recorded;
-        expected.repeat(line -> line.startsWith("AmazonSQS.") ? askSqs(directory, line) : run(directory, line));
+        expected.repeat(line -> ask(directory, line));
+    }
+
+    private FtqCommand.Ended ask(String directory, String line) {
+        if (line.startsWith("book.py ")) {
+            return Assertions.assertDoesNotThrow(() -> book(directory, line));
+        }
+        return line.startsWith("AmazonSQS.") ? askSqs(directory, line) : run(directory, line);
+    }
+
+    /** Runs a Python worker of this build on the database that the release's worker left. */
+    private FtqCommand.Ended book(String directory, String line) throws IOException, InterruptedException {
+        String[] words = line.split(" ", -1);
+        String database = files.resolve("checkpoints/once.sqlite").toString();
+        Path out = files.resolve("book.out");
+        Path err = files.resolve("book.err");
+        Process worker = Python.withSources()
+                .command(List.of(node(directory)), "src/test/release/book.py", database, words[1], words[2])
+                .redirectOutput(out.toFile())
+                .redirectError(err.toFile())
+                .start();
+        ends.push(worker::destroyForcibly);
+        assertThat(worker.waitFor(1, TimeUnit.MINUTES)).as("%s ends", line).isTrue();
+        return new FtqCommand.Ended(worker.exitValue(), Files.readString(out), Files.readString(err));
     }
 
     private FtqCommand.Ended askSqs(String directory, String line) {
@@ -291,7 +336,7 @@ class EarlierReleasesIT {
                 .contains("keeps its limit of 1073741824 bytes", "ftq queue limits --dir ", " --max-bytes none");
         succeed(directory, "queue limits --max-bytes none");
         assertThat(run(directory, "cluster upgrade").err()).isEmpty();
-        succeed(directory, "local restart n1");
+        restartNode(directory);
         FtqCommand.Ended moved = run(directory, "queue move work moved");
         assertThat(Json.object(moved.out()).get("moved")).isEqualTo("2");
     }
@@ -311,13 +356,13 @@ class EarlierReleasesIT {
         Files.writeString(
                 config,
                 Files.readString(config).replaceFirst("snapshotEveryEntries: \\d+", "snapshotEveryEntries: 10"));
-        succeed(cluster, "local restart n1");
+        restartNode(cluster);
         Awaitility.await("a snapshot at the newest level").atMost(PATIENCE).until(() -> {
             // Each read is a log entry.
             succeed(cluster, "queue limits");
             return status(cluster).snapshotIndex() >= raisedIndex;
         });
-        succeed(cluster, "local restart n1");
+        restartNode(cluster);
 
         repeat(release, cluster, cluster);
         assertThat(level(cluster)).isEqualTo(Level.NEWEST.number());
@@ -339,10 +384,13 @@ class EarlierReleasesIT {
     }
 
     @ParameterizedTest
-    @MethodSource("backupsWithChunks")
-    void aBackupWithChunksIsRestored(Path release, String cluster) throws IOException {
+    @MethodSource("backupsOfItemRecords")
+    void aBackupOfItemRecordsIsRestored(Path release, String cluster) throws IOException {
         unpack(release);
-        start("restored", "local", "--nodes 1 --from " + quoted(cluster + ".ftqb"));
+        Path config = Files.createDirectories(files.resolve("restored")).resolve("cluster.yaml");
+        ConfigPorts.renew(Files.copy(files.resolve(cluster).resolve("cluster.yaml"), config));
+        ftq.done("backup", "restore", files.resolve(cluster + ".ftqb").toString(), "--id=n1", "--config=" + config);
+        restartNode("restored");
 
         repeat(release, cluster, "restored");
     }

@@ -20,7 +20,7 @@ import org.ftqueue.it.protocol.Json;
 /**
  * What {@code ftq} answered to commands, in a file that {@code integration-tests/fixtures} writes: {@code ftq> COMMAND}, and below it
  * the answer in JSON or its checksum, and the exit code if that is not 0. {@code {files}} is the directory of the files that it is about.
- * A command {@code AmazonSQS.ACTION JSON} is a request to the SQS port.
+ * A command {@code AmazonSQS.ACTION JSON} is a request to the SQS port, and {@code book.py QUEUE END} runs that worker.
  */
 record Transcript(List<Exchange> exchanges) {
     private static final String PROMPT = "ftq> ";
