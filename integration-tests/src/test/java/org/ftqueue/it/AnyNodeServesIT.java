@@ -11,6 +11,7 @@ import org.ftqueue.it.fault.Fault;
 import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
+import org.ftqueue.it.tier.Smoke;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 

@@ -17,6 +17,7 @@ import org.ftqueue.it.check.Ending;
 import org.ftqueue.it.check.Event;
 import org.ftqueue.it.check.History;
 import org.ftqueue.it.check.Verdict;
+import org.ftqueue.it.cluster.Roles;
 import org.ftqueue.it.load.Drain;
 import org.ftqueue.it.load.Load;
 import org.ftqueue.it.load.Recorder;

@@ -22,7 +22,7 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** One page in a Chromium without a window, driven by scripts that run in it (DevTools protocol). */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
     private static final String PROGRAM = "chromium";
     private static final String LISTENS = "DevTools listening on ws://";
     private static final int LONGEST_SECONDS = 60;
@@ -37,7 +37,7 @@ final class Browser implements AutoCloseable {
     private volatile CompletableFuture<String> answer;
 
     /** Whether there is one in the PATH. */
-    static boolean isThere() {
+    public static boolean isThere() {
         for (String directory : System.getenv("PATH").split(":")) {
             if (Files.isExecutable(Path.of(directory, PROGRAM))) {
                 return true;
@@ -47,7 +47,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Starts a browser that runs the script in each page, before the page's own. */
-    Browser(String script) throws Exception {
+    public Browser(String script) throws Exception {
         profile = Files.createTempDirectory("ftq-browser-");
         List<String> command = new ArrayList<>(List.of(
                 PROGRAM,
@@ -77,13 +77,13 @@ final class Browser implements AutoCloseable {
     }
 
     /** Opens the address as a new page; returns when it is there, with what it loads. */
-    void open(String address) throws Exception {
+    public void open(String address) throws Exception {
         // An address that differs only in its fragment would load nothing.
         load("Page.navigate", "\"url\":\"about:blank\"");
         load("Page.navigate", "\"url\":\"" + address + "\"");
     }
 
-    void reload() throws Exception {
+    public void reload() throws Exception {
         load("Page.reload", "");
     }
 
@@ -94,7 +94,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Sets the width of the window in CSS pixels, and the colour scheme: {@code light} or {@code dark}. */
-    void display(int width, String scheme) throws Exception {
+    public void display(int width, String scheme) throws Exception {
         command(
                 "Emulation.setDeviceMetricsOverride",
                 "\"width\":" + width + ",\"height\":900,\"deviceScaleFactor\":1,\"mobile\":false");
@@ -104,7 +104,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Writes a picture of the window as a PNG file. */
-    void screenshot(Path file) throws Exception {
+    public void screenshot(Path file) throws Exception {
         Map<?, ?> result =
                 (Map<?, ?>) json(command("Page.captureScreenshot", "")).get("result");
         Files.write(file, Base64.getDecoder().decode((String) result.get("data")));
@@ -152,7 +152,7 @@ final class Browser implements AutoCloseable {
      *
      * @throws IllegalStateException if they throw, with what the browser says about it
      */
-    Object run(String statements) throws Exception {
+    public Object run(String statements) throws Exception {
         String script = "(async () => { " + statements + " })()";
         String text = command(
                 "Runtime.evaluate",
@@ -172,7 +172,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Returns the text as the inside of a JSON or JavaScript string. */
-    static String escaped(String text) {
+    public static String escaped(String text) {
         return text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }
 

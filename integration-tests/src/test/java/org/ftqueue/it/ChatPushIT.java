@@ -19,6 +19,7 @@ import org.ftqueue.harness.Waits;
 import org.ftqueue.it.fault.Fault;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
+import org.ftqueue.it.tier.Smoke;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

@@ -1,7 +1,7 @@
 package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.ftqueue.it.OutsideBuild.run;
+import static org.ftqueue.it.install.OutsideBuild.run;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.ftqueue.it.install.OutsideBuild;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.SharedCluster;
 import org.junit.jupiter.api.AfterEach;

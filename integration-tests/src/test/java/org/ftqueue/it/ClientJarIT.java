@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
+import org.ftqueue.it.tier.Smoke;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 

@@ -2,6 +2,7 @@ package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.ftqueue.it.tier.SecondTier;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 

@@ -12,6 +12,7 @@ import org.awaitility.Awaitility;
 import org.ftqueue.LineTalk;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.harness.Waits;
+import org.ftqueue.it.cluster.Roles;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.BeforeEach;

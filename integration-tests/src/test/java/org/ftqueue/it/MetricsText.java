@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  *
  * @param samples by name and labels as they are written, {@code a_total{b="c"}}
  */
-record MetricsText(Map<String, Double> samples) {
+public record MetricsText(Map<String, Double> samples) {
     private static final String NAME = "[a-z_][a-z0-9_]*";
     private static final Pattern COMMENT =
             Pattern.compile("# (HELP " + NAME + " .+|TYPE (" + NAME + ") (gauge|counter|histogram|summary|untyped))");

@@ -11,6 +11,7 @@ import org.ftqueue.it.mutant.Mutant;
 import org.ftqueue.it.mutant.MutantClasses;
 import org.ftqueue.it.mutant.Symptom;
 import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.tier.SecondTier;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,7 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Alone
 class MutantsIT {
     static Stream<Mutant> onProcesses() {
-        return Stream.of(Mutant.values()).filter(mutant -> !MemoryRun.allMutants().contains(mutant));
+        return Stream.of(Mutant.values())
+                .filter(mutant -> !MemoryRun.allMutants().contains(mutant));
     }
 
     static Stream<Mutant> chosen() {
@@ -45,7 +47,10 @@ class MutantsIT {
                 .with(15, "run", "--mutant", mutant.toString());
         Symptom symptom = Symptom.of(mutant);
         assertThat(ended.output())
-                .as(ended.lackedCpuTime() ? "undecided for lack of CPU time; repeat it on an idle machine" : "not caught")
+                .as(
+                        ended.lackedCpuTime()
+                                ? "undecided for lack of CPU time; repeat it on an idle machine"
+                                : "not caught")
                 .matches(symptom::isIn, symptom.toString());
         assertThat(ended.code()).as(ended.output()).isEqualTo(1);
     }

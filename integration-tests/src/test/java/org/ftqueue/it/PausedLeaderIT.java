@@ -13,6 +13,7 @@ import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.check.Ending;
 import org.ftqueue.it.check.Operation;
+import org.ftqueue.it.cluster.Roles;
 import org.ftqueue.it.fault.Fault;
 import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.process.SharedCluster;

@@ -1,6 +1,5 @@
 package org.ftqueue.it;
 
-import org.ftqueue.it.process.ClusterSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -13,6 +12,7 @@ import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.TlsConfig;
+import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Identities;
 import org.ftqueue.it.process.Operator;
 import org.junit.jupiter.api.Test;

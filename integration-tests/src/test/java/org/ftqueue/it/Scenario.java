@@ -50,7 +50,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * Clients are closed after each test. When a test failed (or always, with {@code -Dftq.it.keep=true}), history, faults,
  * data directories and logs are kept under {@code target/evidence}, and the next test gets a new cluster.
  */
-final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+public final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     private final ClusterSpec spec;
@@ -69,12 +69,12 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
         this.shared = shared;
     }
 
-    static Scenario on(ClusterSpec spec) {
+    public static Scenario on(ClusterSpec spec) {
         return new Scenario(spec, null);
     }
 
     /** On a {@link SharedCluster}: for classes that leave its members, disks and addresses as they are. */
-    static Scenario on(SharedCluster shared) {
+    public static Scenario on(SharedCluster shared) {
         return new Scenario(shared.spec(), shared);
     }
 
@@ -141,7 +141,7 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
         return context.getRequiredTestClass().isAnnotationPresent(Nested.class);
     }
 
-    TestCluster cluster() {
+    public TestCluster cluster() {
         return cluster;
     }
 
@@ -159,7 +159,7 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
     }
 
     /** Closes it after the test. */
-    <T extends AutoCloseable> T opening(T resource) {
+    public <T extends AutoCloseable> T opening(T resource) {
         opened.push(resource);
         return resource;
     }
@@ -170,35 +170,35 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
     }
 
     /** Eight clients that know all nodes. */
-    Load load() {
+    public Load load() {
         return opening(Load.start(Workload.ofEight(seed), options(), recorder));
     }
 
     /** A client whose operations are in the history; without addresses, one that knows all nodes. */
-    RecordingClient recordingClient(NodeAddress... nodes) {
+    public RecordingClient recordingClient(NodeAddress... nodes) {
         return recordingClient(options(nodes));
     }
 
-    RecordingClient recordingClient(ClientOptions options) {
+    public RecordingClient recordingClient(ClientOptions options) {
         return opening(new RecordingClient(options, recorder));
     }
 
     /** A client of which nothing is written down. */
-    FtqClient client(NodeAddress... nodes) {
+    public FtqClient client(NodeAddress... nodes) {
         return client(options(nodes));
     }
 
-    FtqClient client(ClientOptions options) {
+    public FtqClient client(ClientOptions options) {
         return opening(FtqClient.connect(options));
     }
 
-    ClientOptions options(NodeAddress... nodes) {
+    public ClientOptions options(NodeAddress... nodes) {
         return ClientOptions.of(nodes.length == 0 ? cluster.addresses() : List.of(nodes))
                 .withDeadline(DEADLINE);
     }
 
     /** Ends every test: heal, drain, check the history since the cluster was founded, compare the replicas. */
-    void conclude() {
+    public void conclude() {
         cluster.heal();
         Drain.all(recordingClient(), recorder);
         assertThat(Replicas.verdict(cluster, client())).isEqualTo(new Verdict.Passed());

@@ -16,6 +16,7 @@ import org.ftqueue.it.process.TestGroup;
 import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.it.terminal.InProcessFtq;
+import org.ftqueue.it.tier.Smoke;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 

@@ -10,6 +10,7 @@ import org.awaitility.Awaitility;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.it.check.Ending;
 import org.ftqueue.it.check.Operation;
+import org.ftqueue.it.cluster.Roles;
 import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;

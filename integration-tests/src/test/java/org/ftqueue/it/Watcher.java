@@ -12,16 +12,16 @@ import org.ftqueue.harness.Waits;
 import org.ftqueue.it.process.TestCluster;
 
 /** Asks nodes over HTTP how they are. */
-record Watcher(TestCluster cluster, HttpClient client) {
+public record Watcher(TestCluster cluster, HttpClient client) {
 
     /** One answer. */
-    record Answer(int status, String body) {}
+    public record Answer(int status, String body) {}
 
-    static Watcher of(TestCluster cluster) {
+    public static Watcher of(TestCluster cluster) {
         return new Watcher(cluster, HttpClient.newHttpClient());
     }
 
-    Answer ask(NodeId node, String path) {
+    public Answer ask(NodeId node, String path) {
         URI uri = URI.create("http://" + cluster.httpAddress(node) + path);
         try {
             HttpResponse<String> answer = client.send(
@@ -35,7 +35,7 @@ record Watcher(TestCluster cluster, HttpClient client) {
         }
     }
 
-    MetricsText metrics(NodeId node) {
+    public MetricsText metrics(NodeId node) {
         return MetricsText.parse(ask(node, "/metrics").body());
     }
 

@@ -22,6 +22,7 @@ import org.ftqueue.client.WorkOptions;
 import org.ftqueue.client.Worker;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
+import org.ftqueue.it.tier.Smoke;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -95,7 +95,8 @@ class LevelTest {
         Envelope next = Envelope.command(Machine.QUEUE, new RequestId(session, 5), 0, OF_TOMORROW);
         assertThatThrownBy(() -> rig.one(next))
                 .isInstanceOf(NewerVersionException.class)
-                .hasMessageContaining("not known at level " + Level.NEWEST.number() + ": opcode 62 is no queue command");
+                .hasMessageContaining(
+                        "not known at level " + Level.NEWEST.number() + ": opcode 62 is no queue command");
         assertThatThrownBy(() -> rig.one(Envelope.read(Machine.CHAT, OF_TOMORROW)))
                 .isInstanceOf(NewerVersionException.class);
     }

@@ -68,7 +68,8 @@ final class ProcessorWatch implements AutoCloseable {
                 .map(nanos -> nanos - originNanos)
                 .anyMatch(end -> CpuShortage.nanosWithin(shortages, end - WAIT_NANOS, end) >= EXCUSING_NANOS);
         return excused
-                ? new Verdict.Undecided(CpuShortage.EXCUSE + ": " + incident.text().replace('\n', ' '))
+                ? new Verdict.Undecided(
+                        CpuShortage.EXCUSE + ": " + incident.text().replace('\n', ' '))
                 : new Verdict.Violated(List.of(incident.text()));
     }
 

@@ -44,8 +44,7 @@ public record Recorded(
             "Queues are linearizable, each request was executed once, nothing acknowledged is lost";
     public static final String CHAT_CLAIM =
             "Every message was delivered in order, and none again that was acknowledged";
-    public static final String REPLICAS_CLAIM =
-            "All nodes came back, with the same state at the same position";
+    public static final String REPLICAS_CLAIM = "All nodes came back, with the same state at the same position";
     public static final String INCIDENTS_CLAIM =
             "No node exited unexpectedly or ran out of heap, the standing backlogs were whole, the schedule fired once for each due time, each SQS message was stored once, and the checks of each fault passed";
 

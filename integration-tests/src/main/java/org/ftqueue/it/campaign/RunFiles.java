@@ -144,7 +144,9 @@ public record RunFiles(Path directory) {
                                 unpack(PROGRESS).lines().map(Observation::parse).toList())
                         : Optional.empty(),
                 Files.exists(shortages)
-                        ? Files.readAllLines(shortages).stream().map(CpuShortage::parse).toList()
+                        ? Files.readAllLines(shortages).stream()
+                                .map(CpuShortage::parse)
+                                .toList()
                         : List.of());
     }
 

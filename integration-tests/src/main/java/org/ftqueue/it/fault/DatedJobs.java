@@ -65,7 +65,8 @@ public final class DatedJobs implements AutoCloseable {
                 .stream()
                 .map(TakenItem::item)
                 .findFirst()
-                .orElseThrow(() -> new ViolationException(situation + ", no item of '" + queue + "' becomes due", new TimeoutException()));
+                .orElseThrow(() -> new ViolationException(
+                        situation + ", no item of '" + queue + "' becomes due", new TimeoutException()));
     }
 
     private static void requireSince(Instant before, Instant time, String what) {

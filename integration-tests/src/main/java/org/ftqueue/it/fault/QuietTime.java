@@ -52,8 +52,7 @@ public record QuietTime(int dueMillis) implements SecondCluster.Experiment {
 
     /** Starts the lease, the delay and the key, and closes the client's session. Blocks. */
     public void begin(FtqClient client) {
-        List.of(DELAYED, LEASED, KEYED)
-                .forEach(label -> client.create(label).join());
+        List.of(DELAYED, LEASED, KEYED).forEach(label -> client.create(label).join());
         client.push(QueueRef.of(LEASED), ITEM).join();
         client.take(List.of(QueueRef.of(LEASED)), 1, Duration.ofMillis(dueMillis), Duration.ZERO)
                 .join();

@@ -133,7 +133,8 @@ final class WorkerOutage implements SecondCluster.Experiment {
             try {
                 action.run();
             } catch (CompletionException | IllegalStateException | ConditionTimeoutException e) {
-                throw new ViolationException("no progress " + when + ", with " + pushed + " jobs: " + e.getMessage(), e);
+                throw new ViolationException(
+                        "no progress " + when + ", with " + pushed + " jobs: " + e.getMessage(), e);
             }
         }
 

@@ -100,7 +100,8 @@ public final class Load implements AutoCloseable {
         finish();
         if (gaveUp) {
             throw new IllegalStateException(
-                    "a request had no answer " + PATIENCE.toSeconds() + " s after the last fault", new TimeoutException());
+                    "a request had no answer " + PATIENCE.toSeconds() + " s after the last fault",
+                    new TimeoutException());
         }
     }
 

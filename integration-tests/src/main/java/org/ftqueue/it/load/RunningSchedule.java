@@ -63,7 +63,8 @@ public final class RunningSchedule {
             try {
                 judge(client);
             } catch (CompletionException | ConditionTimeoutException e) {
-                violations.add(Incident.of("the schedule or its items did not outlast the faults: " + e.getMessage(), e));
+                violations.add(
+                        Incident.of("the schedule or its items did not outlast the faults: " + e.getMessage(), e));
                 client.removeSchedule(NAME).exceptionally(gone -> null).join();
             }
             client.purge(QUEUE).join();
@@ -89,7 +90,10 @@ public final class RunningSchedule {
         if (info.failures() > 0) {
             violations.add(Incident.of(info.failures() + " pushes of the schedule were rejected"));
         }
-        ScheduleCheck.skipped(items, required).stream().limit(MOST_VIOLATIONS).map(Incident::of).forEach(violations::add);
+        ScheduleCheck.skipped(items, required).stream()
+                .limit(MOST_VIOLATIONS)
+                .map(Incident::of)
+                .forEach(violations::add);
         ScheduleCheck.violations(
                         items,
                         INTERVAL.toMillis(),
@@ -97,7 +101,8 @@ public final class RunningSchedule {
                         info.last().orElseThrow().due())
                 .stream()
                 .limit(MOST_VIOLATIONS)
-                .map(Incident::of).forEach(violations::add);
+                .map(Incident::of)
+                .forEach(violations::add);
     }
 
     private void add(QueuedItem item) {

@@ -58,7 +58,11 @@ final class RestartPriority {
             }
             words.addAll(0, List.of("renice", "--priority", "0", "--pid"));
             // It fails for threads that have ended meanwhile.
-            new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor();
+            new ProcessBuilder(words)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start()
+                    .waitFor();
         }
     }
 }

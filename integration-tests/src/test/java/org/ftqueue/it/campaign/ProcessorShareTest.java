@@ -13,7 +13,10 @@ class ProcessorShareTest {
     @Test
     void stolenTimeIsOtherWorkAndWaitingForADiskIsIdle() {
         assertThat(ProcessorShare.parse(
-                        "cpu  1 2 4 8 16 32 64 128 256 512", List.of("8 (node) S 7 7 7 0 -1 0 9 9 9 9 50000 0 0 0 20 0 1", "7 (a) b) S 1 7 7 0 -1 0 9 9 9 9 1 20 300 4000 20 0 1")))
+                        "cpu  1 2 4 8 16 32 64 128 256 512",
+                        List.of(
+                                "8 (node) S 7 7 7 0 -1 0 9 9 9 9 50000 0 0 0 20 0 1",
+                                "7 (a) b) S 1 7 7 0 -1 0 9 9 9 9 1 20 300 4000 20 0 1")))
                 .isEqualTo(new ProcessorShare(255, 24, 54_321));
     }
 
@@ -26,6 +29,7 @@ class ProcessorShareTest {
     @ParameterizedTest
     @CsvSource({"0, 300, true", "0, 900, false", "400, 100, false", "950, 50, false"})
     void cpuTimeIsShortOnlyIfOtherWorkFillsTheMachine(int idle, int own, boolean isShort) {
-        assertThat(new ProcessorShare(2_000, 500 + idle, 100 + own).isShortSince(START)).isEqualTo(isShort);
+        assertThat(new ProcessorShare(2_000, 500 + idle, 100 + own).isShortSince(START))
+                .isEqualTo(isShort);
     }
 }

@@ -23,7 +23,10 @@ class ProcessorWatchTest {
         long origin = incident.timedOutNanos().orElseThrow() - 100 * SECOND;
 
         assertThat(ProcessorWatch.verdict(incident, List.of(new CpuShortage(from * SECOND, to * SECOND)), origin))
-                .isEqualTo(excused ? new Verdict.Undecided("the run lacked CPU time: no answer") : Verdict.of(List.of("no answer")));
+                .isEqualTo(
+                        excused
+                                ? new Verdict.Undecided("the run lacked CPU time: no answer")
+                                : Verdict.of(List.of("no answer")));
     }
 
     @Test

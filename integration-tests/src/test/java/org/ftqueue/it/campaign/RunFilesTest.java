@@ -117,7 +117,9 @@ class RunFilesTest {
         return written(Optional.empty(), observations);
     }
 
-    private RunFiles written(Optional<WorkHistory> jobs, Optional<List<Observation>> observations, CpuShortage... shortages) throws Exception {
+    private RunFiles written(
+            Optional<WorkHistory> jobs, Optional<List<Observation>> observations, CpuShortage... shortages)
+            throws Exception {
         Recorded run = run("[5]");
         RunFiles files = new RunFiles(directory);
         files.begin(run.plan());
@@ -164,21 +166,23 @@ class RunFilesTest {
         "19, 60, 1, A guarantee was broken"
     })
     void aStopIsUndecidedOnlyIfLackOfCpuTimeExplainsIt(int from, int to, int code, String title) throws Exception {
-        RunFiles files = written(Optional.empty(), stopSeenAt(IntStream.range(0, 20)), new CpuShortage(from * SECOND, to * SECOND));
+        RunFiles files = written(
+                Optional.empty(), stopSeenAt(IntStream.range(0, 20)), new CpuShortage(from * SECOND, to * SECOND));
         assertThat(Faults.commands().execute("report", directory.toString())).isEqualTo(code);
         assertThat(Files.readString(files.html())).contains(title, "for 17.1 s from second 1.9, no push");
     }
 
     @Test
     void aStopDoesNotPassBecauseTheObserverLackedCpuTimeToo() throws Exception {
-        RunFiles files = written(Optional.empty(), stopSeenAt(IntStream.of(0, 1, 18, 19)), new CpuShortage(SECOND, 18 * SECOND));
+        RunFiles files =
+                written(Optional.empty(), stopSeenAt(IntStream.of(0, 1, 18, 19)), new CpuShortage(SECOND, 18 * SECOND));
         files.report(files.read());
         assertThat(Files.readString(files.html())).contains("not decided: the run lacked CPU time: for 17.1 s");
     }
 
     private static Optional<List<Observation>> stopSeenAt(IntStream seconds) {
-        return Optional.of(seconds
-                .mapToObj(second -> Observation.parse(second * SECOND + " faulty,ok,2,2 healthy,ok,2,2 healthy,ok,2,2"))
+        return Optional.of(seconds.mapToObj(
+                        second -> Observation.parse(second * SECOND + " faulty,ok,2,2 healthy,ok,2,2 healthy,ok,2,2"))
                 .toList());
     }
 
@@ -191,7 +195,8 @@ class RunFilesTest {
     }
 
     private static Verdict worst(Recorded run) {
-        return Verdict.worst(run.judge().stream().map(Recorded.Judgement::verdict).toList());
+        return Verdict.worst(
+                run.judge().stream().map(Recorded.Judgement::verdict).toList());
     }
 
     @Test

@@ -46,6 +46,9 @@ public final class ScheduleInMemory {
                         item.pushedAt().orElseThrow()))
                 .toList();
         return Verdict.of(ScheduleCheck.violations(
-                items, INTERVAL.toMillis(), info.pushes(), info.last().orElseThrow().due()));
+                items,
+                INTERVAL.toMillis(),
+                info.pushes(),
+                info.last().orElseThrow().due()));
     }
 }

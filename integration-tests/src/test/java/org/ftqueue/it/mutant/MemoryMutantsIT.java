@@ -20,7 +20,8 @@ class MemoryMutantsIT {
     private static final long SEED = 1;
 
     static Stream<Arguments> mutants() {
-        return Stream.of(MemoryRun.values()).flatMap(run -> run.mutants().stream().map(mutant -> Arguments.of(mutant, run)));
+        return Stream.of(MemoryRun.values())
+                .flatMap(run -> run.mutants().stream().map(mutant -> Arguments.of(mutant, run)));
     }
 
     @ParameterizedTest
@@ -29,7 +30,9 @@ class MemoryMutantsIT {
         String verdicts = run.verdicts(SEED);
 
         assertThat(verdicts.lines()).allMatch(line -> line.startsWith("held "));
-        run.mutants().forEach(mutant -> assertThat(verdicts).contains(Symptom.of(mutant).claim()));
+        run.mutants()
+                .forEach(mutant ->
+                        assertThat(verdicts).contains(Symptom.of(mutant).claim()));
     }
 
     @ParameterizedTest

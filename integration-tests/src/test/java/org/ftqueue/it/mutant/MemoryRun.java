@@ -82,7 +82,8 @@ public enum MemoryRun {
         try (URLClassLoader loader =
                 new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
             Class<?> copy = loader.loadClass(MemoryRun.class.getName());
-            return (String) copy.getMethod("verdicts", long.class).invoke(copy.getField(name()).get(null), seed);
+            return (String) copy.getMethod("verdicts", long.class)
+                    .invoke(copy.getField(name()).get(null), seed);
         }
     }
 

@@ -19,9 +19,12 @@ public record Symptom(String claim, String reason) {
     /** Returns the symptom of a mutant. */
     public static Symptom of(Mutant mutant) {
         return switch (mutant) {
-            case ACKNOWLEDGES_EARLY, ACKNOWLEDGES_UNWRITTEN, SKIPS_THE_DISK -> new Symptom(Recorded.QUEUES_CLAIM, LOST_ENTRY);
-            case READS_LOCALLY -> new Symptom(Recorded.QUEUES_CLAIM, "^(real time|one position for two operations): .* (top|size|id) ");
-            case FORGETS_SESSIONS, OWN_TIME -> new Symptom(Recorded.REPLICAS_CLAIM, "^replicas: digests at entry .* differ");
+            case ACKNOWLEDGES_EARLY, ACKNOWLEDGES_UNWRITTEN, SKIPS_THE_DISK ->
+                new Symptom(Recorded.QUEUES_CLAIM, LOST_ENTRY);
+            case READS_LOCALLY ->
+                new Symptom(Recorded.QUEUES_CLAIM, "^(real time|one position for two operations): .* (top|size|id) ");
+            case FORGETS_SESSIONS, OWN_TIME ->
+                new Symptom(Recorded.REPLICAS_CLAIM, "^replicas: digests at entry .* differ");
             case EXECUTES_AGAIN -> new Symptom(Recorded.QUEUES_CLAIM, "^replay: .* must answer");
             case ANSWERS_ANOTHER -> new Symptom(Recorded.QUEUES_CLAIM, "^one position for two operations");
             case NO_ORDER -> new Symptom(Recorded.QUEUES_CLAIM, "^replay: \\S+ pop .* must answer \\[");
@@ -30,8 +33,10 @@ public record Symptom(String claim, String reason) {
             case TAKES_LATE_ACKS -> new Symptom("At most one lease", "was applied, but the item was given to");
             case COUNTS_ONE_DELIVERY -> new Symptom("At most one lease", "as delivery 1 and 1");
             case HALVES_TRANSACTIONS -> new Symptom("Each transaction", "^half a transaction");
-            case LOSES_QUIET_TIME -> new Symptom(Recorded.INCIDENTS_CLAIM, "a key that had expired before the leader change");
-            case TRUSTS_OWN_CLOCK -> new Symptom(Recorded.INCIDENTS_CLAIM, "^wrong-clock: .*(ready hours early|a push has the time)");
+            case LOSES_QUIET_TIME ->
+                new Symptom(Recorded.INCIDENTS_CLAIM, "a key that had expired before the leader change");
+            case TRUSTS_OWN_CLOCK ->
+                new Symptom(Recorded.INCIDENTS_CLAIM, "^wrong-clock: .*(ready hours early|a push has the time)");
             case FORGETS_DELETIONS -> new Symptom("No deleted item", "^deleted and");
             case RETRIES_A_COPY -> new Symptom("Each retried dead letter", "^(still a dead letter|came twice)");
             case FORGETS_PAUSES, DELIVERS_IN_A_PAUSE -> new Symptom("No paused queue", "^delivered while paused");
@@ -43,17 +48,22 @@ public record Symptom(String claim, String reason) {
             case FORGETS_FAILED_MEMBERS -> new Symptom("Each batch", "failed=[1-9].*failed=0");
             case MISSES_UNIQUE_KEYS -> new Symptom("Each unique key", "^a second job waits");
             case KEEPS_LATE_RESULTS -> new Symptom("Each result", "^the result of a lost lease was accepted");
-            case KEEPS_STALE_CHECKPOINTS -> new Symptom("Each checkpoint", "^the checkpoint of a lost lease was accepted");
+            case KEEPS_STALE_CHECKPOINTS ->
+                new Symptom("Each checkpoint", "^the checkpoint of a lost lease was accepted");
             case PUSHES_WITHOUT_CHECKPOINT -> new Symptom("Each checkpoint", "has saved a:");
             case FINISHES_CANCELLED_JOBS -> new Symptom("No job was both", "^cancelled job \\d+ was acknowledged");
             case EXCEEDS_TENANT_LEASES -> new Symptom("Each tenant stayed", "got more than \\d+ leases");
             case FAVOURS_SLOW_TENANTS -> new Symptom("Each tenant got", "which had fewer leases");
-            case DELETES_LISTED_CHUNKS -> new Symptom(Recorded.INCIDENTS_CLAIM, "^queue 'standing.* valid copy of chunk");
+            case DELETES_LISTED_CHUNKS ->
+                new Symptom(Recorded.INCIDENTS_CLAIM, "^queue 'standing.* valid copy of chunk");
             case TRUSTS_CHUNKS -> new Symptom(Recorded.INCIDENTS_CLAIM, "^queue 'standing.* they differ at byte");
             case SWAPS_IN_ONE_STEP -> new Symptom(Recorded.INCIDENTS_CLAIM, "changes more than one member");
-            case TRUSTS_HEARTBEATS -> new Symptom(Recorded.INCIDENTS_CLAIM, "the removal of .* (was accepted|stopped the cluster)");
-            case DROPS_APPLIED_ENTRIES -> new Symptom(Recorded.INCIDENTS_CLAIM, "follows a leader that lacks items which it had applied");
-            case LEADS_ON_HUNG_DISK, HURRIES_ELECTIONS, STAYS_CANDIDATE -> new Symptom("While a majority was healthy", "no push was acknowledged|had no answer");
+            case TRUSTS_HEARTBEATS ->
+                new Symptom(Recorded.INCIDENTS_CLAIM, "the removal of .* (was accepted|stopped the cluster)");
+            case DROPS_APPLIED_ENTRIES ->
+                new Symptom(Recorded.INCIDENTS_CLAIM, "follows a leader that lacks items which it had applied");
+            case LEADS_ON_HUNG_DISK, HURRIES_ELECTIONS, STAYS_CANDIDATE ->
+                new Symptom("While a majority was healthy", "no push was acknowledged|had no answer");
             case REFUSES_EMPTY_VOTE -> new Symptom(Recorded.INCIDENTS_CLAIM, "raft-meta.*neither a term nor a vote");
         };
     }

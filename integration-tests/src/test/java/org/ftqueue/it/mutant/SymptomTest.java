@@ -20,7 +20,9 @@ class SymptomTest {
     }
 
     private static List<Mutant> caughtBy(String output) {
-        return Stream.of(Mutant.values()).filter(mutant -> Symptom.of(mutant).isIn(output)).toList();
+        return Stream.of(Mutant.values())
+                .filter(mutant -> Symptom.of(mutant).isIn(output))
+                .toList();
     }
 
     @Test
@@ -38,7 +40,9 @@ class SymptomTest {
     @Test
     void anotherViolationOfTheSameClaimCatchesNoMutant() {
         String output = broken(Recorded.QUEUES_CLAIM, "invented: c1#1 pop 1 1 = [7] took 7, which nobody pushed there")
-                + broken(Recorded.INCIDENTS_CLAIM, "a schedule skipped 2026-01-01T00:00:03Z",
+                + broken(
+                        Recorded.INCIDENTS_CLAIM,
+                        "a schedule skipped 2026-01-01T00:00:03Z",
                         "queue 'standing' with the items from 1 to before 9 got no answer while all nodes ran");
         assertThat(caughtBy(output)).isEmpty();
     }
@@ -46,7 +50,8 @@ class SymptomTest {
     @Test
     void theTextCountsOnlyBelowItsClaim() {
         String elsewhere = broken(Recorded.REPLICAS_CLAIM, TWICE);
-        assertThat(caughtBy(elsewhere + broken(Recorded.INCIDENTS_CLAIM, CRASH) + elsewhere + TWICE)).isEmpty();
+        assertThat(caughtBy(elsewhere + broken(Recorded.INCIDENTS_CLAIM, CRASH) + elsewhere + TWICE))
+                .isEmpty();
     }
 
     @Test

@@ -22,13 +22,17 @@ import org.junit.jupiter.api.Test;
 class EmbeddedNodesIT {
     @Test
     void aHaltingNodeEndsWithItsCodeAndTheJvmGoesOn() throws IOException {
-        try (TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), ClusterSpec.inThisJvm(1).withItemMemory(16))) {
+        try (TestCluster cluster = TestCluster.start(
+                Distribution.ofSystemProperty(), ClusterSpec.inThisJvm(1).withItemMemory(16))) {
             NodeId node = cluster.awaitLeader();
             FtqClient client = FtqClient.connect(ClientOptions.of(cluster.addresses()));
             try {
                 QueueRef queue = QueueRef.of(client.create(Label.of("jobs")).join());
                 try (Stream<Path> groups = Files.list(cluster.dataOf(node).resolve("raft"))) {
-                    Path chunks = groups.filter(Files::isDirectory).findFirst().orElseThrow().resolve("chunks");
+                    Path chunks = groups.filter(Files::isDirectory)
+                            .findFirst()
+                            .orElseThrow()
+                            .resolve("chunks");
                     Files.deleteIfExists(chunks);
                     Files.createFile(chunks);
                 }
@@ -48,7 +52,9 @@ class EmbeddedNodesIT {
     void anOrderlyStopNeverPassesForAKill() {
         TestCluster cluster = SharedCluster.ONE_NODE.take();
         NodeId node = cluster.awaitLeader();
-        assertThatIllegalStateException().isThrownBy(() -> cluster.kill(node)).withMessageContaining("cluster of processes");
+        assertThatIllegalStateException()
+                .isThrownBy(() -> cluster.kill(node))
+                .withMessageContaining("cluster of processes");
         assertThatIllegalStateException().isThrownBy(() -> cluster.pid(node));
         assertThatIllegalStateException().isThrownBy(() -> cluster.log(node));
         assertThat(cluster.status(node)).isPresent();

@@ -1,6 +1,5 @@
 package org.ftqueue.it.source;
 
-import org.ftqueue.Slow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.ftqueue.Slow;
 import org.junit.jupiter.api.Test;
 
 /** The folders of commands know what all commands are made of, and few of each other. */

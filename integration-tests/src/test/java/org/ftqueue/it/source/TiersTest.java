@@ -33,6 +33,8 @@ class TiersTest {
             Map.entry("/SlowDisksIT.java", "/SlowVotesTest.java"),
             Map.entry("/SmallContainerIT.java", "/LargeItemConsumersTest.java"),
             Map.entry("/SnapshotIT.java", "/BacklogIT.java"),
+            Map.entry("/SpringBookingIT.java", "/DjangoBookingIT.java"),
+            Map.entry("/SpringImportIT.java", "/DjangoImportIT.java"),
             Map.entry("/TwoClustersThroughGrpcIT.java", "/TwoClustersIT.java"));
 
     @Test

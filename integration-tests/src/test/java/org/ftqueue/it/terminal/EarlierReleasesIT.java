@@ -42,7 +42,6 @@ import org.ftqueue.harness.Waits;
 import org.ftqueue.it.process.ConfigPorts;
 import org.ftqueue.it.process.FileTree;
 import org.ftqueue.it.process.Python;
-import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.protocol.Json;
 import org.ftqueue.it.release.Releases;
 import org.ftqueue.it.upgrade.Release;
@@ -216,7 +215,9 @@ class EarlierReleasesIT {
                 .redirectError(err.toFile())
                 .start();
         ends.push(worker::destroyForcibly);
-        assertThat(worker.waitFor(1, TimeUnit.MINUTES)).as("%s ends", line).isTrue();
+        assertThat(worker.waitFor(Waits.SECONDS, TimeUnit.SECONDS))
+                .as("%s ends", line)
+                .isTrue();
         return new FtqCommand.Ended(worker.exitValue(), Files.readString(out), Files.readString(err));
     }
 

@@ -50,7 +50,8 @@ class InterruptedDemoIT {
 
     /** Finds them by the directory in their arguments, since a node that is left has another parent. */
     private static Stream<ProcessHandle> nodesIn(Path directory) {
-        return ProcessHandle.allProcesses().filter(process -> commandLine(process).contains(directory + "/"));
+        return ProcessHandle.allProcesses()
+                .filter(process -> commandLine(process).contains(directory + "/"));
     }
 
     /** {@link ProcessHandle#info} cuts it off within the class path. */

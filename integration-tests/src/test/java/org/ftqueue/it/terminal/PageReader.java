@@ -1,8 +1,5 @@
 package org.ftqueue.it.terminal;
 
-import org.ftqueue.shell.repl.LineSyntaxException;
-import org.ftqueue.shell.repl.Statement;
-import org.ftqueue.shell.repl.LineParser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -13,6 +10,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.ftqueue.it.process.Python;
 import org.ftqueue.it.process.SharedCluster;
+import org.ftqueue.shell.repl.LineParser;
+import org.ftqueue.shell.repl.LineSyntaxException;
+import org.ftqueue.shell.repl.Statement;
 
 /** Follows one page of the manual on the shared cluster: saves its files, types its commands, and compares what they print. */
 final class PageReader {

@@ -22,8 +22,8 @@ public final class WorkerClock {
 
     /** Returns a client in this time. Only its connections keep the machine's. */
     public FtqClient connect(ClientOptions options) {
-        return new FtqClient(
-                new Dispatcher(options, clock, new ClientThread(), (same, thread, events) -> Route.of(same, real, events)));
+        return new FtqClient(new Dispatcher(
+                options, clock, new ClientThread(), (same, thread, events) -> Route.of(same, real, events)));
     }
 
     /** Returns when the timers that became due have run. Not for the client's thread. */

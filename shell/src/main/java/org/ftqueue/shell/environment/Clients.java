@@ -42,8 +42,7 @@ public final class Clients implements AutoCloseable {
     }
 
     public synchronized FtqClient client(List<NodeAddress> nodes, Duration deadline) {
-        return clients.computeIfAbsent(
-                new Key(nodes, deadline, false), key -> connect.apply(options(nodes, deadline)));
+        return clients.computeIfAbsent(new Key(nodes, deadline, false), key -> connect.apply(options(nodes, deadline)));
     }
 
     /** One that asks no other node than this, and so has nothing to gain from leaving one that takes its time. */

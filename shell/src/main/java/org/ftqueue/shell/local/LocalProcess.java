@@ -220,7 +220,10 @@ public record LocalProcess(Path pidFile, Path log, List<String> words) {
     /** A process that was just started has no command line during each {@code exec}. */
     private static boolean isLivingChild(long pid) {
         return threadState(Path.of("/proc", Long.toString(pid))) != ENDED
-                && ProcessHandle.of(pid).flatMap(ProcessHandle::parent).filter(ProcessHandle.current()::equals).isPresent();
+                && ProcessHandle.of(pid)
+                        .flatMap(ProcessHandle::parent)
+                        .filter(ProcessHandle.current()::equals)
+                        .isPresent();
     }
 
     /** Empty for a process that is gone, dying or somebody else's. */

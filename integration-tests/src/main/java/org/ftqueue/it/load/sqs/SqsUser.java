@@ -108,7 +108,8 @@ final class SqsUser implements UserThreads.User {
         long begun = System.nanoTime();
         while (storedMessages() > 0) {
             if (System.nanoTime() - begun > DRAIN_TIMEOUT.toNanos()) {
-                throw new IllegalStateException(queue + " has messages that it does not deliver", new TimeoutException());
+                throw new IllegalStateException(
+                        queue + " has messages that it does not deliver", new TimeoutException());
             }
             receiveAndDelete(10, 1);
         }

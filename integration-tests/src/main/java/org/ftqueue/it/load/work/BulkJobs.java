@@ -100,7 +100,8 @@ public final class BulkJobs {
             List<TakenItem> jobs = take(Math.min(batch, left), timeout);
             if (jobs.isEmpty()) {
                 throw new IllegalStateException(
-                        "no job came within " + timeout.toSeconds() + " s, with " + left + " to come", new TimeoutException());
+                        "no job came within " + timeout.toSeconds() + " s, with " + left + " to come",
+                        new TimeoutException());
             }
             client.transaction(jobs.stream().map(settlement).toList()).join();
             left -= jobs.size();

@@ -25,7 +25,10 @@ public final class JobsInMemory {
         WorkRecorder recorder = new WorkRecorder(cluster::nowNanos);
         FtqClient creator = cluster.connect();
         JobLoad load = new JobLoad(
-                level, cluster::connect, label -> creator.create(Label.of(label)).join(), recorder);
+                level,
+                cluster::connect,
+                label -> creator.create(Label.of(label)).join(),
+                recorder);
         List<UserThreads.User> users = load.newUsers(Duration.ZERO);
         for (int round = 0; round < rounds; round++) {
             for (UserThreads.User user : users) {

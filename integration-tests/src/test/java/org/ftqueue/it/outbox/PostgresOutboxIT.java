@@ -1,0 +1,239 @@
+package org.ftqueue.it.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.ftqueue.api.Label;
+import org.ftqueue.it.process.PgBouncer;
+import org.ftqueue.it.process.Postgres;
+import org.ftqueue.it.process.SharedDatabases;
+import org.ftqueue.outbox.Outbox;
+import org.ftqueue.outbox.OutboxRelay;
+import org.ftqueue.outbox.ReadableRowCases;
+import org.ftqueue.outbox.ReleasedCases;
+import org.ftqueue.testing.InMemoryFtq;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/** The outbox on PostgreSQL. */
+class PostgresOutboxIT extends ServerOutboxCases {
+    private static Postgres postgres;
+    private static HikariDataSource pool;
+
+    @BeforeAll
+    static void start() throws Exception {
+        postgres = SharedDatabases.postgres();
+        pool = new HikariDataSource();
+        pool.setDataSource(postgres.dataSource());
+    }
+
+    @AfterAll
+    static void stop() {
+        pool.close();
+    }
+
+    @Override
+    protected DataSource database() {
+        return pool;
+    }
+
+    @Nested
+    class ReadableRows extends ReadableRowCases {
+        @Override
+        protected DataSource database() {
+            return pool;
+        }
+    }
+
+    @Nested
+    class Released extends ReleasedCases {
+        @Override
+        protected DataSource database() {
+            return pool;
+        }
+    }
+
+    @Test
+    void addingColumnsGivesUpBeforeTheApplicationWaitsLong() throws Exception {
+        execute(pool, "ALTER TABLE ftq_outbox DROP COLUMN within_ms");
+        try (Connection open = pool.getConnection()) {
+            open.setAutoCommit(false);
+            Outbox.push(open, "jobs", "a");
+            assertThatThrownBy(() -> Outbox.addReadableColumns(pool))
+                    .hasMessageContaining("try again when it has ended");
+            open.commit();
+            Outbox.addReadableColumns(pool);
+            // Now it needs no lock.
+            Outbox.push(open, "jobs", "b");
+            Outbox.addReadableColumns(pool);
+        }
+    }
+
+    @Test
+    void nothingOfTheOutboxCommitsAsynchronously() throws Exception {
+        PGSimpleDataSource database = newDatabase("hasty", "template0");
+        database.setOptions("-c synchronous_commit=off");
+        execute(
+                database,
+                "CREATE FUNCTION durable() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN"
+                        + " ASSERT current_setting('synchronous_commit') = 'on', 'a crash can undo this ' || TG_OP; RETURN NULL; END $$");
+        for (String table : List.of("ftq_outbox", "ftq_outbox_identity")) {
+            execute(
+                    database,
+                    "CREATE CONSTRAINT TRIGGER at_commit AFTER INSERT OR UPDATE OR DELETE ON " + table
+                            + " INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION durable()");
+        }
+        try (InMemoryFtq ftq = new InMemoryFtq();
+                Connection connection = database.getConnection();
+                Statement statement = connection.createStatement()) {
+            ftq.create("jobs");
+            Outbox.push(connection, "jobs", "a");
+            statement.execute("INSERT INTO ftq_outbox (queue, body) VALUES ('jobs', 'b')");
+            new OutboxRelay(database, ftq.client()).flush();
+            assertThat(ftq.texts("jobs")).containsExactly("a", "b");
+            statement.execute("DO $$ BEGIN ASSERT current_setting('synchronous_commit') = 'off'; END $$");
+        }
+    }
+
+    @Test
+    void aCopyOfTheDatabaseGetsItsOwnCheckpoint() throws Exception {
+        try (InMemoryFtq ftq = new InMemoryFtq()) {
+            ftq.create("jobs");
+            DataSource original = newDatabase("original", "template0");
+            pushWithoutDelete(original, ftq, "before the copy");
+            DataSource copy = newDatabase("copied", "original");
+            pushWithoutDelete(copy, ftq, "of the copy");
+            pushWithoutDelete(original, ftq, "of the original");
+            new OutboxRelay(copy, ftq.client()).flush();
+            new OutboxRelay(original, ftq.client()).flush();
+            assertThat(ftq.texts("jobs")).containsExactly("before the copy", "of the copy", "of the original");
+        }
+    }
+
+    @Test
+    void aRelayWhoseReadsReachAStandbyPushesNoRowAgainAndSaysWhy() throws Exception {
+        try (InMemoryFtq ftq = new InMemoryFtq();
+                Connection connection = pool.getConnection()) {
+            ftq.create("jobs");
+            new OutboxRelay(pool, ftq.client()).flush();
+            Outbox.push(connection, "jobs", "a");
+            try (Postgres standby = postgres.newStandby()) {
+                execute(standby.dataSource(), "SELECT pg_wal_replay_pause()");
+                await().until(() -> standby.number("SELECT (pg_get_wal_replay_pause_state() = 'paused')::int") == 1);
+                new OutboxRelay(pool, ftq.client()).flush();
+                assertThat(standby.number("SELECT count(*) FROM ftq_outbox")).isOne();
+
+                // Each of a relay's reads is in turn the only one that goes astray.
+                for (int stray = 1; ; stray++) {
+                    Outbox.push(connection, "jobs", "b");
+                    AtomicInteger left = new AtomicInteger(stray);
+                    OutboxRelay relay = new OutboxRelay(
+                            routing(
+                                    standby,
+                                    sql -> !sql.matches("(?s).*(INSERT|UPDATE|DELETE) .*")
+                                            && left.decrementAndGet() == 0),
+                            ftq.client());
+                    Throwable failure = catchThrowable(relay::flush);
+                    new OutboxRelay(pool, ftq.client()).flush();
+                    assertThat(ftq.texts("jobs")).containsOnlyOnce("a").hasSize(1 + stray);
+                    if (left.get() > 0) {
+                        assertThat(stray).isGreaterThan(3);
+                        break;
+                    }
+                    assertThat(failure).hasMessageContaining("give the relay connections to the primary");
+                }
+                try (OutboxRelay relay = new OutboxRelay(standby.dataSource(), ftq.client())) {
+                    assertThatThrownBy(() -> relay.awaitBatch(Label.of("newer"), Duration.ZERO))
+                            .hasMessageContaining("on a standby");
+                    relay.start();
+                    await().until(() -> relay.failure().orElse("").contains("on a standby"));
+                }
+            }
+        }
+    }
+
+    @Test
+    void twoRelaysDeleteTheSameRowAlsoWithASerializablePool() throws Exception {
+        try (InMemoryFtq ftq = new InMemoryFtq();
+                HikariDataSource strict = new HikariDataSource();
+                Connection other = pool.getConnection();
+                Statement statement = other.createStatement()) {
+            strict.setDataSource(postgres.dataSource());
+            strict.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
+            strict.setMaximumPoolSize(1);
+            ftq.create("jobs");
+            Outbox.push(other, "jobs", "a");
+            other.setAutoCommit(false);
+            statement.execute("DELETE FROM ftq_outbox");
+            FutureTask<Boolean> flush = new FutureTask<>(() -> {
+                new OutboxRelay(strict, ftq.client()).flush();
+                return true;
+            });
+            new Thread(flush).start();
+            await().until(() -> postgres.number("SELECT count(*) FROM pg_locks WHERE NOT granted") == 1);
+            other.commit();
+            flush.get();
+            assertThat(ftq.texts("jobs")).containsExactly("a");
+            execute(strict, "DO $$ BEGIN ASSERT current_setting('transaction_isolation') = 'serializable'; END $$");
+        }
+    }
+
+    @Test
+    void aRelayWorksBehindPgBouncerWithAPoolOfDefaultSettings() throws Exception {
+        try (InMemoryFtq ftq = new InMemoryFtq();
+                PgBouncer pooler = new PgBouncer(postgres);
+                HikariDataSource own = new HikariDataSource()) {
+            own.setJdbcUrl(pooler.url());
+            own.setMaximumPoolSize(1);
+            ftq.create("jobs");
+            OutboxRelay relay = new OutboxRelay(own, ftq.client());
+            // The driver names a statement from its fifth use on.
+            for (int row = 0; row < 20; row++) {
+                execute(pool, "INSERT INTO ftq_outbox (queue, body) VALUES ('jobs', '" + row + "')");
+                relay.flush();
+            }
+            assertThat(ftq.texts("jobs")).hasSize(20).doesNotHaveDuplicates();
+        }
+    }
+
+    /** Leaves what a relay leaves that dies between its push and its delete. */
+    private static void pushWithoutDelete(DataSource database, InMemoryFtq ftq, String body) throws Exception {
+        try (Connection connection = database.getConnection();
+                Statement statement = connection.createStatement()) {
+            Outbox.push(connection, "jobs", body);
+            statement.execute("CREATE TEMPORARY TABLE kept AS SELECT * FROM ftq_outbox ORDER BY id DESC LIMIT 1");
+            new OutboxRelay(database, ftq.client()).flush();
+            statement.execute("INSERT INTO ftq_outbox SELECT * FROM kept");
+        }
+    }
+
+    private static PGSimpleDataSource newDatabase(String name, String template) throws SQLException {
+        execute(pool, "CREATE DATABASE " + name + " TEMPLATE " + template);
+        PGSimpleDataSource database = new PGSimpleDataSource();
+        database.setUrl(postgres.url());
+        database.setDatabaseName(name);
+        Outbox.createTables(database);
+        return database;
+    }
+
+    private static void execute(DataSource database, String sql) throws SQLException {
+        try (Connection connection = database.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+}
