@@ -192,7 +192,7 @@ class EarlierReleasesIT {
             assertSameTransactions(release, directory);
         }
         Transcript recorded = Transcript.read(release.resolve(transcript + ".txt"), files);
-        Transcript expected = directory.equals("restored") ? recorded.afterRestore() : recorded;
+        Transcript expected = directory.equals("restored") ? recorded.afterRestore(level(directory)) : recorded;
         expected.repeat(line -> ask(directory, line));
     }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.ftqueue.api.Level;
 import org.ftqueue.it.protocol.Json;
 
 /**
@@ -45,9 +46,14 @@ record Transcript(List<Exchange> exchanges) {
         return new Transcript(exchanges);
     }
 
-    /** Returns this without what a restore changes on purpose: the ids of new items, and the receipt handles of SQS. */
-    Transcript afterRestore() {
+    /**
+     * Returns this without what a restore changes on purpose: the ids of new items, the receipt handles of SQS, and from level 6 on
+     * the duplicates of unique keys.
+     */
+    Transcript afterRestore(int level) {
+        boolean keepsUniqueKeys = level < Level.SIXTH.number();
         return new Transcript(exchanges.stream()
+                .filter(exchange -> keepsUniqueKeys || !exchange.command().contains(" duplicate --unique "))
                 .filter(exchange -> !exchange.command().contains("\"ReceiptHandle\""))
                 .map(exchange -> exchange.command().contains("--request-id")
                         ? exchange
