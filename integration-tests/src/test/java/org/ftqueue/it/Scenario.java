@@ -35,6 +35,7 @@ import org.ftqueue.it.load.Workload;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.ClusterSpec.Own;
 import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.process.OnProcesses;
 import org.ftqueue.it.process.Replicas;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
@@ -55,18 +56,19 @@ public final class Scenario implements BeforeAllCallback, BeforeEachCallback, Af
 
     private final ClusterSpec spec;
     /** Null if the class has a cluster of its own. */
-    private final SharedCluster shared;
+    private final SharedCluster usual;
 
     private final long seed = Tier.seed();
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final Map<String, Supplier<String>> evidence = new TreeMap<>();
+    private SharedCluster shared;
     private Recorder recorder;
     private FaultLog faults;
     private TestCluster cluster;
 
     private Scenario(ClusterSpec spec, SharedCluster shared) {
         this.spec = spec;
-        this.shared = shared;
+        this.usual = shared;
     }
 
     public static Scenario on(ClusterSpec spec) {
@@ -92,6 +94,13 @@ public final class Scenario implements BeforeAllCallback, BeforeEachCallback, Af
 
     @Override
     public void beforeEach(ExtensionContext context) {
+        SharedCluster wanted = context.getRequiredTestMethod().isAnnotationPresent(OnProcesses.class)
+                ? SharedCluster.PROCESSES
+                : usual;
+        if (wanted != shared) {
+            closeCluster();
+            shared = wanted;
+        }
         if (cluster == null) {
             if (spec.own().contains(Own.DISK) || spec.own().contains(Own.HOST) || spec.diskMebibytes() > 0) {
                 assertThat(context.getTags())

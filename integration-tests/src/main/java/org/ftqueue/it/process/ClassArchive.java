@@ -25,9 +25,9 @@ public final class ClassArchive {
 
     private static final int SECONDS = 600;
 
-    /** Cheap passwords; and since most of these JVMs live for seconds, only what runs often is compiled, and no counters are kept. */
-    private static final List<String> SHORT_LIVED = List.of(
-            "-D" + PasswordHashing.ITERATIONS_PROPERTY + "=1000", "-XX:CompileThresholdScaling=5", "-XX:-UsePerfData");
+    /** Cheap passwords, and no counters. Compiling later would make a node's first thousand requests a third dearer. */
+    private static final List<String> SHORT_LIVED =
+            List.of("-D" + PasswordHashing.ITERATIONS_PROPERTY + "=1000", "-XX:-UsePerfData");
 
     /** Only beside the first-tier compiler alone, which a node that 'ftq node start' starts has not. */
     private static final String ONE_COMPILER = "-XX:CICompilerCount=1";

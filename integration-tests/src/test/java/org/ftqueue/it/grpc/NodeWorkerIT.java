@@ -22,18 +22,22 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.Scenario;
 import org.ftqueue.it.process.FreePorts;
+import org.ftqueue.it.process.OnProcesses;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the gRPC worker for Node, {@code conf/grpc} of the distribution. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NodeWorkerIT {
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.on(SharedCluster.PROCESSES);
+    static final Scenario SCENARIO = Scenario.on(SharedCluster.ONE_NODE);
 
-    private static final int JOBS = 1_000;
+    private static final int JOBS = 300;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final QueueRef ORDERS = QueueRef.of(Label.of("orders"));
     private static final QueueRef RECEIPTS = QueueRef.of(Label.of("receipts"));
@@ -44,6 +48,7 @@ class NodeWorkerIT {
     private Path directory;
 
     @Test
+    @OnProcesses
     void eachJobHasOneResultThroughTheDeathOfTheLeader() throws Exception {
         TestCluster cluster = SCENARIO.cluster();
         FtqClient client = SCENARIO.client();

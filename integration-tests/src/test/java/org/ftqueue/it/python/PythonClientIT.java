@@ -46,20 +46,26 @@ class PythonClientIT {
     }
 
     @Test
-    void operationsAndWorkersBehaveOnThreeNodesAlsoWhileOneIsPaused() throws Exception {
-        SharedCluster.PROCESSES.destroyQueues();
+    void operationsAndWorkersBehaveOnThreeNodes() throws Exception {
         run(
-                UserEnvironment.at(home)
-                        .with(
-                                "FTQ_CONNECT",
-                                NodeAddress.join(SharedCluster.PROCESSES.take().addresses())),
+                userOf(SharedCluster.THREE_NODES),
                 "tests.cluster.test_operations",
                 "tests.cluster.test_jobs",
                 "tests.cluster.test_long_jobs",
                 "tests.cluster.test_tasks",
                 "tests.cluster.test_groups",
-                "tests.cluster.test_worker",
-                "tests.cluster.test_faults");
+                "tests.cluster.test_worker");
+    }
+
+    @Test
+    void theyGoOnWhileANodeIsPaused() throws Exception {
+        run(userOf(SharedCluster.PROCESSES), "tests.cluster.test_faults");
+    }
+
+    private UserEnvironment userOf(SharedCluster shared) {
+        shared.destroyQueues();
+        return UserEnvironment.at(home)
+                .with("FTQ_CONNECT", NodeAddress.join(shared.take().addresses()));
     }
 
     @Test

@@ -39,10 +39,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of spring.md, built from the tar file: one instance on Spring Boot 4, and one on 3.5, with one database. */
+/** The example of spring.md, built from the tar file: two instances on Spring Boot 4 with one database; in the third tier, one has 3.5. */
 class SpringExampleIT {
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.on(ClusterSpec.ofThree().with(ClusterSpec.Own.CERTIFICATE));
+    static final Scenario SCENARIO =
+            Scenario.on(ClusterSpec.ofThree().withElectionTimeout(1_000).with(ClusterSpec.Own.CERTIFICATE));
 
     private static final int ORDERS = Tier.sized(600, 20_000);
     private static final int KILLS = Tier.sized(3, 18);
@@ -223,13 +224,17 @@ class SpringExampleIT {
         String pom = Files.readString(newest.resolve("pom.xml"));
         assertThat(pom).containsOnlyOnce(version("spring-boot-4"));
         Files.writeString(oldest.resolve("pom.xml"), pom.replace(version("spring-boot-4"), version("spring-boot")));
+        // The starter's own tests run on the oldest.
+        List<Path> projects = Tier.sized(List.of(newest), List.of(newest, oldest));
         try (OutsideBuild build = new OutsideBuild(directory)) {
-            for (Path project : List.of(newest, oldest)) {
+            for (Path project : projects) {
                 assertThat(build.maven(project, List.of("-ntp", "-DforkCount=0", "package")))
                         .contains("Tests run: 3, Failures: 0");
             }
         }
-        return List.of(newest.resolve("target/shop.jar"), oldest.resolve("target/shop.jar"));
+        return List.of(
+                newest.resolve("target/shop.jar"),
+                projects.get(projects.size() - 1).resolve("target/shop.jar"));
     }
 
     private static String version(String name) throws IOException {

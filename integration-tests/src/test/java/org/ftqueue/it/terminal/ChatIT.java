@@ -11,12 +11,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.ftqueue.it.process.OnProcesses;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** People who talk to each other on real terminals, over three real nodes. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ChatIT {
     private static final String CONTROL_C = "\u0003";
     private static final String CONTROL_D = "\u0004";
@@ -24,7 +28,7 @@ class ChatIT {
     private static final String PASSWORD = "correct horse battery";
 
     @RegisterExtension
-    static final Desk DESK = new Desk(SharedCluster.PROCESSES);
+    static final Desk DESK = new Desk(SharedCluster.THREE_NODES);
 
     @Test
     void twoPeopleTalk() {
@@ -75,6 +79,7 @@ class ChatIT {
     }
 
     @Test
+    @OnProcesses
     void theDeathOfTheNodeIsToldAndSurvived() {
         accounts("elsa", "fay");
         TerminalSession elsa = open("elsa");

@@ -13,6 +13,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.process.FileTree;
+import org.ftqueue.it.process.OnProcesses;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -25,7 +26,8 @@ final class Desk implements BeforeAllCallback, BeforeEachCallback, AfterEachCall
     static final String XTERM = "xterm-256color";
 
     private final Deque<TerminalSession> opened = new ArrayDeque<>();
-    private final SharedCluster nodes;
+    private final SharedCluster usual;
+    private SharedCluster nodes;
     private TestCluster cluster;
     private Path home;
 
@@ -33,18 +35,26 @@ final class Desk implements BeforeAllCallback, BeforeEachCallback, AfterEachCall
         this(SharedCluster.ONE_NODE);
     }
 
-    Desk(SharedCluster nodes) {
-        this.nodes = nodes;
+    Desk(SharedCluster usual) {
+        this.usual = usual;
     }
 
     @Override
     public void beforeAll(ExtensionContext context) {
+        nodes = usual;
         nodes.destroyQueues();
     }
 
     @Override
     public void beforeEach(ExtensionContext context) throws IOException {
         home = Files.createTempDirectory("ftq-home-");
+        SharedCluster wanted = context.getRequiredTestMethod().isAnnotationPresent(OnProcesses.class)
+                ? SharedCluster.PROCESSES
+                : usual;
+        if (wanted != nodes) {
+            nodes = wanted;
+            nodes.destroyQueues();
+        }
         cluster = nodes.take();
     }
 

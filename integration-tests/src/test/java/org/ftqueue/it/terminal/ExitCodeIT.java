@@ -13,20 +13,24 @@ import org.awaitility.Awaitility;
 import org.ftqueue.Tier;
 import org.ftqueue.it.process.ConfigPorts;
 import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.process.OnProcesses;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.release.Releases;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.shell.environment.ExitCode;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What real processes tell their caller: one test for each exit code. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ExitCodeIT {
     @RegisterExtension
-    static final Desk DESK = new Desk(SharedCluster.PROCESSES);
+    static final Desk DESK = new Desk(SharedCluster.THREE_NODES);
 
     /** What a test needs and does not prove, in this process; returns what it says. */
     private static String given(String commands) {
@@ -68,6 +72,7 @@ class ExitCodeIT {
     }
 
     @Test
+    @OnProcesses
     void noQuorumIs4() {
         DESK.cluster().followers().forEach(DESK.cluster()::pause);
         Ended ended = DESK.ftq().run("--deadline", "3s", "queue", "list");
@@ -93,6 +98,7 @@ class ExitCodeIT {
 
     /** The first line is answered, so the second one is sent under a number, and nobody can say what became of it. */
     @Test
+    @OnProcesses
     void unknownIs6AndAskingAgainIsSafe() {
         given("queue create unsure");
         TerminalSession script = DESK.terminal(160, 24, Desk.XTERM, DESK.environment(), "--deadline", "3s", "-f", "-");
@@ -186,6 +192,7 @@ class ExitCodeIT {
 
     /** Only the step in question may be sent under its number. */
     @Test
+    @OnProcesses
     void aPushOfSeveralStepsIsAskedForWhereItStopped() {
         given("queue create steps");
         TerminalSession push = DESK.terminal(

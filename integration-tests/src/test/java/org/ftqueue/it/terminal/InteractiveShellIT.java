@@ -7,14 +7,18 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.regex.Pattern;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.it.process.OnProcesses;
 import org.ftqueue.it.process.SharedCluster;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shell on a terminal in front of a real cluster: keys go in, and what counts is what is on the screen. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class InteractiveShellIT {
     private static final String CONTROL_C = "\u0003";
     private static final String CONTROL_D = "\u0004";
@@ -24,7 +28,7 @@ class InteractiveShellIT {
     private static final String TAB = "\t";
 
     @RegisterExtension
-    static final Desk DESK = new Desk(SharedCluster.PROCESSES);
+    static final Desk DESK = new Desk(SharedCluster.THREE_NODES);
 
     @Test
     void thePromptTellsClusterLeaderAndTermAfterEveryCommand() {
@@ -78,6 +82,7 @@ class InteractiveShellIT {
     }
 
     @Test
+    @OnProcesses
     void aPushThatIsCancelledWithoutAQuorumTellsItsRequest() {
         TerminalSession shell = DESK.terminal(160, 24, Desk.XTERM, DESK.environment(), "--deadline", "60s");
         shell.awaitCursorAfter("> ");
@@ -104,6 +109,7 @@ class InteractiveShellIT {
     }
 
     @Test
+    @OnProcesses
     void thePromptFollowsAFailoverByItself() {
         TerminalSession shell = DESK.shell();
         DESK.awaitCurrentPrompt(shell, "");
