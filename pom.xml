@@ -89,7 +89,7 @@
     <packages.phase>none</packages.phase>
 
     <!-- Options of the JVM that runs the tests: small, one collector thread, quick to start and to hash passwords. -->
-    <test.jvm.options>-Xmx${test.heap} -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:CompileThresholdScaling=2 -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Dftq.password.iterations=1000 -Dftq.raft.checkRules=true</test.jvm.options>
+    <test.jvm.options>-Xmx${test.heap} -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:ReservedCodeCacheSize=160m -XX:CompileThresholdScaling=2 -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Dftq.password.iterations=1000 -Dftq.raft.checkRules=true</test.jvm.options>
     <test.heap>512m</test.heap>
     <!-- What unit tests log goes to target/surefire-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
