@@ -137,6 +137,7 @@ class ChatIT {
     }
 
     @Test
+    @OnProcesses
     void aPasswordIsAskedForAndWrittenDownNowhere() throws IOException {
         TerminalSession shell = DESK.shell();
         shell.awaitCursorAfter("> ");

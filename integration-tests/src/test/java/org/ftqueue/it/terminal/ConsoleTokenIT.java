@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The token that {@code ftq console} prints opens the items of its node, and is stored in one file only. */
 class ConsoleTokenIT {
     @RegisterExtension
-    static final Desk DESK = new Desk(SharedCluster.THREE_NODES);
+    static final Desk DESK = new Desk(SharedCluster.PROCESSES);
 
     @Test
     void theTokenShowsItemsAndReachesNoLogDumpOrBackup() throws Exception {
