@@ -36,7 +36,8 @@ class EmbeddedNodesIT {
                     Files.deleteIfExists(chunks);
                     Files.createFile(chunks);
                 }
-                await().until(() -> {
+                // The halt ends its thread with an exception.
+                await().dontCatchUncaughtExceptions().until(() -> {
                     var unused = client.push(queue, List.of(new byte[16_384]));
                     return cluster.hasExited(node);
                 });
