@@ -6,7 +6,7 @@ import time
 from contextlib import contextmanager
 from unittest import mock
 
-from ftqueue import _clock
+from ftqueue._worker import _clock
 from tests import LIMIT
 
 #: An async worker takes a jump of the clock for a pause of its process, which no timeout counts. So `run` goes in steps.

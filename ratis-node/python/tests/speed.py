@@ -141,7 +141,7 @@ def main():
         rates = {name: [round(rate) for rate, _ in both] for name, both in rounds[-1].items()}
         print(f"round {number + 1}, load {os.getloadavg()[0]:.1f}: {rates}", flush=True)
     del rounds[:WARM_UP_PAIRS]
-    print(f"\nPython {sys.version.split()[0]}, pika {pika.__version__}, CRC32C of {ftqueue._crc32c.crc32c.__module__}\n")
+    print(f"\nPython {sys.version.split()[0]}, pika {pika.__version__}, CRC32C of {ftqueue._wire._crc32c.crc32c.__module__}\n")
     print("| load | client | items a second | ratio to pika | CPU µs an item |\n|---|---|---:|---:|---:|")
     for column, load in enumerate(("push", "take and acknowledge")):
         for name in CLIENTS:

@@ -1,8 +1,8 @@
 """Client of FTQueue, a replicated job queue. Start with `Tasks`, `connect` or `connect_async`."""
 
 from . import commands
-from ._hooks import RunningJob
-from ._once.schema import create_once_table
+from ._tasks._hooks import RunningJob
+from ._worker._once.schema import create_once_table
 from .batches import AsyncBatches, Batches
 from .client import AsyncClient, AsyncTransaction, Client, Result, Transaction, connect, connect_async
 from .errors import (

@@ -5,8 +5,8 @@ import sys
 from argparse import ArgumentParser
 from importlib import import_module
 
-from . import _reload, _work_command
-from ._relaunch import Launch
+from ._tasks import _reload, _work_command
+from ._worker._relaunch import Launch
 from .tasks import Tasks
 
 

@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections.abc import Awaitable
 from typing import Protocol, TypeVar
 
-from . import _ends, _listings, commands
-from ._methods import Awaiting, Blocking, _awaitable, _awaitable_list, _blocking, _blocking_list
-from ._work_item import check_close
+from . import commands
+from ._connection import _ends
+from ._connection._methods import Awaiting, Blocking, _awaitable, _awaitable_list, _blocking, _blocking_list
+from ._wire import _listings
+from ._worker._work_item import check_close
 from .commands import Command, Duration
 from .records import BatchInfo
 

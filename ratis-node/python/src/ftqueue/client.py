@@ -13,11 +13,11 @@ from contextlib import contextmanager, nullcontext
 from functools import partial, wraps
 from typing import Any, Concatenate, Generic, ParamSpec, TypeVar
 
-from . import _ends, _group_steps, _listings, commands
-from ._deadlines import Deadline, LoopCalls
-from ._engine import Engine, Waiting
-from ._handlers import HandlerTasks, HandlerThreads, stop_signals
-from ._methods import (
+from . import commands
+from ._connection import _ends
+from ._connection._deadlines import Deadline, LoopCalls
+from ._connection._engine import Engine, Waiting
+from ._connection._methods import (
     _async_iterator,
     _awaitable,
     _awaitable_change,
@@ -30,10 +30,12 @@ from ._methods import (
     _blocking_sum,
     _like,
 )
-from ._processes import HandlerProcesses
-from ._session import Callback, Request
-from ._settings import Settings, resolve
-from ._unread import WatchedFuture
+from ._connection._session import Callback, Request
+from ._connection._settings import Settings, resolve
+from ._connection._unread import WatchedFuture
+from ._wire import _group_steps, _listings
+from ._worker._handlers import HandlerTasks, HandlerThreads, stop_signals
+from ._worker._processes import HandlerProcesses
 from .batches import AsyncBatches, Batches
 from .commands import Command, Duration, Queue, Queues
 from .errors import UnavailableError

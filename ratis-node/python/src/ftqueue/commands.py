@@ -15,8 +15,8 @@ from datetime import datetime, timedelta
 from functools import partial
 from typing import Any, Generic, TypeVar
 
-from . import _checkpoints, _record_replies, _replies
-from ._wire import sized
+from ._wire import _checkpoints, _record_replies, _replies
+from ._wire._codec import sized
 from .items import Item, Lease, Pushed, Schedule
 from .records import BatchInfo, GroupInfo, ItemState, QueueDetails, QueuedItem
 

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from . import _checkpoints
+from ._wire import _checkpoints
 
 
 class Lease(NamedTuple):

@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any, Literal
 
-from . import _checkpoints
+from ._wire import _checkpoints
 from .items import Failure, _idempotency_key
 
 ItemState = Literal["ready", "leased", "delayed", "dead", "done", "cancelled"]

@@ -13,14 +13,16 @@ from functools import update_wrapper
 from pathlib import Path
 from typing import Any, Generic, ParamSpec, Protocol, TypeVar, overload
 
-from . import _event_loop, _task_bodies, commands
-from ._hooks import Hook, Hooks
-from ._periodic import Periodic
-from ._run import Limits
-from ._task_bodies import Call, UnknownTaskError
-from ._task_queues import TaskQueues
-from ._task_worker import Definition, TaskWorker
-from ._work_item import WorkItem, handled, with_inherited_group
+from . import commands
+from ._tasks._hooks import Hook, Hooks
+from ._tasks._periodic import Periodic
+from ._tasks._task_queues import TaskQueues
+from ._tasks._task_worker import Definition, TaskWorker
+from ._wire import _task_bodies
+from ._wire._task_bodies import Call, UnknownTaskError
+from ._worker import _event_loop
+from ._worker._run import Limits
+from ._worker._work_item import WorkItem, handled, with_inherited_group
 from .client import AsyncTransaction, Client, Transaction
 from .commands import Duration
 from .errors import FtqError, PermanentFailureError

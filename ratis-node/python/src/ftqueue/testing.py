@@ -6,10 +6,10 @@ from collections.abc import Awaitable, Callable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any
 
-from . import _calls
-from ._memory_jobs import EnqueuedJob, MemoryJobs
-from ._results import current_task
-from ._simulated_job import Faults, Interrupts, Output, PushedItem, SimulatedJob
+from ._tasks._memory_jobs import EnqueuedJob, MemoryJobs
+from ._worker import _calls
+from ._worker._results import current_task
+from ._worker._simulated_job import Faults, Interrupts, Output, PushedItem, SimulatedJob
 from .errors import PermanentFailureError, WorkerFaultError
 from .tasks import Tasks
 from .worker import WorkItem

@@ -9,13 +9,16 @@ from contextlib import suppress
 from functools import partial
 from typing import Any, Protocol
 
-from . import _clock, _deaths, _exits, _tracing, commands
-from ._engine import Engine, ItemWait, complete
-from ._excuses import Excuses, uncounted_deliveries
-from ._failures import DescribedError, describe, retry_delay, stack_of, with_frames
-from ._held import Held, is_cancelled, is_lost, name_of
-from ._insisting import insist
-from ._refused_results import (
+from . import commands
+from ._connection._engine import Engine, ItemWait, complete
+from ._connection._failures import DescribedError, describe, retry_delay, stack_of, with_frames
+from ._wire import _tracing
+from ._wire._task_bodies import NO_VALUE
+from ._worker import _clock, _deaths, _exits
+from ._worker._excuses import Excuses, uncounted_deliveries
+from ._worker._held import Held, is_cancelled, is_lost, name_of
+from ._worker._insisting import insist
+from ._worker._refused_results import (
     FULL_GROUP_DELAYS,
     OVERSIZED_DELAYS,
     FullGroups,
@@ -24,11 +27,10 @@ from ._refused_results import (
     has_waited_to_save,
     is_of_one_group,
 )
-from ._run import Save
-from ._saves import Saves, handover, refuse_late
-from ._task_bodies import NO_VALUE
-from ._work_item import WorkItem as WorkItem
-from ._work_options import WorkOptions as WorkOptions
+from ._worker._run import Save
+from ._worker._saves import Saves, handover, refuse_late
+from ._worker._work_item import WorkItem as WorkItem
+from ._worker._work_options import WorkOptions as WorkOptions
 from .commands import Command
 from .errors import FtqError, JobInterrupted, OutcomeUnknownError, PermanentFailureError, Reason, RejectedError, WorkerFaultError
 from .items import Item

@@ -2,7 +2,7 @@
 
 import time
 
-from ftqueue._periodic import ABANDONED_AFTER_ROUNDS, Periodic, Schedules
+from ftqueue._tasks._periodic import ABANDONED_AFTER_ROUNDS, Periodic, Schedules
 from tests import eventually
 from tests.applications.project import WithProject
 

@@ -9,7 +9,9 @@ from functools import partial
 from pathlib import Path
 
 import ftqueue
-from ftqueue import Lease, OutcomeUnknownError, Pushed, RejectedError, UnavailableError, _dispatcher, _wire, commands
+from ftqueue import Lease, OutcomeUnknownError, Pushed, RejectedError, UnavailableError, commands
+from ftqueue._connection import _dispatcher
+from ftqueue._wire import _codec
 
 KEY_SECONDS = 86_400
 REASON = "failed on purpose"
@@ -18,21 +20,21 @@ REASON = "failed on purpose"
 class Positions:
     """Notes where the log has the last answer to a command. The checkers need that, and the client does not return it."""
 
-    last = _wire.NO_POSITION
+    last = _codec.NO_POSITION
 
     def __init__(self):
         answered = _dispatcher.Dispatcher.answered
 
         def noting(dispatcher, correlation, status, position, reply):
             request = dispatcher._in_flight.get(correlation)
-            if request and request.kind == _wire.COMMAND and not request.abandoned:
+            if request and request.kind == _codec.COMMAND and not request.abandoned:
                 self.last = position
             answered(dispatcher, correlation, status, position, reply)
 
         _dispatcher.Dispatcher.answered = noting
 
     def __str__(self):
-        return "@{}-{}".format(*_wire.POSITION.unpack(self.last))
+        return "@{}-{}".format(*_codec.POSITION.unpack(self.last))
 
 
 def command(text):

@@ -6,7 +6,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 
-from ftqueue._once.database import resolved
+from ftqueue._worker._once.database import resolved
 
 
 def finished(work):

@@ -4,7 +4,8 @@ import sys
 import time
 from unittest import mock
 
-from ftqueue import _dispatcher, _route, commands
+from ftqueue import commands
+from ftqueue._connection import _dispatcher, _route
 from tests import LIMIT, eventually
 from tests.cluster.nodes import WithNodes, operate
 

@@ -8,7 +8,9 @@ from datetime import timedelta
 from unittest import mock
 
 import ftqueue
-from ftqueue import QueueOutcomes, RejectedError, ScheduleOptions, _engine, _listings, commands
+from ftqueue import QueueOutcomes, RejectedError, ScheduleOptions, commands
+from ftqueue._connection import _engine
+from ftqueue._wire import _listings
 from tests import LIMIT
 from tests.cluster.nodes import WithNodes, listed
 

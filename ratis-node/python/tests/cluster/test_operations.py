@@ -8,7 +8,8 @@ from datetime import datetime, timedelta, timezone
 from unittest import mock
 
 import ftqueue
-from ftqueue import RejectedError, _engine
+from ftqueue import RejectedError
+from ftqueue._connection import _engine
 from tests import LIMIT, REPOSITORY, eventually, start_python
 from tests.cluster.nodes import WithNodes, ftq, listed
 

@@ -8,9 +8,9 @@ from pathlib import Path
 from unittest import mock
 
 from ftqueue import RejectedError, create_once_table, worker
-from ftqueue._once import call, cleanup
-from ftqueue._settings import resolve
-from ftqueue._tls import _certificates
+from ftqueue._connection._settings import resolve
+from ftqueue._connection._tls import _certificates
+from ftqueue._worker._once import call, cleanup
 from tests import LIMIT, eventually
 from tests.cluster.nodes import WithNodes, ftq, listed
 

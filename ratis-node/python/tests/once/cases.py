@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 
 import ftqueue
 from ftqueue import testing
-from ftqueue._once import call, drivers
+from ftqueue._worker._once import call, drivers
 from tests import LIMIT, REPOSITORY, eventually
 
 SCENARIOS = REPOSITORY / "ratis-node/outbox/src/test/resources/org/ftqueue/outbox/once-scenarios.txt"

@@ -8,8 +8,8 @@ from contextlib import closing
 import psycopg
 
 import ftqueue
-from ftqueue._once import drivers
-from ftqueue._once.database import resolved
+from ftqueue._worker._once import drivers
+from ftqueue._worker._once.database import resolved
 from tests.once.cases import BOOK, PORTS, Cases, PostgresCases, blocking
 
 POSTGRES = f"postgresql://postgres@127.0.0.1:{PORTS['postgres']}/postgres"

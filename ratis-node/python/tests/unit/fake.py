@@ -9,8 +9,9 @@ from collections import namedtuple
 from contextlib import suppress
 
 import ftqueue
-from ftqueue import Reason, _wire
-from ftqueue._wire import frame, sized
+from ftqueue import Reason
+from ftqueue._wire import _codec
+from ftqueue._wire._codec import frame, sized
 from tests import LIMIT
 
 Attempt = namedtuple("Attempt", "node kind session number acknowledged command")
@@ -33,7 +34,7 @@ class FakeCluster:
         self.leader = self.nodes[0]
 
     def commands(self):
-        return [each for each in self.attempts if each.kind == _wire.COMMAND]
+        return [each for each in self.attempts if each.kind == _codec.COMMAND]
 
     def items(self):
         """The last item of each executed push to the queue 'q'."""
@@ -41,19 +42,19 @@ class FakeCluster:
 
     def execute(self, attempt):
         """Returns status, log index and reply."""
-        if attempt.kind == _wire.OPEN:
+        if attempt.kind == _codec.OPEN:
             self.opened += 1
             self.sessions[self.opened] = []
-            return _wire.APPLIED, self.opened, b""
-        if attempt.kind == _wire.READ:
-            return _wire.APPLIED, 1, struct.pack(">q", len(self.executed))
+            return _codec.APPLIED, self.opened, b""
+        if attempt.kind == _codec.READ:
+            return _codec.APPLIED, 1, struct.pack(">q", len(self.executed))
         replies = self.sessions.get(attempt.session)
         if replies is None:
             return rejection(Reason.SESSION_EXPIRED, 1)
-        if attempt.kind == _wire.CLOSE:
+        if attempt.kind == _codec.CLOSE:
             del self.sessions[attempt.session]
-        if attempt.kind != _wire.COMMAND:
-            return _wire.APPLIED, 1, b""
+        if attempt.kind != _codec.COMMAND:
+            return _codec.APPLIED, 1, b""
         replies[: attempt.acknowledged] = [None] * min(attempt.acknowledged, len(replies))
         if attempt.number == len(replies) + 1:
             self.executed.append(attempt.command)
@@ -63,11 +64,11 @@ class FakeCluster:
         command, reply = replies[attempt.number - 1]
         if isinstance(reply, str):
             return rejection(Reason.QUEUE_EMPTY, 1, reply)
-        return (_wire.APPLIED, 1, reply) if command == attempt.command else rejection(Reason.REQUEST_ID_REUSED, 1)
+        return (_codec.APPLIED, 1, reply) if command == attempt.command else rejection(Reason.REQUEST_ID_REUSED, 1)
 
 
 def rejection(reason, index=0, hint="as the test says"):
-    return _wire.REJECTED, index, struct.pack(">H", reason.value) + hint.encode()
+    return _codec.REJECTED, index, struct.pack(">H", reason.value) + hint.encode()
 
 
 class FakeNode:
@@ -103,7 +104,7 @@ class FakeNode:
         rest = b""
         with connection, suppress(OSError):
             while data := connection.recv(1 << 16):
-                bodies, rest = _wire.split_frames(rest + data)
+                bodies, rest = _codec.split_frames(rest + data)
                 for body in bodies:
                     with self.cluster.lock:
                         reply = self.reply(body)
@@ -122,11 +123,11 @@ class FakeNode:
             return frame(welcome) + frame(leader) if self.greeting is None else self.greeting
         if body[0] == 0x0B:
             members = [b"\x01n" + bytes(5) + sized(1, node.reported.encode()) + bytes(4) for node in cluster.nodes]
-            return answer(body, _wire.APPLIED, 0, bytes(26) + bytes([len(members)]) + b"".join(members))
+            return answer(body, _codec.APPLIED, 0, bytes(26) + bytes([len(members)]) + b"".join(members))
         if body[0] in (0x05, 0x06):
             return b""
         if body[0] == 0x13:
-            return answer(body, _wire.APPLIED, 0, _wire.EMPTY)
+            return answer(body, _codec.APPLIED, 0, _codec.EMPTY)
         attempt = Attempt(self.name, *struct.unpack_from(">9xBxQ4xQQ", body), body[39:])
         cluster.attempts.append(attempt)
         fault = cluster.script(attempt)
@@ -136,7 +137,7 @@ class FakeNode:
             return None if fault == DROP else b""
         outcome = cluster.execute(attempt)
         if fault == EXECUTE_AND_SAY_UNKNOWN:
-            return answer(body, _wire.UNKNOWN, 0, b"")
+            return answer(body, _codec.UNKNOWN, 0, b"")
         return None if fault else answer(body, *outcome)
 
 

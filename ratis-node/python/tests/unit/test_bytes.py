@@ -11,21 +11,8 @@ from datetime import datetime, timedelta, timezone
 from unittest import mock
 from uuid import UUID
 
-from ftqueue import (
-    Failure,
-    Item,
-    Lease,
-    OutcomeUnknownError,
-    Progress,
-    Pushed,
-    Reason,
-    RejectedError,
-    _crc32c,
-    _details,
-    _replies,
-    _wire,
-    commands,
-)
+from ftqueue import Failure, Item, Lease, OutcomeUnknownError, Progress, Pushed, Reason, RejectedError, commands
+from ftqueue._wire import _codec, _crc32c, _details, _replies
 from tests import REPOSITORY
 
 LEASE = Lease(3, 1042, 1)
@@ -40,7 +27,7 @@ def golden(name):
 
 
 def body(name):
-    (only,), rest = _wire.split_frames(golden(name))
+    (only,), rest = _codec.split_frames(golden(name))
     assert not rest
     return only
 
@@ -81,33 +68,33 @@ class GoldenTest(unittest.TestCase):
     def test_frames_of_the_client(self):
         key = "ftqkey_1a2b3c4d_" + "00112233445566778899aabbccddeeff" * 2
         examples = {
-            "hello-key": _wire.hello("doc", key),
-            "submit-open": _wire.submit(1, _wire.OPEN, _wire.NO_POSITION, 0, 0, b""),
-            "submit-push": _wire.submit(3, _wire.COMMAND, SESSION, 2, 1, commands.push(1, "42").encoded),
-            "submit-read": _wire.submit(6, _wire.READ, _wire.NO_POSITION, 0, 0, commands.size("jobs").encoded),
-            "submit-close": _wire.submit(5, _wire.CLOSE, SESSION, 0, 0, b""),
-            "submit-keep-alive": _wire.submit(6, _wire.KEEP_ALIVE, SESSION, 0, 0, b""),
-            "await": _wire.await_item(8, 10, 0, commands._reference(1)),
-            "cancel-await": _wire.cancel_await(8),
-            "check-await": _wire.check_await(8),
-            "want-details": _wire.want_details(),
-            "ask-members": _wire.ask_members(9),
+            "hello-key": _codec.hello("doc", key),
+            "submit-open": _codec.submit(1, _codec.OPEN, _codec.NO_POSITION, 0, 0, b""),
+            "submit-push": _codec.submit(3, _codec.COMMAND, SESSION, 2, 1, commands.push(1, "42").encoded),
+            "submit-read": _codec.submit(6, _codec.READ, _codec.NO_POSITION, 0, 0, commands.size("jobs").encoded),
+            "submit-close": _codec.submit(5, _codec.CLOSE, SESSION, 0, 0, b""),
+            "submit-keep-alive": _codec.submit(6, _codec.KEEP_ALIVE, SESSION, 0, 0, b""),
+            "await": _codec.await_item(8, 10, 0, commands._reference(1)),
+            "cancel-await": _codec.cancel_await(8),
+            "check-await": _codec.check_await(8),
+            "want-details": _codec.want_details(),
+            "ask-members": _codec.ask_members(9),
         }
         for name, frame in examples.items():
             with self.subTest(name):
                 self.assertEqual(frame.hex(" "), golden(name).hex(" "))
 
     def test_frames_of_the_node(self):
-        self.assertEqual(_wire.read_welcome(body("welcome-levels")), (UUID("00112233445566778899aabbccddeeff"), "n1", "demo", 2))
-        self.assertEqual(_wire.read_leader(body("leader")), ("n1", "127.0.0.1:7201"))
-        self.assertEqual(_wire.read_leader(body("leader-none")), ("", ""))
-        self.assertEqual(_wire.read_ready(body("ready")), (8, 3))
+        self.assertEqual(_codec.read_welcome(body("welcome-levels")), (UUID("00112233445566778899aabbccddeeff"), "n1", "demo", 2))
+        self.assertEqual(_codec.read_leader(body("leader")), ("n1", "127.0.0.1:7201"))
+        self.assertEqual(_codec.read_leader(body("leader-none")), ("", ""))
+        self.assertEqual(_codec.read_ready(body("ready")), (8, 3))
         self.assertEqual(_details.read_rejection(body("goodbye")[1:]), (Reason.STOPPING, "node n1 is stopping"))
-        self.assertEqual(_wire.read_answer(body("answer-opened")), (1, _wire.APPLIED, SESSION, b""))
-        self.assertEqual(_wire.read_answer(body("answer-unknown")), (6, _wire.UNKNOWN, _wire.NO_POSITION, b"link broke"))
-        rejection = _wire.read_answer(body("answer-rejected"))[3]
+        self.assertEqual(_codec.read_answer(body("answer-opened")), (1, _codec.APPLIED, SESSION, b""))
+        self.assertEqual(_codec.read_answer(body("answer-unknown")), (6, _codec.UNKNOWN, _codec.NO_POSITION, b"link broke"))
+        rejection = _codec.read_answer(body("answer-rejected"))[3]
         self.assertEqual(_details.read_rejection(rejection), (Reason.QUEUE_EMPTY, "queue 'jobs' is empty"))
-        self.assertEqual(_wire.read_members(golden("reply-members")), ["h:7201", "h:7202", "h:7203"])
+        self.assertEqual(_codec.read_members(golden("reply-members")), ["h:7201", "h:7202", "h:7203"])
 
     def test_the_hint_of_a_released_node_gives_the_same_detail_as_the_bytes_of_a_new_one(self):
         lines = (REPOSITORY / "ratis-node/client/src/test/resources/rejection-details.txt").read_text().splitlines()
@@ -174,12 +161,12 @@ class FrameTest(unittest.TestCase):
     def test_a_frame_may_arrive_in_parts(self):
         stream = golden("welcome-levels") + golden("leader")
         for cut in range(len(stream)):
-            first, rest = _wire.split_frames(stream[:cut])
-            self.assertEqual(first + _wire.split_frames(rest + stream[cut:])[0], [body("welcome-levels"), body("leader")])
+            first, rest = _codec.split_frames(stream[:cut])
+            self.assertEqual(first + _codec.split_frames(rest + stream[cut:])[0], [body("welcome-levels"), body("leader")])
 
     def test_a_wrong_checksum_or_length_is_refused(self):
-        self.assertRaisesRegex(ValueError, "CRC32C", _wire.split_frames, golden("leader")[:-1] + b"x")
-        self.assertRaisesRegex(ValueError, "length", _wire.split_frames, b"HTTP/1.1 400")
+        self.assertRaisesRegex(ValueError, "CRC32C", _codec.split_frames, golden("leader")[:-1] + b"x")
+        self.assertRaisesRegex(ValueError, "length", _codec.split_frames, b"HTTP/1.1 400")
 
     def test_the_checksum_is_that_of_the_definition_at_any_length(self):
         def bit_by_bit(data):

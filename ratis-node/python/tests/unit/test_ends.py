@@ -4,8 +4,9 @@ import asyncio
 import unittest
 from unittest import mock
 
-from ftqueue import Reason, RejectedError, UnavailableError, _dispatcher, _end_reads, _ends, _engine, commands
-from ftqueue._wire import APPLIED, EMPTY, NO_POSITION
+from ftqueue import Reason, RejectedError, UnavailableError, commands
+from ftqueue._connection import _dispatcher, _end_reads, _ends, _engine
+from ftqueue._wire._codec import APPLIED, EMPTY, NO_POSITION
 
 SUBJECT = _ends.Subject(commands.show_batch("b"), lambda state: state == "finished")
 FRAMES = {0x17: "await", 0x13: "check", 0x06: "cancel"}

@@ -9,7 +9,9 @@ from contextlib import contextmanager
 from unittest import mock
 
 import ftqueue
-from ftqueue import OutcomeUnknownError, UnavailableError, _deadlines, _wire, commands, worker
+from ftqueue import OutcomeUnknownError, UnavailableError, commands, worker
+from ftqueue._connection import _deadlines
+from ftqueue._wire import _codec
 from tests import LIMIT, eventually
 from tests.unit.fake import SAY_NOTHING
 from tests.unit.test_worker import WithEndlessQueue
@@ -42,7 +44,7 @@ class EngineFailuresTest(WithEndlessQueue):
     def keep_silent(self):
         """A take must have told the client the level, since the read for that would wait for earlier commands."""
         self.fake.attempts.clear()
-        self.fake.script = lambda attempt: SAY_NOTHING if attempt.kind == _wire.COMMAND else None
+        self.fake.script = lambda attempt: SAY_NOTHING if attempt.kind == _codec.COMMAND else None
 
     def await_commands(self, count):
         eventually(lambda: len({each.number for each in self.fake.commands()}) >= count)
@@ -101,7 +103,7 @@ class EngineFailuresTest(WithEndlessQueue):
 
     def test_a_call_that_it_has_sent_has_an_outcome_that_can_be_asked_for(self):
         client, answer = self.connect(*self.fake.nodes, timeout=LIMIT), threading.Event()
-        self.fake.script = lambda attempt: None if attempt.kind != _wire.COMMAND or answer.wait(LIMIT) else SAY_NOTHING
+        self.fake.script = lambda attempt: None if attempt.kind != _codec.COMMAND or answer.wait(LIMIT) else SAY_NOTHING
         result = _deadlines.Deadline.result
 
         def block_and_time_out(deadline, future):

@@ -3,8 +3,9 @@
 import unittest
 from datetime import timedelta
 
-from ftqueue import Reason, RejectedError, _group_steps, commands
-from ftqueue._refused_results import FullGroups
+from ftqueue import Reason, RejectedError, commands
+from ftqueue._wire import _group_steps
+from ftqueue._worker._refused_results import FullGroups
 from tests.unit.test_bytes import golden
 
 

@@ -110,7 +110,7 @@ class HandlerProcessesTest(WithEndlessQueue):
 
         with (
             mock.patch("socket.getaddrinfo", look_up),
-            mock.patch("ftqueue._forks._PATIENCE_SECONDS", LIMIT),
+            mock.patch("ftqueue._connection._forks._PATIENCE_SECONDS", LIMIT),
             ftqueue.connect(self.fake.nodes[0].address.replace("127.0.0.1", "localhost")) as other,
         ):
             for begin in (lambda: other.submit(ftqueue.commands.purge("q")), lambda: other._engine().post(hold)):

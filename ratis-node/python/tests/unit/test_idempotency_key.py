@@ -3,7 +3,7 @@
 import random
 import unittest
 
-from ftqueue import _replies
+from ftqueue._wire import _replies
 from ftqueue.items import Item, Lease
 
 

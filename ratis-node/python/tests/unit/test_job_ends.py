@@ -10,8 +10,9 @@ from contextlib import suppress
 from unittest import mock
 
 import ftqueue
-from ftqueue import WorkerFaultError, _replies, testing
-from ftqueue._excuses import Excuses
+from ftqueue import WorkerFaultError, testing
+from ftqueue._wire import _replies
+from ftqueue._worker._excuses import Excuses
 from tests import LIMIT, eventually, start_python
 from tests.clock import virtual_clock
 from tests.unit.test_worker import ACK, EXTEND, GIVE_BACK, TAKE, TRANSACTION, WithEndlessQueue
@@ -239,7 +240,7 @@ class ExcusesTest(unittest.TestCase):
         self.assertEqual([self.excuses.excuse(item(each, each), 2) for each in (9, 10)], [True, False])
 
     def test_only_the_latest_items_are_remembered(self):
-        with mock.patch("ftqueue._excuses._MOST_REMEMBERED", 2):
+        with mock.patch("ftqueue._worker._excuses._MOST_REMEMBERED", 2):
             for number in (1, 2, 1, 3):
                 self.excuses.excuse(item(number), 1)
             self.excuses.succeeded(item(9), 2)

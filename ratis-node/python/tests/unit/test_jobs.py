@@ -5,7 +5,9 @@ import pickle
 import unittest
 
 import ftqueue
-from ftqueue import WorkerFaultError, _failures, _listings, commands, testing
+from ftqueue import WorkerFaultError, commands, testing
+from ftqueue._connection import _failures
+from ftqueue._wire import _listings
 from tests.unit.test_bytes import LEASE, golden
 from tests.unit.test_worker import ACK, WithEndlessQueue
 

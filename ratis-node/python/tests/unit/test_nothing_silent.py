@@ -11,7 +11,8 @@ from multiprocessing.pool import ThreadPool
 from unittest import mock
 
 import ftqueue
-from ftqueue import Reason, RejectedError, WorkerFaultError, _dispatcher, _engine, commands
+from ftqueue import Reason, RejectedError, WorkerFaultError, commands
+from ftqueue._connection import _dispatcher, _engine
 from tests import LIMIT, eventually
 from tests.clock import virtual_clock
 from tests.unit.fake import SAY_NOTHING

@@ -5,7 +5,7 @@ import unittest
 
 import ftqueue
 from ftqueue import commands, testing
-from ftqueue._once import dialects, outcome, schema
+from ftqueue._worker._once import dialects, outcome, schema
 from tests import REPOSITORY
 
 

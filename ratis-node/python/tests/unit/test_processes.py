@@ -77,7 +77,7 @@ class ProcessTest(WithFakeNodes):
 
     def test_it_reconnects_by_host_name_at_exit(self):
         faults = [DROP]
-        self.fake.script = lambda attempt: faults.pop() if faults and attempt.kind == ftqueue._wire.CLOSE else None
+        self.fake.script = lambda attempt: faults.pop() if faults and attempt.kind == ftqueue._wire._codec.CLOSE else None
         program = "client = ftqueue.connect(sys.argv[1], only_these=True); client.push('q', 'a')"
         self.run_program(program, self.address.replace("127.0.0.1", "localhost"))
         self.assertEqual((faults, self.fake.sessions), ([], {}))

@@ -6,7 +6,9 @@ from functools import partial
 from unittest import mock
 
 import ftqueue
-from ftqueue import FtqError, OutcomeUnknownError, Reason, RejectedError, UnavailableError, _dispatcher, _session, _wire, commands
+from ftqueue import FtqError, OutcomeUnknownError, Reason, RejectedError, UnavailableError, commands
+from ftqueue._connection import _dispatcher, _session
+from ftqueue._wire import _codec
 from tests import LIMIT, eventually
 from tests.unit.fake import DROP, EXECUTE_AND_DROP, EXECUTE_AND_SAY_UNKNOWN, SAY_NOTHING, WithFakeNodes, once
 
@@ -44,9 +46,11 @@ class RequestTest(WithFakeNodes):
 
     def test_a_command_behind_a_full_window_is_shed_only_after_one_was_late(self):
         session, errors = _session.Session(), []
-        session.id = _wire.POSITION.pack(5, 0)
+        session.id = _codec.POSITION.pack(5, 0)
         for deadline in [1] * _session.MAX_OUTSTANDING + [2, 9]:
-            session.unsent.append(_session.Request(_wire.COMMAND, commands.push("q", "a"), lambda _, error: errors.append(error)))
+            session.unsent.append(
+                _session.Request(_codec.COMMAND, commands.push("q", "a"), lambda _, error: errors.append(error))
+            )
             session.unsent[-1].deadline = deadline
             session.next_to_send()
         session.shed_if_full(3)
@@ -71,7 +75,7 @@ class RequestTest(WithFakeNodes):
         for fault in (None, Reason.BUSY, DROP):
             with self.subTest(fault):
                 fake = self.cluster()
-                faults = {_wire.READ: fault, _wire.COMMAND: fault}
+                faults = {_codec.READ: fault, _codec.COMMAND: fault}
                 fake.script = lambda attempt, faults=faults: faults.pop(attempt.kind, None)
                 client = self.connect(*fake.nodes)
                 sent = [client.submit(each) for _ in range(5) for each in (commands.push("q", "a"), commands.size("q"))]
@@ -173,7 +177,7 @@ class RequestTest(WithFakeNodes):
     def test_an_idle_session_is_kept_alive(self):
         with mock.patch.object(_dispatcher, "_KEEP_ALIVE_SECONDS", 0.02):
             self.client.push("q", "a")
-            eventually(lambda: any(each.kind == _wire.KEEP_ALIVE and each.session == 1 for each in self.fake.attempts))
+            eventually(lambda: any(each.kind == _codec.KEEP_ALIVE and each.session == 1 for each in self.fake.attempts))
 
     def test_a_node_of_the_previous_release_is_not_sent_what_it_does_not_know(self):
         self.fake.level = 2
@@ -205,7 +209,7 @@ class RequestTest(WithFakeNodes):
         self.fake.script = lambda attempt: SAY_NOTHING if attempt.number else None
         future = self.client.submit(commands.push("q", "a"))
         eventually(self.fake.commands)
-        with mock.patch("ftqueue._engine._CLOSE_SECONDS", 0.1):
+        with mock.patch("ftqueue._connection._engine._CLOSE_SECONDS", 0.1):
             self.client.close()
         self.assertIsInstance(future.exception(0), OutcomeUnknownError)
         self.assertEqual(list(self.fake.sessions), [1])

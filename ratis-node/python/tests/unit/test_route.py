@@ -3,7 +3,9 @@
 import uuid
 from unittest import mock
 
-from ftqueue import Reason, RejectedError, UnavailableError, _dispatcher, _route, _wire, commands
+from ftqueue import Reason, RejectedError, UnavailableError, commands
+from ftqueue._connection import _dispatcher, _route
+from ftqueue._wire import _codec
 from tests import LIMIT, eventually
 from tests.unit.fake import SAY_NOTHING, WithFakeNodes, once
 
@@ -105,7 +107,7 @@ class RouteTest(WithFakeNodes):
         self.assertEqual(size.result(), 0)
 
     def test_a_refusal_of_every_given_node_ends_operations_before_their_timeout(self):
-        self.n1.greeting = _wire.frame(b"\x85\x00\x2bthis port needs TLS")
+        self.n1.greeting = _codec.frame(b"\x85\x00\x2bthis port needs TLS")
         client = self.connect(self.n1, timeout=1000)
         self.assertRaisesRegex(RejectedError, "ACCESS_DENIED: .* needs TLS", client.push, "q", "a")
         self.assertEqual(self.serving(self.connect(self.n1, self.n2)), "n2")

@@ -10,7 +10,7 @@ import uuid
 from pathlib import Path
 from unittest import mock
 
-from ftqueue._settings import resolve, split_address
+from ftqueue._connection._settings import resolve, split_address
 from tests import REPOSITORY, SOURCE
 
 

@@ -16,7 +16,8 @@ from contextlib import suppress
 from unittest import mock
 
 import ftqueue
-from ftqueue import JobCancelledError, PermanentFailureError, Progress, Reason, _checkpoints, _pushes, commands, testing
+from ftqueue import JobCancelledError, PermanentFailureError, Progress, Reason, commands, testing
+from ftqueue._wire import _checkpoints, _pushes
 from tests import LIMIT, REPOSITORY, eventually
 from tests.unit.fake import EXECUTE_AND_DROP
 from tests.unit.test_worker import ACK, GIVE_BACK, TRANSACTION, WithEndlessQueue
@@ -297,13 +298,13 @@ class WaitsTest(WithEndlessQueue):
             await asyncio.gather(item.step("sibling", sibling), item.step("fails", lambda: 1 / 0))
 
         for until, pause, stored in (("closed", 0, 0), ("abandoned", LIMIT, 1)):
-            with mock.patch("ftqueue._steps._LONGEST_PAUSE_SECONDS", pause), self.assertNoLogs(level="ERROR"):
+            with mock.patch("ftqueue._worker._steps._LONGEST_PAUSE_SECONDS", pause), self.assertNoLogs(level="ERROR"):
                 self.work_async(handler, count=1)
             self.assertEqual((len(self.executed(CHECKPOINT)), len(self.executed(PUSH))), (stored, stored), until)
 
     def test_a_checkpoint_that_stays_refused_frees_its_handler_for_other_jobs(self):
         self.fake.script = lambda attempt: Reason.NO_SPACE if attempt.command[:1] == bytes([CHECKPOINT]) else None
-        with mock.patch("ftqueue._refused_results._SHORTEST_SAVE_WAIT_SECONDS", 0.1):
+        with mock.patch("ftqueue._worker._refused_results._SHORTEST_SAVE_WAIT_SECONDS", 0.1):
             self.connect(*self.fake.nodes).work("q", lambda item: item.body[0] or item.checkpoint("a", 1), count=2)
         (returned,) = self.executed(GIVE_BACK)
         self.assertEqual((returned[17], int.from_bytes(returned[18:26], "big"), len(self.executed(ACK))), (UNCOUNTED, 5000, 1))

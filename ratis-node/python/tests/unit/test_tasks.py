@@ -16,7 +16,7 @@ import unittest
 from pathlib import Path
 
 from ftqueue import JobFailedError, PermanentFailureError, RejectedError, Tasks, current_item, testing
-from ftqueue._failures import describe
+from ftqueue._connection._failures import describe
 from ftqueue.items import Failure
 from tests import LIMIT, SOURCE, start_python
 
@@ -208,7 +208,7 @@ class CommandTest(unittest.TestCase):
                 self.assertNotIn("Traceback", ended.stderr)
 
     def test_sigterm_stops_a_worker_that_still_waits_for_the_cluster(self):
-        quick_exit = "ftqueue._engine._CLOSE_SECONDS = 0.2"
+        quick_exit = "ftqueue._connection._engine._CLOSE_SECONDS = 0.2"
         program = f"{quick_exit}\ntasks = ftqueue.Tasks(sys.argv[1], timeout={2 * LIMIT})\ntasks.task(os.getcwd)\ntasks.work()"
         with socket.create_server(("127.0.0.1", 0)) as silent:
             silent.settimeout(LIMIT)

@@ -4,7 +4,8 @@ import asyncio
 import pickle
 import unittest
 
-from ftqueue import _tracing, commands, testing
+from ftqueue import commands, testing
+from ftqueue._wire import _tracing
 
 TRACE = {"traceparent": "p" * 55, "tracestate": "s"}
 

@@ -4,7 +4,8 @@ import unittest
 from datetime import timedelta
 from typing import Any
 
-from ftqueue import _settings, commands
+from ftqueue import commands
+from ftqueue._connection import _settings
 
 
 class ValuesTest(unittest.TestCase):

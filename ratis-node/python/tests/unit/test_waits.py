@@ -5,8 +5,9 @@ import math
 import unittest
 from unittest import mock
 
-from ftqueue import Obstacle, Reason, RejectedError, _dispatcher, _engine
-from ftqueue._wire import APPLIED, EMPTY, NO_POSITION, THROTTLED
+from ftqueue import Obstacle, Reason, RejectedError
+from ftqueue._connection import _dispatcher, _engine
+from ftqueue._wire._codec import APPLIED, EMPTY, NO_POSITION, THROTTLED
 
 
 class WaitTest(unittest.TestCase):

@@ -10,9 +10,11 @@ from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
 import ftqueue
-from ftqueue import OutcomeUnknownError, Reason, WorkerFaultError, _dispatcher, _engine, _replies, commands, worker
-from ftqueue._insisting import insist
-from ftqueue._wire import sized
+from ftqueue import OutcomeUnknownError, Reason, WorkerFaultError, commands, worker
+from ftqueue._connection import _dispatcher, _engine
+from ftqueue._wire import _replies
+from ftqueue._wire._codec import sized
+from ftqueue._worker._insisting import insist
 from tests import LIMIT, eventually
 from tests.clock import virtual_clock
 from tests.unit.fake import DROP, EXECUTE_AND_DROP, EXECUTE_AND_SAY_UNKNOWN, SAY_NOTHING, WithFakeNodes

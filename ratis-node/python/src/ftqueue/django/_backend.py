@@ -18,8 +18,8 @@ from django.tasks.signals import task_enqueued
 from django.utils import timezone
 
 from .. import commands
-from .._task_bodies import Call, task_of
-from .._work_item import with_inherited_group
+from .._wire._task_bodies import Call, task_of
+from .._worker._work_item import with_inherited_group
 from ..client import Client
 from ..errors import Moved, PermanentFailureError, Reason, RejectedError
 from ..jobs import Job

@@ -3,8 +3,8 @@
 from typing import Any, NoReturn
 from uuid import uuid4
 
-from .._results import Results
-from .._work_item import WorkItem, handled
+from .._worker._results import Results
+from .._worker._work_item import WorkItem, handled
 from ..commands import Command
 from ..items import Lease
 

@@ -9,9 +9,9 @@ from django.tasks import Task
 from django.utils.json import normalize_json
 from django.utils.module_loading import import_string
 
-from .._hooks import Hooks
-from .._periodic import Periodic
-from .._task_bodies import Call, require_arguments
+from .._tasks._hooks import Hooks
+from .._tasks._periodic import Periodic
+from .._wire._task_bodies import Call, require_arguments
 from . import _registry, _values
 from ._options import Options
 

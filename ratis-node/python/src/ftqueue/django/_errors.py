@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from django.tasks.base import TaskError
 
-from .._failures import portable
+from .._connection._failures import portable
 from ..items import Failure
 
 _OF_THE_WORKER = re.compile(

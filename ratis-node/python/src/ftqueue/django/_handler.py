@@ -18,10 +18,11 @@ from django.tasks.signals import task_finished, task_started
 from django.utils import timezone
 from django.utils.json import normalize_json
 
-from .. import _deaths, _event_loop, _task_bodies
-from .._hooks import Hooks
-from .._task_bodies import Call, UnknownTaskError
-from .._work_item import WorkItem
+from .._tasks._hooks import Hooks
+from .._wire import _task_bodies
+from .._wire._task_bodies import Call, UnknownTaskError
+from .._worker import _deaths, _event_loop
+from .._worker._work_item import WorkItem
 from ..errors import PermanentFailureError, WorkerFaultError
 from . import _errors, _registry, _results, _values
 from ._backend import Backend

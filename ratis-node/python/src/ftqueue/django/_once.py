@@ -10,9 +10,9 @@ from typing import Any
 from django.conf import settings
 from django.db import DEFAULT_DB_ALIAS, connections, transaction
 
-from .._once import call, dialects
-from .._once.database import Answer, Database, with_marks
-from .._work_item import WorkItem, handled
+from .._worker._once import call, dialects
+from .._worker._once.database import Answer, Database, with_marks
+from .._worker._work_item import WorkItem, handled
 from ..client import Client
 from ..commands import Duration
 from ._commit_hooks import only_enqueues

@@ -6,7 +6,7 @@ from typing import Any
 from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 
-from .._task_queues import TaskQueues
+from .._tasks._task_queues import TaskQueues
 
 _NAMES = ("CONNECT", "CLIENT", "KEEP_DONE", "OUTBOX", "IMPORTS", "PERIODIC", "AROUND_PROCESS", "AROUND_JOB")
 _EXAMPLE_PATHS = {"IMPORTS": "shop.jobs", "AROUND_PROCESS": "shop.hooks.lifespan", "AROUND_JOB": "shop.hooks.trace"}

@@ -7,7 +7,7 @@ from typing import Any
 from django.tasks import Task
 from django.tasks.exceptions import InvalidTask
 
-from .. import _task_bodies
+from .._wire import _task_bodies
 
 _LATEST = timedelta(days=366)
 

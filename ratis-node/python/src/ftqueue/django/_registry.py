@@ -8,7 +8,7 @@ from importlib import import_module
 from django.tasks import Task
 from django.utils.module_loading import autodiscover_modules
 
-from .._task_bodies import Call, UnknownTaskError, signature_of
+from .._wire._task_bodies import Call, UnknownTaskError, signature_of
 
 _tasks: dict[str, Task] = {}
 _queues: dict[tuple[str, str], None] = {}

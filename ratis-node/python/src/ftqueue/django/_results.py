@@ -8,7 +8,7 @@ from django.conf import settings
 from django.tasks import Task, TaskResult, TaskResultStatus
 from django.utils import timezone
 
-from .._task_bodies import Call
+from .._wire._task_bodies import Call
 from ..jobs import JobCancelledError, ResultNotKeptError
 from ..records import QueuedItem
 from . import _errors, _values

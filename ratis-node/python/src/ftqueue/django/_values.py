@@ -9,9 +9,10 @@ import math
 from datetime import timedelta
 from typing import Any, NamedTuple
 
-from .. import _task_bodies, commands
-from .._json import not_json
-from .._task_bodies import Call
+from .. import commands
+from .._wire import _task_bodies
+from .._wire._json import not_json
+from .._wire._task_bodies import Call
 from ..errors import PermanentFailureError
 
 _EXACT, _DROPPED = "ftqueue.exact", "ftqueue.dropped"

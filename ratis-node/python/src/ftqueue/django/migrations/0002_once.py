@@ -4,7 +4,7 @@ from typing import Any
 
 from django.db import migrations
 
-from ftqueue._once import dialects, schema
+from ftqueue._worker._once import dialects, schema
 
 
 def create(apps: object, editor: Any) -> None:

@@ -14,9 +14,9 @@ from django.core.management import BaseCommand, CommandError
 from django.db import connections
 from django.tasks import DEFAULT_TASK_QUEUE_NAME, task_backends
 
-from .... import _reload, _work_command
-from ...._relaunch import Launch
-from ...._task_worker import Definition, TaskWorker
+from ...._tasks import _reload, _work_command
+from ...._tasks._task_worker import Definition, TaskWorker
+from ...._worker._relaunch import Launch
 from ... import _declarations, _registry
 from ..._backend import Backend
 from ..._handler import DEATH_LOG, Handler

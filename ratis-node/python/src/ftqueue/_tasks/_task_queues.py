@@ -1,0 +1,131 @@
+"""The queues of tasks in a cluster. They are created by the first producer or worker that needs them."""
+
+import inspect
+import logging
+import threading
+import time
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import nullcontext, suppress
+from functools import partial
+from typing import Any
+
+from .. import commands
+from .._connection._settings import resolve
+from .._worker._handlers import stop_signals
+from .._worker._work_options import Flag
+from ..client import Client, connect
+from ..commands import Duration
+from ..errors import OutcomeUnknownError, Reason, RejectedError, UnavailableError
+from ..items import Pushed
+from ..records import ItemState, QueuedItem
+
+_RETRY_SECONDS = 0.5
+_TICK_SECONDS = 0.1
+
+log = logging.getLogger("ftqueue")
+
+
+class TaskQueues:
+    """Looks for the cluster when it is first used, so that importing tasks needs none. Thread-safe."""
+
+    def __init__(self, connection: Mapping[str, Any], keep_done: Duration | None) -> None:
+        inspect.signature(resolve).bind(**connection)
+        if keep_done is not None:
+            commands._millis("keep_done", keep_done)
+        self._connection, self._keep_done = connection, keep_done
+        self._clients: dict[None, Client] = {}
+
+    @property
+    def client(self) -> Client:
+        # No lock: another thread could hold it during a fork. A client that is never used holds nothing.
+        return self._clients.get(None) or self._clients.setdefault(None, connect(**self._connection))
+
+    def close(self) -> None:
+        if client := self._clients.pop(None, None):
+            client.close()
+
+    def push(self, queue: str, body: bytes, options: Mapping[str, Any]) -> Pushed:
+        push = commands.push(queue, body, ids=True, **options)
+        try:
+            return self.client._execute(push)
+        except RejectedError as error:
+            if error.reason is not Reason.NO_SUCH_QUEUE:
+                raise
+        self.client.create(queue)
+        return self.client._execute(push)
+
+    def status(self, queue: str, id: str, wait: Duration) -> QueuedItem:
+        return self.client.status(queue, id, wait=wait)
+
+    def cancel(self, queue: str, id: str) -> ItemState | None:
+        """Sets `keep_done` if no worker has done so yet, since the job would otherwise leave no record."""
+        with suppress(RejectedError):  # The right `read` is optional.
+            if self._keep_done and not self.client.details(queue).settings.keep_done:
+                self.client.configure(queue, keep_done=self._keep_done)
+        return self.client.cancel(queue, id)[0]
+
+    def open_batch(self, name: str, queue: str, body: bytes, group: str | None = None) -> None:
+        self._create_if_missing(queue)
+        self.client.batches.open(name, queue, body, group=group)
+
+    def close_batch(self, name: str) -> None:
+        self.client.batches.close(name)
+
+    def prepare(self, queues: Sequence[str], stop: Flag | None, *afterwards: Callable[[], None]) -> bool:
+        """Prepares the queues and runs the further steps, however long the cluster is away.
+
+        Returns False after a signal or `stop`. Another thread makes the calls, since each can last as long as its timeout.
+        """
+        # No Event: a signal handler must not take a lock.
+        stopped = False
+        failures: list[Exception] = []
+
+        def give_up() -> None:
+            nonlocal stopped
+            stopped = True
+
+        def is_stopped() -> bool:
+            return stopped or bool(stop and stop.is_set())
+
+        def prepare() -> None:
+            try:
+                self._insist([*(partial(self._prepare, queue) for queue in queues), *afterwards], is_stopped)
+            except Exception as error:
+                failures.append(error)
+
+        thread = threading.Thread(target=prepare, name="ftqueue-prepare", daemon=True)
+        try:
+            with nullcontext() if stop else stop_signals(give_up):
+                thread.start()
+                while thread.is_alive() and not is_stopped():
+                    thread.join(_TICK_SECONDS)
+            if is_stopped():
+                return False
+        finally:
+            give_up()
+        if failures:
+            raise failures[0]
+        return True
+
+    def _insist(self, left: list[Callable[[], None]], is_stopped: Callable[[], bool]) -> None:
+        while left and not is_stopped():
+            try:
+                left[0]()
+                del left[0]
+            except (UnavailableError, OutcomeUnknownError, RejectedError) as error:
+                if is_stopped() or (isinstance(error, RejectedError) and not error.reason.retryable):
+                    raise
+                log.warning("%s; the worker tries again", error)
+                time.sleep(_RETRY_SECONDS)
+
+    def _prepare(self, queue: str) -> None:
+        """Changes only what differs, so that a worker needs the right `manage` only then."""
+        self._create_if_missing(queue)
+        if self._keep_done is not None:
+            kept = self.client.details(queue).settings.keep_done
+            if commands._millis("keep_done", kept) != commands._millis("keep_done", self._keep_done):
+                self.client.configure(queue, keep_done=self._keep_done)
+
+    def _create_if_missing(self, queue: str) -> None:
+        if self.client.queue_id(queue) < 0:
+            self.client.create(queue)

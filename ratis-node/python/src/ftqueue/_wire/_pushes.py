@@ -1,0 +1,92 @@
+"""Reads and rewrites encoded pushes."""
+
+from collections.abc import Sequence
+from itertools import groupby
+from typing import Any, NamedTuple
+
+from .. import commands
+from ..commands import Command, Queue
+from . import _replies
+from ._codec import Reader, sized
+
+_PLAIN_PUSH, _DELAYED_PUSH, _PUSH_FOR_IDS = 0x03, 0x08, 0x11
+_TAGGED_PUSHES = (0x10, _PUSH_FOR_IDS)
+OPEN_BATCH, CLOSE_BATCH = (0x22, 0x27), 0x23
+_KEY_TAG, _ATTRIBUTES_TAG, _GROUP_TAG, _UNIQUE_TAG, BATCH_TAG = 2, 4, 7, 8, 10
+
+
+class Push(NamedTuple):
+    """The parts of an encoded push. `head` has the bytes before its tags, and `prefix` those before its items."""
+
+    queue: Queue
+    head: bytes
+    prefix: bytes
+    tags: dict[int, bytes]
+    has_key: bool
+    bodies: list[bytes]
+
+    def size_of(self, body: bytes) -> int:
+        return len(body) + len(self.tags.get(_ATTRIBUTES_TAG, b""))
+
+    def command(self, encoded: bytes | None = None) -> Command[Any]:
+        adds, group = (self.queue, len(self.bodies), sum(map(self.size_of, self.bodies))), self.tags.get(_GROUP_TAG, b"")
+        return Command(encoded or self.prefix + commands._batch(self.bodies), _replies.pushed, adds, group=group.decode())
+
+
+def read_push(encoded: bytes) -> Push | None:
+    """Returns None for another command, and raises one of MALFORMED for a damaged one."""
+    if encoded[0] not in (_PLAIN_PUSH, _DELAYED_PUSH, *_TAGGED_PUSHES):
+        return None
+    reader, key = Reader(encoded, 1), b""
+    queue = reader.number(4) if reader.number(1) == 1 else reader.text()
+    if encoded[0] == _DELAYED_PUSH:
+        _delay, key, _key_millis = reader.take(8), reader.sized(1), reader.take(8)
+    head = encoded[: reader.at]
+    tags = reader.tags() if encoded[0] in _TAGGED_PUSHES else {}
+    has_key = bool(key) or _KEY_TAG in tags or _UNIQUE_TAG in tags
+    return Push(queue, head, encoded[: reader.at], tags, has_key, _replies.bodies(encoded[reader.at :]))
+
+
+def in_batch(push: Push, batch: bytes) -> bytes:
+    """Returns the push for another batch. The cluster accepts only the oldest opcode that can hold its options."""
+    tags, target, bodies = push.tags | {BATCH_TAG: batch}, push.head[1:], commands._batch(push.bodies)
+    delay, key, key_millis, *later = values = [tags.get(tag + 1, b"") for tag in range(max(tags))]
+    if any(later) or push.head[0] == _PUSH_FOR_IDS:
+        return push.head + commands._tags(values) + bodies
+    if delay or key:
+        return bytes([_DELAYED_PUSH]) + target + (delay or bytes(8)) + sized(1, key) + (key_millis or bytes(8)) + bodies
+    return bytes([_PLAIN_PUSH]) + target + bodies
+
+
+def overtaken_batch(sent: Sequence[Command[Any]], unsent: Sequence[Command[Any]]) -> str | None:
+    """Returns a batch that the sent commands fill before the unsent ones open it, or close before those fill it."""
+    for opcodes, changes, pushes in ((OPEN_BATCH, unsent, sent), ((CLOSE_BATCH,), sent, unsent)):
+        names = {Reader(each.encoded, 1).sized(1) for each in changes if each.encoded[0] in opcodes}
+        for each in pushes if names else ():
+            if (push := read_push(each.encoded)) and push.tags.get(BATCH_TAG) in names:
+                return push.tags[BATCH_TAG].decode()
+    return None
+
+
+def merged(steps: Sequence[Command[Any]], most: int) -> Sequence[Command[Any]]:
+    """If there are more than `most` steps, joins neighbouring pushes with the same queue and options, and without a key."""
+    if len(steps) <= most:
+        return steps
+    fewer: list[Command[Any]] = []
+    parsed = [(step, read_push(step.encoded)) for step in steps]
+    for prefix, group in groupby(parsed, lambda each: each[1].prefix if each[1] and not each[1].has_key else None):
+        alike = list(group)
+        fewer += _joined([push for _, push in alike if push]) if prefix else [step for step, _ in alike]
+    return fewer
+
+
+def _joined(pushes: list[Push]) -> list[Command[Any]]:
+    parts: list[list[bytes]] = []
+    size, first = 0, pushes[0]
+    for body in (body for push in pushes for body in push.bodies):
+        size += first.size_of(body)
+        if not parts or len(parts[-1]) == commands._MAX_BATCH or size > commands._MAX_BATCH_BYTES:
+            parts.append([])
+            size = first.size_of(body)
+        parts[-1].append(body)
+    return [first._replace(bodies=bodies).command() for bodies in parts]

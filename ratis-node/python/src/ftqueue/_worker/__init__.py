@@ -1,0 +1,1 @@
+"""Runs handlers on threads, in tasks or in processes, with their checkpoints, steps and `once`. Begin with `_run`."""

@@ -1,0 +1,138 @@
+"""The program of a handler process: it starts up, and then answers each item of its worker."""
+
+import inspect
+import os
+import socket
+import sys
+import threading
+from collections.abc import Callable, Sequence
+from contextlib import ExitStack, suppress
+from functools import partial
+from itertools import count
+
+from .._connection._failures import DescribedError, describe, portable
+from ..errors import JobInterrupted, WorkerFaultError
+from ..items import Lease
+from . import _deaths
+from ._calls import call
+from ._handlers import stop_signals
+from ._pipes import EXIT, REPORTED, Answer, BlockingPipe, Question, Report, Response, Started
+from ._results import Results
+from ._run import CANCELLABLE, Message, Reply
+from ._work_item import WorkItem
+from ._work_options import WorkOptions
+
+
+def flush_output() -> None:
+    for stream in (sys.stdout, sys.stderr):
+        with suppress(AttributeError, OSError, ValueError):
+            stream.flush()
+
+
+def _flush_reports() -> None:
+    """Sentry sends from a thread, and the next job may kill this process. That wait is bounded by Sentry's own timeout."""
+    flush_output()
+    if sentry := sys.modules.get("sentry_sdk"):
+        with suppress(Exception):
+            sentry.flush()
+
+
+def _initialize(initializer: Callable[[], object]) -> None:
+    try:
+        returned = initializer()
+    except BaseException as error:
+        raise WorkerFaultError(f"the initializer raised {describe(error)}") from None
+    if inspect.iscoroutine(returned):
+        returned.close()
+        raise WorkerFaultError("the initializer returned a coroutine; it must be a plain function")
+
+
+class HandlerProcess:
+    """SIGTERM and Ctrl-C leave it alone, since the worker decides when it ends. `pipes` are file descriptors."""
+
+    def __init__(self, options: WorkOptions, pipes: Sequence[int]) -> None:
+        self._options = options
+        self._worker, self._side_pipe = (BlockingPipe(socket.socket(fileno=each)) for each in pipes)
+        #: Acquired for good when the thread for the side pipe starts. A handler that needs none can fork safely.
+        self._listening = threading.Lock()
+        self._replies: dict[int, Reply] = {}
+        self._numbers, self._orphaned = count(), False
+        self._item: WorkItem | None = None
+        self._failed: WorkItem | None = None
+        # A fork that returns from the handler must not answer too.
+        os.register_at_fork(after_in_child=self._worker.socket.close)
+
+    def serve(self) -> None:
+        """Returns when the worker says so, or is gone."""
+        with stop_signals(lambda: None), self._worker.socket, self._side_pipe.socket:
+            with ExitStack() as hooks, suppress(EOFError, ConnectionError):
+                self._worker.send(Started(self._start(hooks)))
+                for message in iter(self._worker.receive, EXIT):
+                    if isinstance(message, WorkItem):
+                        self._worker.send(self._handle(message))
+                    elif isinstance(message, Report) and self._failed:
+                        self._report(self._failed, message.line)
+            _flush_reports()
+
+    def _start(self, hooks: ExitStack) -> str:
+        try:
+            if self._options.initializer:
+                _initialize(self._options.initializer)
+            hooks.enter_context(self._options.application.around_process())
+        except WorkerFaultError as fault:
+            return str(fault)
+        finally:
+            flush_output()
+        return ""
+
+    def _handle(self, item: WorkItem) -> Answer:
+        self._item, self._failed, run = item, None, item._run
+        results = item._results = Results()
+        run.tell, run.receive, run.cluster = self._tell, partial(self._ask, item.lease), self._options.cluster
+        raised = call(self._options.handler, item)
+        self._item = run.tell = None
+        flush_output()
+        # A fork lacks the threads of the program's log. A fault of the worker is settled only after other jobs have run.
+        reports = bool(run.failure and self._options.application.launch) and not isinstance(raised, WorkerFaultError | None)
+        self._failed = item if reports else None
+        failure, steps = (None, list(results)) if raised is None else (portable(raised), [])
+        return Answer(failure, steps, results.value, results.returned_text, run.exited, run.task_failed, reports)
+
+    def _report(self, item: WorkItem, line: str) -> None:
+        _deaths.report_here(self._options.application.report_death, item, line, DescribedError(line))
+        _flush_reports()
+        self._worker.send(REPORTED)
+
+    def _tell(self, message: object) -> None:
+        if message == CANCELLABLE or isinstance(message, Question):
+            self._start_listening()
+        self._worker.send(message)
+
+    def _ask(self, lease: Lease, message: Message, reply: Reply) -> None:
+        self._replies[number := next(self._numbers)] = reply
+        with suppress(OSError):  # The side pipe is closed too.
+            self._tell(Question(number, lease, message))
+        if self._orphaned:
+            self._refuse_questions()
+
+    def _start_listening(self) -> None:
+        if self._listening.acquire(blocking=False):
+            threading.Thread(target=self._listen, name="ftqueue-listen", daemon=True).start()
+
+    def _listen(self) -> None:
+        with suppress(EOFError, OSError):
+            for message in iter(self._side_pipe.receive, None):
+                if isinstance(message, Response):
+                    self._replies.pop(message.number)(message.verdict)
+                # An interrupt can cross the answer.
+                elif (item := self._item) and item.lease == message.lease:
+                    item._run.withdrawn, item._interrupted = message.withdrawn, True
+                    if cancel := item._run.cancel:
+                        cancel()
+        self._orphaned = True
+        self._refuse_questions()
+
+    def _refuse_questions(self) -> None:
+        for number in list(self._replies):
+            if reply := self._replies.pop(number, None):
+                reply(JobInterrupted("the worker has ended"))

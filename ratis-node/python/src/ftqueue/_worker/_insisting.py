@@ -1,0 +1,48 @@
+"""Gets the command of a worker answered, through outages that outlast the client's timeout."""
+
+import asyncio
+import logging
+from typing import TypeVar
+
+from .._connection._engine import Engine
+from ..commands import Command
+from ..errors import FtqError, OutcomeUnknownError, Reason, RejectedError, UnavailableError
+from ._work_item import WorkItem
+
+T = TypeVar("T")
+
+_RETRY_SECONDS = 0.1
+
+log = logging.getLogger("ftqueue")
+
+
+async def insist(engine: Engine, command: Command[T], *settled: WorkItem, repeatable: bool = True) -> T:
+    """Executes a command however long the cluster is away. Raises its final rejection.
+
+    A command that is not `repeatable` raises OutcomeUnknownError where its session can no longer tell its outcome.
+    """
+    request_id, dispatcher = None, engine.dispatcher
+    lease_from = min((item._run.lease_from for item in settled), default=None)
+    while True:
+        replacements = dispatcher.replacements
+        try:
+            return await engine.execute(command, request_id, lease_from=lease_from)
+        except FtqError as error:
+            if dispatcher.closed:
+                raise
+            if isinstance(error, OutcomeUnknownError):
+                # Where the session cannot tell any more, a second settlement is harmless: its lease is used up.
+                knowable = error.reason in (None, Reason.NO_SPACE, Reason.BUSY, Reason.NO_LEADER, Reason.STOPPING)
+                if not knowable and not repeatable:
+                    raise
+                request_id = error.request_id if knowable else None
+            elif not isinstance(error, UnavailableError) and not (isinstance(error, RejectedError) and _is_passing(error)):
+                raise
+            log.warning("%s; the worker tries again", error)
+        await asyncio.sleep(_RETRY_SECONDS)
+        if dispatcher.replacements != replacements:
+            request_id = None
+
+
+def _is_passing(error: RejectedError) -> bool:
+    return error.reason.retryable or error.reason is Reason.OUT_OF_ORDER

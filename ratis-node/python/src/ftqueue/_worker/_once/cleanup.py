@@ -1,0 +1,141 @@
+"""Deletes the rows of jobs that ended long ago. Only a call of `once` has a connection, so such calls do the rounds."""
+
+import asyncio
+import logging
+import math
+import random
+import time
+from collections import defaultdict, deque
+from collections.abc import Iterable, Sequence
+from concurrent.futures import Future
+from typing import Any
+from urllib.parse import unquote_plus
+
+from ... import commands
+from ..._connection._failures import describe
+from ...errors import Moved, Reason, RejectedError
+from ...records import QueuedItem
+from .._run import Cluster
+from .database import Database
+from .dialects import MYSQL
+from .row import CHECKS_PER_KEEP, lines_of
+
+_ROUND_ROWS = 500
+#: A row needs two rounds, so this keeps up on each of several databases. The timer alone could favour one of them.
+_CALLS_PER_ROUND = 100
+#: An answer has the item's body.
+_MOST_IN_FLIGHT = 32
+_ASKING_SECONDS = 2.0
+_WARNING_SECONDS = 3600
+
+_GONE = (Reason.ITEM_GONE, Reason.NO_SUCH_ITEM, Reason.NO_SUCH_QUEUE)
+_UNKNOWABLE = (Reason.ACCESS_DENIED, Reason.NOT_YET, Reason.MALFORMED)
+
+log = logging.getLogger("ftqueue")
+
+
+class Cleanup:
+    """Decides when a round is due. Threads share it without a lock, since two rounds at once do no harm."""
+
+    def __init__(self) -> None:
+        self._ran_at = self._warned_at = -math.inf
+        self._random = random.Random()
+
+    async def run_if_due(self, database: Database, cluster: Cluster, keep_millis: int) -> None:
+        """Logs a failure, and does not raise it."""
+        pause = min(max(keep_millis / 1000 / CHECKS_PER_KEEP, 1), 60)
+        if time.monotonic() < self._ran_at + pause and self._random.randrange(_CALLS_PER_ROUND):
+            return
+        self._ran_at = time.monotonic()
+        try:
+            if await self.run(database, cluster):
+                self._ran_at = -math.inf
+        except Exception as error:
+            self._warn(describe(error))
+
+    async def run(self, database: Database, cluster: Cluster) -> bool:
+        """Does one round, and returns whether the next should follow at once. It holds no lock while it asks the cluster."""
+        clock, table = database.dialect.now, database.dialect.by_key
+        async with database.transaction():
+            due = f"check_at_ms <= {clock} ORDER BY check_at_ms LIMIT {_ROUND_ROWS}"
+            rows = (await database.execute(f"SELECT job_key, name, jobs, ended, {clock} FROM ftq_once WHERE {due}")).rows
+        if not rows:
+            return False
+        jobs = dict.fromkeys(line for row in rows for line in lines_of(row[2]))
+        over = await asyncio.to_thread(self._ask, cluster, jobs) if database.is_async else self._ask(cluster, jobs)
+        now = int(rows[0][4])
+        keys: defaultdict[tuple[str, Any], list[Any]] = defaultdict(list)
+        for key, name, lines, ended, _ in rows:
+            verdicts = {over.get(line) for line in lines_of(lines)}
+            if False in verdicts:
+                change = f"UPDATE {table} SET ended = FALSE, check_at_ms = {clock} + keep_ms / {CHECKS_PER_KEEP}"
+            elif None in verdicts:
+                continue
+            elif not ended:
+                change = f"UPDATE {table} SET ended = TRUE, check_at_ms = {clock} + keep_ms"
+            else:
+                change = f"DELETE ftq_once FROM {table}" if database.dialect is MYSQL else "DELETE FROM ftq_once"
+            keys[change, name].append(key)
+        async with database.transaction():
+            if database.dialect is MYSQL:
+                # REPEATABLE READ would lock the gap of a row that another worker has deleted.
+                for sql in ("ROLLBACK", "SET TRANSACTION ISOLATION LEVEL READ COMMITTED", "BEGIN"):
+                    await database.execute(sql)
+            changed = sum([await _apply(database, change, name, each, now) for (change, name), each in keys.items()])
+        return len(rows) == _ROUND_ROWS and changed >= _ROUND_ROWS / 2
+
+    def _ask(self, cluster: Cluster, jobs: Iterable[str]) -> dict[str, bool]:
+        """Returns whether each job is over. Leaves out those for which the time was too short."""
+        over: dict[str, bool] = {}
+        asked: deque[tuple[str, Future[QueuedItem]]] = deque()
+        left, deadline = deque(jobs), time.monotonic() + _ASKING_SECONDS
+        while left or asked:
+            while left and len(asked) < _MOST_IN_FLIGHT:
+                job = left.popleft()
+                asked.append((job, _status(cluster, job)))
+            job, answer = asked.popleft()
+            over[job] = self._is_over(job, answer)
+            if time.monotonic() > deadline:
+                left.clear()
+        return over
+
+    def _is_over(self, job: str, answer: Future[QueuedItem]) -> bool:
+        try:
+            item = answer.result(_ASKING_SECONDS)
+        except RejectedError as error:
+            if error.reason in _UNKNOWABLE:
+                self._warn(f"the cleanup needs a cluster at level 4 and the right 'read' on the jobs' queues: {error}")
+            elif error.reason not in _GONE:
+                raise
+            return error.reason in _GONE and not isinstance(error.detail, Moved)
+        # A new cluster gives the same ids to other jobs.
+        return item.state in ("done", "cancelled") or item.idempotency_key != job.partition(" ")[0]
+
+    def _warn(self, cause: str) -> None:
+        if time.monotonic() > self._warned_at + _WARNING_SECONDS:
+            self._warned_at = time.monotonic()
+            log.warning("old rows stay in ftq_once for now: %s", cause)
+
+
+def _status(cluster: Cluster, job: str) -> Future[QueuedItem]:
+    key, _, queue = job.partition(" ")
+    try:
+        answer = cluster.submit(commands.status(unquote_plus(queue), key.partition("@")[0]))
+    except ValueError:
+        answer = Future()
+        answer.set_exception(RejectedError(Reason.MALFORMED, "a row does not name its job and queue"))
+    # The client would log each rejection that an abandoned round has not read.
+    answer.add_done_callback(lambda done: done.exception())
+    return answer
+
+
+async def _apply(database: Database, change: str, name: object, keys: Sequence[object], now: int) -> int:
+    """Changes those of the rows that are still due. It skips locked ones, so that a frozen worker holds up no other."""
+
+    def among() -> str:
+        return f"WHERE name = ? AND check_at_ms <= ? AND job_key IN ({', '.join('?' * len(keys))})"
+
+    if database.dialect.skip_locked:
+        lock = f"SELECT job_key FROM {database.dialect.by_key} {among()}{database.dialect.skip_locked}"
+        keys = [row[0] for row in (await database.execute(lock, name, now, *keys)).rows]
+    return (await database.execute(f"{change} {among()}", name, now, *keys)).changed if keys else 0

@@ -1,0 +1,132 @@
+"""What `once` needs of a connection, whichever library it is from."""
+
+import inspect
+import logging
+from abc import ABC, abstractmethod
+from collections.abc import AsyncIterator, Iterator, Sequence
+from contextlib import asynccontextmanager, contextmanager
+from typing import Any, NamedTuple
+
+from ...errors import WorkerFaultError
+from .dialects import POSTGRESQL, Dialect
+
+log = logging.getLogger("ftqueue")
+
+
+class Answer(NamedTuple):
+    """The number of rows that a statement has changed, or the rows of a query."""
+
+    changed: int
+    rows: Sequence[Sequence[Any]]
+
+
+class Database(ABC):
+    """The application's connection, during one call of `once`. Methods raise the errors of its library."""
+
+    def __init__(self, connection: Any, dialect: Dialect, is_async: bool = False) -> None:
+        self.connection, self.dialect, self.is_async = connection, dialect, is_async
+
+    @abstractmethod
+    async def is_in_transaction(self) -> bool:
+        """Tells whether the caller has left a transaction open."""
+
+    @abstractmethod
+    async def execute(self, sql: str, *parameters: object) -> Answer:
+        """Runs a statement that has `?` for each parameter."""
+
+    @abstractmethod
+    async def _begin(self) -> None: ...
+
+    @abstractmethod
+    async def _commit(self) -> None: ...
+
+    @abstractmethod
+    async def _roll_back(self) -> None:
+        """Is also called after `_begin` or `_commit` has failed."""
+
+    async def _driver(self) -> Any:
+        """Returns the driver's own connection, on which the transaction runs."""
+        return self.connection
+
+    def commits_later(self) -> bool:
+        """Tells whether its commits are part of an outer transaction, as in a test that rolls everything back."""
+        return False
+
+    def has_rolled_back(self) -> bool:
+        """Tells whether the library has ended the transaction, as an ORM does at an exception."""
+        return False
+
+    async def flush(self) -> None:  # noqa: B027
+        """Writes what the library has held back while the function ran."""
+
+    @asynccontextmanager
+    async def transaction(self) -> AsyncIterator[None]:
+        """Commits unless the block raises. Raises RuntimeError after a commit that a synchronous standby may lack."""
+        warnings: list[str] = []
+        try:
+            await self._begin()
+            yield
+            if self.dialect is POSTGRESQL:
+                with _listening(await self._driver(), warnings):
+                    await self._commit()
+            else:
+                await self._commit()
+        except BaseException:
+            try:
+                await self._roll_back()
+            except Exception as error:
+                log.debug("the rollback of once has failed too: %s", error)
+            raise
+        # A cancelled wait for the standby has no code of its own. Any other warning costs one delivery, and no second effect.
+        if warnings:
+            raise RuntimeError(f"the synchronous standby may lack this commit, so the job must run again: {warnings[0]}")
+
+
+@contextmanager
+def _listening(driver: Any, warnings: list[str]) -> Iterator[None]:
+    """Adds the messages that PostgreSQL sends during the block; for psycopg, asyncpg and psycopg2, in this order."""
+
+    def hear(*arguments: Any) -> None:
+        warnings.append(str(getattr(arguments[-1], "message_primary", arguments[-1])).partition("\n")[0])
+
+    for listener in ("notice_handler", "log_listener"):
+        if hasattr(driver, f"add_{listener}"):
+            getattr(driver, f"add_{listener}")(hear)
+            try:
+                yield
+            finally:
+                getattr(driver, f"remove_{listener}")(hear)
+            return
+    if not hasattr(driver, "notices"):
+        raise WorkerFaultError("this driver hides PostgreSQL's warnings, which once needs; use psycopg, psycopg2 or asyncpg")
+    earlier = {id(notice): notice for notice in driver.notices}
+    yield
+    for notice in list(driver.notices):
+        if id(notice) not in earlier:
+            hear(notice)
+
+
+@contextmanager
+def unprepared(driver: Any) -> Iterator[None]:
+    """Keeps psycopg from preparing statements, which behind PgBouncer would stay in another session."""
+    threshold = getattr(driver, "prepare_threshold", None)
+    if threshold is not None:
+        driver.prepare_threshold = None
+    try:
+        yield
+    finally:
+        if threshold is not None:
+            driver.prepare_threshold = threshold
+
+
+def with_marks(sql: str, style: str) -> str:
+    """Replaces each `?` for a driver with this `paramstyle`."""
+    if style == "numeric_dollar":
+        first, *parts = sql.split("?")
+        return first + "".join(f"${number}{part}" for number, part in enumerate(parts, 1))
+    return sql if style == "qmark" else sql.replace("?", "%s")
+
+
+async def resolved(result: Any) -> Any:
+    """Returns the result of a method that a library has in a blocking and an async form."""
+    return await result if inspect.isawaitable(result) else result

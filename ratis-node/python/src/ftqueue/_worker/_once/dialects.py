@@ -1,0 +1,72 @@
+"""The SQL and the error codes that differ between the databases."""
+
+from dataclasses import dataclass
+
+from ...errors import WorkerFaultError
+
+
+@dataclass(frozen=True)
+class Dialect:
+    """Parts of statements, with `?` for each parameter."""
+
+    #: The database's time, in milliseconds since 1970.
+    now: str
+    #: The end of an INSERT of the values `{}`. It waits for a transaction with the same key, and counts 1 only for a new row.
+    insert: str
+    #: The table, for a statement that must lock only the rows that it names.
+    by_key: str = "ftq_once"
+    skip_locked: str = " FOR UPDATE SKIP LOCKED"
+
+
+POSTGRESQL = Dialect(
+    "CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000 AS BIGINT)",
+    # The condition is true. It lets warnings reach the client, marks the transaction, and makes its commit synchronous.
+    "SELECT {} WHERE set_config('client_min_messages', 'warning', true) <> '' AND set_config('ftq.once', 'on', true) <> ''"
+    " AND CASE current_setting('synchronous_commit')"
+    " WHEN 'off' THEN set_config('synchronous_commit', 'on', true) = 'on' ELSE TRUE END"
+    # Without a lock timeout, a wait would notice no interrupt. The odd value marks ours, which the function must not inherit.
+    " AND CASE current_setting('lock_timeout') WHEN '0' THEN set_config('lock_timeout', '3001ms', true) <> '' ELSE TRUE END"
+    " ON CONFLICT DO NOTHING"
+    " RETURNING CASE current_setting('lock_timeout') WHEN '3001ms' THEN set_config('lock_timeout', '0', true) END",
+)
+MYSQL = Dialect(
+    "(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6)) DIV 1000)",
+    # With the shared locks of INSERT IGNORE, two later runs would deadlock.
+    "VALUES ({}) ON DUPLICATE KEY UPDATE check_at_ms = check_at_ms + 1",
+    by_key="ftq_once FORCE INDEX (PRIMARY)",
+)
+SQLITE = Dialect(
+    "CAST((julianday('now') - 2440587.5) * 86400000 AS INTEGER)", "VALUES ({}) ON CONFLICT DO NOTHING", skip_locked=""
+)
+
+
+def named(vendor: str) -> Dialect:
+    """Takes the name that Django or SQLAlchemy has for a database. Raises WorkerFaultError for one that is not supported."""
+    if dialect := {"postgresql": POSTGRESQL, "mysql": MYSQL, "mariadb": MYSQL, "sqlite": SQLITE}.get(vendor):
+        return dialect
+    raise WorkerFaultError(f"once needs PostgreSQL, MySQL, MariaDB or SQLite, not {vendor}")
+
+
+def is_missing_table(error: BaseException) -> bool:
+    return _has_code(error, "42P01", 1146, "no such table: ftq_once")
+
+
+def is_contention(error: BaseException) -> bool:
+    """Tells whether it is a timeout, a deadlock or a failure to serialize."""
+    return _has_code(error, "55P03", "40P01", "40001", "57014", 1205, 1213, 1020, 1969, "database is locked")
+
+
+def is_aborted(error: BaseException) -> bool:
+    """Tells whether PostgreSQL refuses a statement because an earlier one of its transaction has failed."""
+    return _has_code(error, "25P02")
+
+
+def is_in_transaction(error: BaseException) -> bool:
+    """Tells whether MySQL refuses a SET TRANSACTION because a transaction is open."""
+    return _has_code(error, 1568)
+
+
+def _has_code(error: BaseException, *codes: object) -> bool:
+    """A code is PostgreSQL's SQLSTATE, MySQL's number or SQLite's text. Frameworks have the driver's error as the cause."""
+    found = (getattr(error, "sqlstate", None), getattr(error, "pgcode", None), *error.args[:1])
+    return any(each in codes for each in found) or (error.__cause__ is not None and _has_code(error.__cause__, *codes))

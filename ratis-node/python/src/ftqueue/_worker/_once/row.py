@@ -1,0 +1,105 @@
+"""The statements of one call on its row of `ftq_once`."""
+
+import logging
+
+from ..._connection._failures import describe
+from ...errors import WorkerFaultError
+from . import dialects
+from .database import Database
+from .dialects import MYSQL, POSTGRESQL
+
+#: A row whose job has not ended is checked so many times within its `keep_ms`.
+CHECKS_PER_KEEP = 24
+
+_MOST_JOBS = 100
+_BY_KEY = "WHERE job_key = ? AND name = ?"
+#: At SERIALIZABLE an UPDATE would lock the index page on which other jobs insert, and make them fail.
+#: This does nothing unless the transaction has the mark of our INSERT, so it never adds a row.
+_STORE_BY_UPSERT = (
+    "INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) SELECT ?, ?, '', 0, 0"
+    " WHERE current_setting('ftq.once', true) = 'on' ON CONFLICT (job_key, name) DO UPDATE SET outcome = ?"
+)
+
+log = logging.getLogger("ftqueue")
+
+
+class MissingTableError(WorkerFaultError):
+    """The database has no table `ftq_once`."""
+
+
+class RowGoneError(Exception):
+    """The cleanup has deleted the row between two statements."""
+
+
+class Row:
+    """`job` is the line of the column `jobs` that names the running job."""
+
+    def __init__(self, database: Database, key: str, name: str, job: str, keep_millis: int) -> None:
+        self._database, self._job, self._keep_millis = database, job, keep_millis
+        self._check_at = f"{database.dialect.now} + {keep_millis // CHECKS_PER_KEEP}"
+        # MySQL would put '?' for each character that the connection's character set lacks.
+        self._key = (key.encode(), name.encode()) if database.dialect is MYSQL else (key, name)
+
+    async def insert(self) -> bool:
+        """Returns whether this is the first run. Waits while another run has the row."""
+        values = self._database.dialect.insert.format(f"?, ?, ?, {self._keep_millis}, {self._check_at}")
+        sql = f"INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) {values}"
+        try:
+            answer = await self._database.execute(sql, *self._key, self._job)
+            return answer.changed == 1 or bool(answer.rows)
+        except Exception as error:
+            if dialects.is_missing_table(error):
+                raise MissingTableError(
+                    "the database lacks the table ftq_once; create it with 'ftq outbox create-tables',"
+                    " ftqueue.create_once_table(connection), or Django's 'manage.py migrate'"
+                ) from None
+            raise
+
+    async def store(self, outcome: bytes) -> bool:
+        """Returns False if the transaction that inserted the row has rolled back. Raises RuntimeError if it has failed."""
+        execute, dialect = self._database.execute, self._database.dialect
+        mark, value = ("UNHEX(?)", outcome.hex()) if dialect is MYSQL else ("?", outcome)
+        sql = f"UPDATE ftq_once SET outcome = {mark} {_BY_KEY} AND outcome IS NULL"
+        try:
+            if dialect is POSTGRESQL and (await execute(_STORE_BY_UPSERT, *self._key, outcome)).changed == 1:
+                return True
+            return (await execute(sql, value, *self._key)).changed == 1
+        except Exception as error:
+            if dialects.is_aborted(error):
+                raise RuntimeError(
+                    "the transaction of once has failed inside the function; let errors of the database pass, or use a savepoint"
+                ) from None
+            raise
+
+    async def is_lost(self) -> bool:
+        """Tells whether the inserted row was rolled back. Returns False if the transaction or the connection has failed."""
+        try:
+            return not (await self._database.execute(f"SELECT 1 FROM ftq_once {_BY_KEY} AND outcome IS NULL", *self._key)).rows
+        except Exception:
+            return False
+
+    async def mark_incomplete(self) -> None:
+        """Commits the row without an outcome, so that each later run stops at it. Logs a failure."""
+        try:
+            async with self._database.transaction():
+                await self.insert()
+        except Exception as error:
+            log.warning("once could not mark its row as incomplete: %s", describe(error))
+
+    async def reuse(self) -> bytes | None:
+        """Returns the stored outcome. Its write makes our commit wait until the first run's is on disk and on the standby."""
+        execute = self._database.execute
+        changes = f"runs = runs + 1, ended = FALSE, keep_ms = {self._keep_millis}, check_at_ms = {self._check_at}"
+        if not (await execute(f"UPDATE ftq_once SET {changes} {_BY_KEY}", *self._key)).changed:
+            raise RowGoneError
+        outcome, jobs = (await execute(f"SELECT outcome, jobs FROM ftq_once {_BY_KEY}", *self._key)).rows[0]
+        if self._job not in (lines := lines_of(jobs)):
+            if len(lines) >= _MOST_JOBS:
+                del lines[1]
+            await execute(f"UPDATE ftq_once SET jobs = ? {_BY_KEY}", "\n".join([*lines, self._job]), *self._key)
+        return None if outcome is None else bytes(outcome)
+
+
+def lines_of(jobs: str | bytes) -> list[str]:
+    """Splits the column `jobs`. Each line has an idempotency key, a space and the URL-encoded name of a queue."""
+    return (jobs if isinstance(jobs, str) else jobs.decode(errors="replace")).splitlines()
