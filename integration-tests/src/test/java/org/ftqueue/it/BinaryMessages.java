@@ -27,6 +27,7 @@ import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -47,6 +48,7 @@ import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.SeenJob;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.StoredPassword;
@@ -135,6 +137,10 @@ final class BinaryMessages {
                 new Checkpoint(new Lease(Integer.MAX_VALUE, 7, 1), "row", "[7]"),
                 new Cancel(NO_QUEUE, List.of(new ItemId(1, 7, 0))),
                 new RetryFromStart(NO_QUEUE, List.of(new ItemId(1, 7, 0))),
+                new Repair(
+                        NO_QUEUE,
+                        Repair.Action.RETRY,
+                        List.of(new Repair.Target(SeenJob.parse("1-7@5/6"), new byte[3]))),
                 new SqsCommands.SqsSetQueue(
                         Label.of("no such queue"),
                         "t",

@@ -1,19 +1,25 @@
 package org.ftqueue.edge;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.GroupCommand;
 import org.ftqueue.api.GroupCommand.PurgeGroup;
 import org.ftqueue.api.GroupStep;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.QueueOps;
 
-/** The commands that leave a line in the audit log: those that change rights, or remove or stop many items at once. */
+/** The commands that leave a line in the audit log: those that change rights or settings, or repair, delete or stop items. */
 final class AuditedCommands {
     /** By {@link OperationName}. None of them can be a step of a transaction. */
     static final Set<String> OF_QUEUES = Set.of(
@@ -28,7 +34,17 @@ final class AuditedCommands {
             "set-limits",
             "sqs-clear",
             "remove-schedule",
-            "remove-batch");
+            "remove-batch",
+            "delete",
+            "cancel",
+            "retry",
+            "repair",
+            "configure",
+            "set-options",
+            "set-group",
+            "unset-group",
+            "add-schedule",
+            "sqs-set-queue");
 
     private AuditedCommands() {}
 
@@ -42,7 +58,10 @@ final class AuditedCommands {
             Optional<String> text = access
                     ? Optional.of("access: " + AccessCodec.decodeCommand(request.command()))
                     : text(QueueOps.decodeCommand(request.command()));
-            return outcome instanceof Outcome.Applied ? text : text.map(line -> line + " (outcome unknown)");
+            return text.map(line -> line
+                    + (outcome instanceof Outcome.Applied applied
+                            ? leftAlone(request, applied.reply())
+                            : " (outcome unknown)"));
         } catch (WireException unreadable) {
             // A leader of a later version may know more fields.
             return Optional.of(operation + " (unreadable for this node)");
@@ -53,6 +72,24 @@ final class AuditedCommands {
     private static Optional<String> text(QueueCommand command) {
         return command instanceof PurgeGroup purge && purge.end() != GroupStep.FIRST
                 ? Optional.empty()
-                : Optional.of(QueueOps.describe(command, command instanceof GroupCommand));
+                : Optional.of(QueueOps.describe(
+                        command,
+                        command instanceof GroupCommand
+                                || command instanceof QueueCommand.SetGroup
+                                || command instanceof QueueCommand.UnsetGroup));
+    }
+
+    /** Returns the end of a repair's line, with the jobs that it did not change; empty if there are none, and for other commands. */
+    private static String leftAlone(Envelope request, byte[] reply) {
+        if (request.machine() != Machine.QUEUE || !ItemOps.REPAIR.begins(request.command())) {
+            return "";
+        }
+        List<ItemId> ids = ((Repair) QueueOps.decodeCommand(request.command())).ids();
+        List<Repair.Verdict> verdicts = ItemOps.REPAIR.decodeReply(reply);
+        String left = IntStream.range(0, ids.size())
+                .filter(i -> verdicts.get(i) != Repair.Verdict.CHANGED)
+                .mapToObj(i -> " " + ids.get(i))
+                .collect(Collectors.joining());
+        return left.isEmpty() ? "" : "; left alone:" + left;
     }
 }

@@ -6,10 +6,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.GroupCommand.PurgeGroup;
 import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
@@ -17,17 +19,18 @@ import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
+import org.ftqueue.api.SeenJob;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.wire.queue.Op;
 import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.RepairCodec;
 import org.junit.jupiter.api.Test;
 
 class AuditedCommandsTest {
-    private static Optional<String> line(byte[] command) {
+    private static Optional<String> line(byte[] command, byte... reply) {
         Envelope request =
                 Envelope.command(Machine.QUEUE, new RequestId(new SessionId(new Position(1, 0)), 1), 0, command);
-        return AuditedCommands.line(
-                OperationName.of(request), request, new Outcome.Applied(new Position(2, 0), new byte[0]));
+        return AuditedCommands.line(OperationName.of(request), request, new Outcome.Applied(new Position(2, 0), reply));
     }
 
     @Test
@@ -40,12 +43,13 @@ class AuditedCommandsTest {
     }
 
     @Test
-    void everyCommandThatIsNamedForPurgingOrPausingIsAudited() {
+    void everyCommandThatIsNamedForDeletingPausingOrSettingIsAudited() {
         List<String> names = QueueOps.all().stream().map(Op::name).toList();
         assertThat(AuditedCommands.OF_QUEUES)
                 .isSubsetOf(names)
                 .containsAll(names.stream()
-                        .filter(Pattern.compile("purge|destroy|pause|resume|clear")
+                        .filter(Pattern.compile(
+                                        "purge|destroy|pause|resume|clear|set-|configure|^delete|^cancel|repair")
                                 .asPredicate())
                         .toList());
     }
@@ -58,5 +62,17 @@ class AuditedCommandsTest {
         assertThat(line(Arrays.copyOf(purge, 1))).contains("purge (unreadable for this node)");
         assertThat(line(QueueOps.encode(new QueueCommand.Push(jobs, List.of(Item.of(1))))))
                 .isEmpty();
+    }
+
+    @Test
+    void aRepairNamesItsJobsAndThoseLeftAloneButNoBody() {
+        List<Repair.Target> jobs = Stream.of("1-0@5/6", "1-1@5/6")
+                .map(seen -> new Repair.Target(SeenJob.parse(seen), Item.of("secret")))
+                .toList();
+
+        assertThat(line(
+                        QueueOps.encode(new Repair(QueueRef.of(Label.of("jobs")), Repair.Action.RETRY, jobs)),
+                        RepairCodec.verdicts(List.of(Repair.Verdict.CHANGED, Repair.Verdict.GONE))))
+                .contains("repair (retry) 'jobs': 1-0 1-1; left alone: 1-1");
     }
 }

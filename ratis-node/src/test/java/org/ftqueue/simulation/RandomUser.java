@@ -4,6 +4,7 @@ import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.statemachine.queue.RandomCommands;
+import org.ftqueue.wire.queue.ItemOps;
 
 /** Sends commands and queries of every native kind to a few short queues of its own. */
 final class RandomUser extends Actor {
@@ -29,9 +30,14 @@ final class RandomUser extends Actor {
             stop();
         } else if (command instanceof QueueCommand.SetLimits || world.dice.percent(25)) {
             // Limits of a few items would hold for the jobs too.
-            client.send(
-                    world.dice.oneOf(commands.query(), commands.listing(Level.NEWEST), commands.jobQuery()),
-                    outcome -> proceed());
+            QueueCommand.Query query =
+                    world.dice.oneOf(commands.query(), commands.listing(Level.NEWEST), commands.jobQuery());
+            client.send(query, outcome -> {
+                if (query instanceof QueueCommand.Query.Items listing && outcome instanceof Outcome.Applied page) {
+                    commands.listed(listing.queue(), ItemOps.ITEMS.decodeReply(page.reply()));
+                }
+                proceed();
+            });
         } else {
             client.send(command, outcome -> {
                 if (outcome instanceof Outcome.Applied applied) {

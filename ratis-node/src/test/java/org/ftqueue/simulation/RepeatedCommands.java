@@ -27,9 +27,12 @@ import org.ftqueue.api.GroupCommand.PurgeGroup;
 import org.ftqueue.api.GroupCommand.ResumeGroup;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.GroupStep;
+import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -42,10 +45,12 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.SeenJob;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.SqsReplies;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.api.Timetable;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.SqsOps;
 
 /** For each type of command, a round that takes much space with it. A round gets its number. */
@@ -90,6 +95,7 @@ final class RepeatedCommands {
         settling(QueueCommand.AcknowledgeUnkept::new);
         settling(RepeatedCommands::checkpoint);
         plain(round -> new Cancel(JOBS, List.of(ItemId.parse("1-" + (10 * round + 5)))));
+        ROUNDS.put(Repair.class, (full, round) -> repair(full));
         ROUNDS.put(RetryFromStart.class, (full, round) -> {
             List<TakenItem> items = full.take(JOBS);
             if (full.settle(items, lease -> Stream.of(checkpoint(lease), failure(lease)))) {
@@ -179,6 +185,21 @@ final class RepeatedCommands {
 
     private static QueueCommand checkpoint(Lease lease) {
         return Checkpoint.of(lease, "step " + lease.delivery(), "1".repeat(1_000));
+    }
+
+    /** Dead letters come back with longer bodies. */
+    private static void repair(FullCluster full) {
+        full.settle(full.take(JOBS), lease -> Stream.of(failure(lease)));
+        if (full.client.call(new QueueCommand.Query.Items(
+                        JOBS, ItemFilter.ALL.in(ItemState.DEAD), Optional.empty(), BATCH, 0))
+                instanceof Outcome.Applied page) {
+            List<Repair.Target> jobs = ItemOps.ITEMS.decodeReply(page.reply()).items().stream()
+                    .map(job -> new Repair.Target(SeenJob.of(job), new byte[4_000]))
+                    .toList();
+            if (!jobs.isEmpty()) {
+                full.succeeds(new Repair(JOBS, Repair.Action.RETRY, jobs));
+            }
+        }
     }
 
     /** The batch has the largest follow-up, and a unique member that grows. */

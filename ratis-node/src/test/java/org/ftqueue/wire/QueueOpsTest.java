@@ -88,6 +88,7 @@ class QueueOpsTest {
                         "'create'",
                         "'open-batch'",
                         "'set-group'",
+                        "'repair'",
                         "'pause-group'",
                         "'open-batch' with a group",
                         "'push'",

@@ -6,6 +6,7 @@ import static org.ftqueue.api.QueueCommand.MAX_IDS;
 import static org.ftqueue.api.QueueCommand.Transaction.MAX_OPERATIONS;
 
 import java.util.List;
+import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.QueueCommand.CloseBatch;
 import org.ftqueue.api.QueueCommand.OpenBatch;
 import org.ftqueue.api.QueueCommand.Pop;
@@ -61,10 +62,19 @@ final class CommandBounds {
         }
     }
 
-    static List<ItemId> checked(List<ItemId> ids) {
+    static <T> List<T> checked(List<T> ids) {
         if (ids.isEmpty() || ids.size() > MAX_IDS) {
             throw new IllegalArgumentException("one command names 1 to " + MAX_IDS + " items, not " + ids.size());
         }
         return List.copyOf(ids);
+    }
+
+    static void checkRepair(Repair.Action action, List<Repair.Target> jobs) {
+        long bytes = checked(jobs).stream().mapToLong(job -> job.body().length).sum();
+        long allowedBytes = action.deletes() ? 0 : MAX_BATCH_BYTES - (jobs.size() - 1L) * Repair.Target.HEAD_BYTES;
+        if (bytes > allowedBytes) {
+            throw new IllegalArgumentException(
+                    "the bodies of this repair have " + bytes + " bytes, and the limit is " + allowedBytes);
+        }
     }
 }

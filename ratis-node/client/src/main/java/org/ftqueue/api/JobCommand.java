@@ -3,7 +3,7 @@ package org.ftqueue.api;
 import java.util.List;
 import java.util.Objects;
 
-/** The commands for long jobs, from level 6 on. */
+/** The commands for long jobs, from level 6 on, and for repairs. */
 public sealed interface JobCommand extends QueueCommand.OnJob {
 
     /**
@@ -74,6 +74,68 @@ public sealed interface JobCommand extends QueueCommand.OnJob {
 
         public RetryFromStart {
             ids = CommandBounds.checked(ids);
+        }
+    }
+
+    /**
+     * Retries dead letters with new bodies, or deletes failed jobs, each only if it is still as it was seen. Answer: a {@link Verdict}
+     * for each job. If one body does not fit its job or its queue, nothing is done. From level 7 on.
+     *
+     * @param queue the queue that they failed in, or its dead-letter queue
+     */
+    record Repair(QueueRef queue, Action action, List<Target> jobs) implements JobCommand {
+        /** What is done to the jobs. The order is that of their codes. */
+        public enum Action {
+            /** Retries dead letters. They keep all but their bodies. */
+            RETRY,
+            /** Also drops their checkpoints and their progress. */
+            RETRY_FROM_START,
+            /** Deletes dead letters. */
+            DELETE_DEAD,
+            /** Deletes jobs that are delayed after a failure. */
+            DELETE_RETRYING;
+
+            /** Returns whether the jobs are deleted, and so get no bodies. */
+            public boolean deletes() {
+                return this == DELETE_DEAD || this == DELETE_RETRYING;
+            }
+        }
+
+        /** What became of one job. The order is that of their codes. */
+        public enum Verdict {
+            /** It was retried or deleted. */
+            CHANGED,
+            /** Neither the queue nor its dead letters have a job with this idempotency key. */
+            GONE,
+            /** Its last failure has another time. */
+            FAILED_AGAIN,
+            /** It is leased, or not in the state that the action is for. */
+            OTHER_STATE
+        }
+
+        /**
+         * One job, and its new body.
+         *
+         * @param body not copied; empty for a deletion
+         */
+        public record Target(SeenJob seen, byte[] body) {
+            /** The length of a target in a command, without its body. */
+            public static final int HEAD_BYTES = 36;
+
+            /** A job to delete. */
+            public Target(SeenJob seen) {
+                this(seen, new byte[0]);
+            }
+        }
+
+        public Repair {
+            jobs = List.copyOf(jobs);
+            CommandBounds.checkRepair(action, jobs);
+        }
+
+        /** Returns the ids of the jobs, in order. */
+        public List<ItemId> ids() {
+            return jobs.stream().map(job -> job.seen().id()).toList();
         }
     }
 }

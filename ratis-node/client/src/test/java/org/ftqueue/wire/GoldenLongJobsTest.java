@@ -8,10 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.ftqueue.api.Checkpoints;
+import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -19,6 +21,7 @@ import org.ftqueue.api.Progress;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.SeenJob;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.QueueOps;
@@ -40,7 +43,12 @@ class GoldenLongJobsTest {
                 "command-cancel",
                 new Cancel(queue, ids),
                 "command-retry-from-start",
-                new RetryFromStart(queue, ids));
+                new RetryFromStart(queue, ids),
+                "command-repair",
+                new Repair(
+                        queue,
+                        Repair.Action.RETRY,
+                        List.of(new Repair.Target(new SeenJob(ids.get(0), 5, 6), Item.of(42)))));
     }
 
     @Test

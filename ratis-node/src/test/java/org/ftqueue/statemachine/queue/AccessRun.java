@@ -26,6 +26,7 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand.Cancel;
+import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -396,6 +397,12 @@ final class AccessRun {
         } else if (command instanceof QueueCommand.RetryItems retry) {
             return has(caller, Right.MANAGE, retry.queue())
                     && retry.ids().stream().allMatch(id -> mayRetry(caller, retry.queue(), id));
+        } else if (command instanceof Repair repair) {
+            return may(
+                    caller,
+                    repair.action().deletes()
+                            ? new QueueCommand.DeleteItems(repair.queue(), repair.ids())
+                            : new QueueCommand.RetryItems(repair.queue(), repair.ids()));
         } else if (command instanceof RetryFromStart retry) {
             return may(caller, new QueueCommand.RetryItems(retry.queue(), retry.ids()));
         } else if (command instanceof Cancel cancel) {

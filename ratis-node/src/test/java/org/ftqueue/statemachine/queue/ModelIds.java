@@ -2,17 +2,22 @@ package org.ftqueue.statemachine.queue;
 
 import static org.ftqueue.statemachine.queue.ModelItem.NEVER;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.SeenJob;
 import org.ftqueue.statemachine.queue.QueueModel.Expected;
 import org.ftqueue.statemachine.queue.QueueModel.Found;
 import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.RepairCodec;
 
 /** The commands of the {@link QueueModel} that name items of one queue by their ids. */
 record ModelIds(QueueModel model, ModelState state, ModelQueue queue) {
@@ -63,6 +68,49 @@ record ModelIds(QueueModel model, ModelState state, ModelQueue queue) {
             states.add(Optional.of(ItemState.DEAD));
         }
         return Expected.reply(ItemCodec.states(states));
+    }
+
+    Expected repair(Repair repair) {
+        Runnable undo = state.undo();
+        List<Repair.Verdict> verdicts = new ArrayList<>();
+        for (Repair.Target job : repair.jobs()) {
+            ItemId id = job.seen().id();
+            Repair.Verdict verdict = model.find(queue, id)
+                    .map(found -> verdict(found, job.seen(), repair.action()))
+                    .orElse(Repair.Verdict.GONE);
+            verdicts.add(verdict);
+            if (verdict == Repair.Verdict.CHANGED && repair.action().deletes()) {
+                delete(List.of(id));
+            } else if (verdict == Repair.Verdict.CHANGED) {
+                ModelItem item = model.find(queue, id).orElseThrow().item();
+                item.setContent(job.body(), item.attributes);
+                Expected retried = retry(List.of(id), repair.action() == Repair.Action.RETRY_FROM_START);
+                if (retried.reason() != null) {
+                    undo.run();
+                    return retried;
+                }
+            }
+        }
+        return Expected.reply(RepairCodec.verdicts(verdicts));
+    }
+
+    /** The machine rounds the time of a push, so the model only knows that the time which it has listed stays valid. */
+    private static Repair.Verdict verdict(Found found, SeenJob seen, Repair.Action action) {
+        ModelItem item = found.item();
+        if (seen.pushedAtMillis() == RandomRepairs.NEVER_LISTED_MILLIS) {
+            return Repair.Verdict.GONE;
+        } else if (item.failure
+                        .flatMap(QueuedItem.Failure::at)
+                        .orElse(Instant.EPOCH)
+                        .toEpochMilli()
+                != seen.failedAtMillis()) {
+            return Repair.Verdict.FAILED_AGAIN;
+        }
+        boolean dead = item.state != ItemState.LEASED && (item.origin.isPresent() || found.state() == ItemState.DEAD);
+        boolean retrying = found.state() == ItemState.DELAYED && item.failure.isPresent();
+        return (action == Repair.Action.DELETE_RETRYING ? retrying : dead)
+                ? Repair.Verdict.CHANGED
+                : Repair.Verdict.OTHER_STATE;
     }
 
     Expected cancel(List<ItemId> ids) {

@@ -23,6 +23,7 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand.Cancel;
+import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
@@ -43,6 +44,7 @@ import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.ItemReplies;
 import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 
@@ -158,6 +160,8 @@ final class ModelRun {
                     .forEach(id -> seen.add(push.push().options().replace() ? "replaced" : "duplicate"));
         } else if (step instanceof QueueCommand.PushForIds) {
             assertThat(ItemCodec.decodePushed(reply).ids()).as(about(step)).allMatch(givenIds::add);
+        } else if (step instanceof Repair repair) {
+            ItemOps.REPAIR.decodeReply(reply).forEach(verdict -> seen.add(repair.action() + " " + verdict));
         } else if (step instanceof QueueCommand.DeleteItems
                 || step instanceof QueueCommand.RetryItems
                 || step instanceof Cancel
@@ -221,6 +225,7 @@ final class ModelRun {
             return Optional.empty();
         }
         ItemPage page = ItemCodec.decodePage(reply(query));
+        commands.listed(query.queue(), page);
         for (QueuedItem item : page.items()) {
             model.records.machineShowed(item);
             seen.add("Items "

@@ -19,6 +19,7 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -240,6 +241,8 @@ public final class QueueModel {
             return on(delete.queue(), queue -> byIds(queue).delete(delete.ids()));
         } else if (command instanceof RetryItems retry) {
             return on(retry.queue(), queue -> byIds(queue).retry(retry.ids(), false));
+        } else if (command instanceof Repair repair) {
+            return on(repair.queue(), queue -> byIds(queue).repair(repair));
         } else if (command instanceof RetryFromStart retry) {
             return on(retry.queue(), queue -> byIds(queue).retry(retry.ids(), true));
         } else if (command instanceof Cancel cancel) {

@@ -106,6 +106,8 @@ class QueueModelTest {
                         "Cancel delayed",
                         "RetryFromStart delayed",
                         "RetryFromStart dead")
+                .contains("RETRY CHANGED", "RETRY_FROM_START CHANGED", "DELETE_DEAD CHANGED", "DELETE_RETRYING CHANGED")
+                .contains("RETRY GONE", "RETRY FAILED_AGAIN", "RETRY OTHER_STATE")
                 .contains("conversion goes on", "conversion ended")
                 .contains("dropped", "dead letters of others", "Items retrying")
                 .contains("AcknowledgeWith", "AcknowledgeUnkept", "Items with a result", "evicted", "backlog opcode 9")

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -56,6 +57,7 @@ public final class RandomCommands {
     private final int labels;
     private final RandomJobs jobs;
     private final RandomFairness fairness;
+    private final RandomRepairs repairs;
     private final List<Lease> leases = new ArrayList<>();
     private final List<Known> known = new ArrayList<>();
     private int lastItem;
@@ -77,6 +79,7 @@ public final class RandomCommands {
     /** @param labels how many queues there are, beside their dead-letter queues */
     public RandomCommands(Random random, int labels) {
         this.random = random;
+        this.repairs = new RandomRepairs(random, this);
         this.labels = labels;
         this.jobs = new RandomJobs(random, this);
         this.fairness = new RandomFairness(random, this);
@@ -152,6 +155,11 @@ public final class RandomCommands {
                 : List.of();
     }
 
+    /** Remembers the failed jobs of a page, to repair them. */
+    public void listed(QueueRef queue, ItemPage page) {
+        repairs.listed(queue, page);
+    }
+
     /** Remembers an item to delete or retry. */
     void saw(QueueRef queue, ItemId id) {
         remember(known, new Known(queue, id), IDS_KNOWN);
@@ -179,6 +187,9 @@ public final class RandomCommands {
         }
         if (level.isAtLeast(Level.SIXTH) && random.nextInt(12) == 0) {
             return jobs.ofLongJob();
+        }
+        if (level.isAtLeast(Level.SEVENTH) && repairs.isNext()) {
+            return repairs.command();
         }
         if (level.isAtLeast(Level.FOURTH) && random.nextInt(3) == 0) {
             QueueCommand command = jobs.command();

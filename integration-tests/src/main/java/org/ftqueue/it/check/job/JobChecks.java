@@ -40,6 +40,9 @@ public final class JobChecks {
             claims.add(new CheckpointClaim(model));
             claims.add(new CancellationClaim(model));
         }
+        if (level.isAtLeast(Level.SEVENTH)) {
+            claims.add(new RepairClaim(model));
+        }
     }
 
     /**

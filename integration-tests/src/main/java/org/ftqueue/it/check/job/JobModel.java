@@ -15,6 +15,7 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Lease;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.job.Job.State;
+import org.ftqueue.it.check.work.JobOperation;
 import org.ftqueue.it.check.work.JobOperation.CloseBatch;
 import org.ftqueue.it.check.work.JobOperation.KeepDone;
 import org.ftqueue.it.check.work.JobOperation.MakeFair;
@@ -142,6 +143,12 @@ final class JobModel {
         } else if (operation instanceof RetryFromStart retry) {
             restarted(event, retry).forEach(job -> {
                 job.saved.clear();
+                change(job, State.READY);
+            });
+        } else if (operation instanceof JobOperation.RepairJob repair) {
+            job(repair.seen().id()).filter(job -> event.number() == 1).ifPresent(job -> {
+                job.value = repair.value();
+                byValue.put(job.value, job);
                 change(job, State.READY);
             });
         } else if (operation instanceof Cancel cancel) {

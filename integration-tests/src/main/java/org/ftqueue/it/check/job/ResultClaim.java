@@ -63,7 +63,8 @@ final class ResultClaim extends Claim {
                 .with("state", state)
                 .with("value", job.value)
                 .withAny("result", job.result)
-                .withAny("saved", fields.get("saved"));
+                .withAny("saved", fields.get("saved"))
+                .withAny("seen", fields.get("seen"));
         if (!job.state.canShowAs(state) || !fields.equals(expected)) {
             violated(
                     event,

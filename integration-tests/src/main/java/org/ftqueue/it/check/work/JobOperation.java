@@ -3,6 +3,7 @@ package org.ftqueue.it.check.work;
 import java.util.Optional;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Rate;
+import org.ftqueue.api.SeenJob;
 
 /** The operations that only a history of jobs has: those on batches, results and tenants. */
 public sealed interface JobOperation extends WorkOperation {
@@ -101,6 +102,14 @@ public sealed interface JobOperation extends WorkOperation {
         }
     }
 
+    /** Retries a dead letter with a new value, if it is still as it was seen. Answers 1 if it was, and otherwise 0. */
+    record RepairJob(int queue, SeenJob seen, int value) implements JobOperation {
+        @Override
+        public String toString() {
+            return "repair " + queue + " " + seen + " " + value;
+        }
+    }
+
     /** A query that answers with named fields. */
     sealed interface Show extends WorkOperation.Read {}
 
@@ -112,7 +121,7 @@ public sealed interface JobOperation extends WorkOperation {
         }
     }
 
-    /** Answers {@code state}, {@code value} and any {@code result} and {@code saved}. */
+    /** Answers {@code state}, {@code value} and any {@code result} and {@code saved}; for a dead letter also how it is {@code seen}. */
     record ShowItem(int queue, ItemId id) implements Show {
         @Override
         public String toString() {

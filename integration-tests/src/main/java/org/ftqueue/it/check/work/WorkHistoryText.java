@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Rate;
+import org.ftqueue.api.SeenJob;
 import org.ftqueue.it.check.EventLine;
 import org.ftqueue.it.check.work.JobOperation.CloseBatch;
 import org.ftqueue.it.check.work.JobOperation.KeepDone;
@@ -177,6 +178,8 @@ public final class WorkHistoryText {
             case "checkpoint" -> new Checkpoint(Lease.parse(words[1]), words[2], number.applyAsInt(3));
             case "cancel" -> new Cancel(number.applyAsInt(1), EventLine.ids(words[2]));
             case "restart" -> new RetryFromStart(number.applyAsInt(1), EventLine.ids(words[2]));
+            case "repair" ->
+                new JobOperation.RepairJob(number.applyAsInt(1), SeenJob.parse(words[2]), number.applyAsInt(3));
             case "close" -> new CloseBatch(words[1]);
             case "remove" -> new RemoveBatch(words[1]);
             case "move" -> new MoveBack(number.applyAsInt(1), number.applyAsInt(2), number.applyAsInt(3));

@@ -3,15 +3,19 @@ package org.ftqueue.it.load.job;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail;
+import org.ftqueue.api.SeenJob;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.check.Ending;
 import org.ftqueue.it.check.Result;
+import org.ftqueue.it.check.work.JobOperation;
 import org.ftqueue.it.check.work.JobOptions;
 import org.ftqueue.it.check.work.WorkOperation;
 import org.ftqueue.it.check.work.WorkOperation.Acknowledge;
@@ -100,6 +104,19 @@ final class JobClient implements AutoCloseable {
     /** Returns an acknowledgement with a result that no other one has. */
     Acknowledge newResult(Lease lease) {
         return new Acknowledge(lease, Optional.of(nextValue()));
+    }
+
+    /** Reads a job. If it is dead, repairs it three times: for another failure, as it was seen, and once more. */
+    void repair(int queue, ItemId id, Function<WorkOperation, Optional<Result>> send) {
+        send.apply(new JobOperation.ShowItem(queue, id))
+                .flatMap(shown -> ((Result.Fields) shown).get("seen"))
+                .map(SeenJob::parse)
+                .ifPresent(seen -> Stream.of(
+                                new SeenJob(id, seen.pushedAtMillis(), seen.failedAtMillis() + 1), seen, seen)
+                        .map(named -> new JobOperation.RepairJob(queue, named, nextValue()))
+                        .forEach(repair -> {
+                            var unused = send.apply(repair);
+                        }));
     }
 
     /** Returns a checkpoint with a value that no other one has. */

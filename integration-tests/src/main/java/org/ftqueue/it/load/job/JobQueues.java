@@ -87,6 +87,10 @@ record JobQueues(
         return level.isAtLeast(Level.SIXTH);
     }
 
+    boolean hasRepairs() {
+        return level.isAtLeast(Level.SEVENTH);
+    }
+
     boolean steersTenants() {
         return level.isAtLeast(Level.SIXTH);
     }

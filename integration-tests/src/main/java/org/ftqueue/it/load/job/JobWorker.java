@@ -29,7 +29,7 @@ import org.ftqueue.it.load.UserThreads;
 
 /**
  * Finishes most jobs with a result. It fails some, splits some into further members of their batch, and keeps some beyond their lease.
- * From level 6 on it saves checkpoints, also with a lease that it has lost.
+ * From level 6 on it saves checkpoints, also with a lease that it has lost. From level 7 on it repairs some of its dead letters.
  */
 final class JobWorker implements UserThreads.User {
     private static final int SHORTEST_LEASE_MILLIS = 300;
@@ -111,6 +111,8 @@ final class JobWorker implements UserThreads.User {
         };
         if (client.attempt(settlement).isEmpty()) {
             client.attempt(client.newResult(lease));
+        } else if (settlement instanceof Reject && queues.hasRepairs() && random.nextInt(3) == 0) {
+            client.repair(lease.queueId(), job.id().orElseThrow(), client::attempt);
         }
         job.id().ifPresent(ids::add);
     }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.ftqueue.api.Lease;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.JobOptions;
+import org.ftqueue.it.check.work.WorkOperation;
 import org.ftqueue.it.check.work.WorkOperation.Cancel;
 import org.ftqueue.it.check.work.WorkOperation.Checkpoint;
 import org.ftqueue.it.check.work.WorkOperation.Form;
@@ -13,18 +14,29 @@ import org.ftqueue.it.check.work.WorkOperation.Release;
 import org.ftqueue.it.check.work.WorkOperation.RetryFromStart;
 import org.ftqueue.it.check.work.WorkOperation.Transaction;
 
-/** Keeps a cancelled job, and a running one with checkpoints and a stale worker, through all faults. */
+/** Keeps a cancelled job, a dead letter to repair, and a running one with checkpoints and a stale worker, through all faults. */
 final class StandingLongJobs extends Script {
+    private final boolean repairs;
+    private Optional<Result.Delivery> dead = Optional.empty();
     private Optional<Result.Delivery> cancelled = Optional.empty();
     private Optional<Result.Delivery> lost = Optional.empty();
     private Optional<Result.Delivery> running = Optional.empty();
 
     StandingLongJobs(JobClient client, JobQueues queues) {
         super(client, queues.standingLong());
+        repairs = queues.hasRepairs();
     }
 
     @Override
     void beforeFaults() {
+        if (repairs) {
+            client.insist(newJobs(1));
+            dead = take();
+            dead.ifPresent(job -> {
+                client.insist(client.newCheckpoint(job.lease(), "a"));
+                client.insist(new WorkOperation.Reject(job.lease(), Form.WITH_REASON));
+            });
+        }
         client.insist(newJobs(3));
         cancelled = take();
         cancelled.ifPresent(this::cancel);
@@ -43,6 +55,7 @@ final class StandingLongJobs extends Script {
 
     @Override
     void afterFaults() {
+        dead.ifPresent(job -> client.repair(queue, job.id().orElseThrow(), client::insist));
         cancelled.ifPresent(this::finish);
         saveWithBothLeases("a");
         running.ifPresent(job -> release(job, 0));

@@ -16,7 +16,9 @@ import org.ftqueue.api.GroupCommand.ResumeGroup;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand;
+import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Progress;
 import org.ftqueue.api.PushOptions;
@@ -24,6 +26,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.SeenJob;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.JobOperation;
 import org.ftqueue.it.check.work.JobOperation.CloseBatch;
@@ -88,6 +91,11 @@ final class JobTranslation {
                     QueueRef.of(move.queue()),
                     move.count(),
                     GroupStep.FIRST);
+        } else if (operation instanceof JobOperation.RepairJob repair) {
+            return new Repair(
+                    QueueRef.of(repair.queue()),
+                    Repair.Action.RETRY,
+                    List.of(new Repair.Target(repair.seen(), Item.of(repair.value()))));
         } else if (operation instanceof KeepDone keep) {
             return QueueCommand.Configure.keepDone(QueueRef.of(keep.queue()), keep.millis());
         } else if (operation instanceof MakeOrdered ordered) {
@@ -157,6 +165,10 @@ final class JobTranslation {
             QueuedItem item = JobOps.STATUS.decodeReply(reply);
             return Result.Fields.NONE
                     .with("state", item.stateWord())
+                    .withAny(
+                            "seen",
+                            Optional.of(SeenJob.of(item))
+                                    .filter(any -> item.state() == ItemState.DEAD && !item.cancelled()))
                     .withAny("saved", saved(item))
                     .with("value", WorkTranslation.value(item.body()))
                     .withAny("result", item.result().map(WorkTranslation::value));

@@ -1,11 +1,13 @@
 package org.ftqueue.it.load.work;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.JobCommand;
+import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.Pushed;
@@ -17,6 +19,7 @@ import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.JobOperation;
 import org.ftqueue.it.check.work.WorkOperation;
 import org.ftqueue.wire.queue.GroupCodec;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 
@@ -122,6 +125,8 @@ final class WorkTranslation {
             return new Result.Number(QueueReplies.decodeNumber(reply));
         } else if (operation instanceof JobOperation.PurgeTenant || operation instanceof JobOperation.MoveTenantBack) {
             return new Result.Number(GroupCodec.decodeStep(reply).count());
+        } else if (operation instanceof JobOperation.RepairJob) {
+            return new Result.Number(Collections.frequency(ItemOps.REPAIR.decodeReply(reply), Repair.Verdict.CHANGED));
         } else if (operation instanceof WorkOperation.ById) {
             return new Result.Found(QueueOps.DELETE.decodeReply(reply));
         } else if (operation instanceof WorkOperation.ListItems) {

@@ -153,6 +153,26 @@ class JobChecksTest {
     }
 
     @Test
+    void aRepairChangesOnlyTheDeadLetterThatWasSeen() {
+        Example example = new Example("Each repair", """
+                push 1 5 ids = 1 ids 1-0
+                take 1 1 900 ids = [1-0-1:5:1-0]
+                reject 1-0-1 reason = 0
+                show-item 1 1-0 = (seen=1-0@10/30;state=dead;value=5)
+                repair 1 1-0@10/20 6 = 0
+                repair 1 1-0@10/30 7 = 1
+                repair 1 1-0@10/30 8 = 0
+                take 1 1 0 ids = [1-1-1:7:1-0]
+                """);
+
+        example.assertBrokenBy("6 = 0", "6 = 1", "was seen as");
+        example.assertBrokenBy("7 = 1", "7 = 0", "was seen as");
+        example.assertBrokenBy("8 = 0", "8 = 1", "was repaired");
+        example.assertBrokenBy("7:1-0", "5:1-0", "expected ready job 7");
+        example.assertBrokenBy("7:1-0", "7:1-1", "with the id 1-0");
+    }
+
+    @Test
     void aCancellationOrTheAcknowledgementWins() {
         Example example = new Example("No job was both", """
                 push 1 5,6 ids = 2 ids 1-0,1-1
@@ -267,7 +287,7 @@ class JobChecksTest {
 
     @Test
     void anEmptyHistoryDecidesNothing() {
-        assertThat(findings("")).hasSize(10).allMatch(finding -> finding.verdict() instanceof Verdict.Undecided);
+        assertThat(findings("")).hasSize(11).allMatch(finding -> finding.verdict() instanceof Verdict.Undecided);
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.ftqueue.it.load.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.ftqueue.Slow;
@@ -28,7 +29,7 @@ class JobLoadTest {
     @MethodSource("levels")
     void theScriptsAloneHaveEveryCase(Level level) throws Exception {
         assertThat(JobChecks.findings(history(level, 0), level))
-                .hasSize(level.isAtLeast(Level.SIXTH) ? 10 : level.isAtLeast(Level.FIFTH) ? 6 : 4)
+                .hasSize(Map.of(4, 4, 5, 6, 6, 10).getOrDefault(level.number(), 11))
                 .extracting(JobChecks.Finding::verdict)
                 .containsOnly(new Verdict.Passed());
     }

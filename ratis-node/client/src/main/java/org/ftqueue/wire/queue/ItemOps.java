@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.Repair;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand.DeleteItems;
 import org.ftqueue.api.QueueCommand.Move;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueCommand.RetryItems;
 
-/** The operations that list, move, retry and delete items. Thread-safe. */
+/** The operations that list, move, retry, repair and delete items. Thread-safe. */
 public final class ItemOps {
     static final Rows ROWS = new Rows();
 
@@ -45,6 +47,15 @@ public final class ItemOps {
             ItemCodec::decodeStates,
             retry -> Growth.picks(Growth.Kind.MOVES, retry.queue(), retry.ids()),
             (retry, payload) -> ItemRows.text(retry.queue(), retry.ids()));
+
+    public static final Op<Repair, List<Repair.Verdict>> REPAIR = ROWS.command(
+            new Op.Id(0x3e, "repair", Level.SEVENTH),
+            Repair.class,
+            RepairCodec::write,
+            RepairCodec::read,
+            RepairCodec::decodeVerdicts,
+            RepairCodec::growth,
+            RepairCodec::text);
 
     public static final Op<Query.Items, ItemPage> ITEMS = ROWS.add(new Op<>(
             new Op.Id(0x4a, "items", THIRD),

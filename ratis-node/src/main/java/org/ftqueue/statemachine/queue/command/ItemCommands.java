@@ -35,7 +35,7 @@ import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
-/** Handles the commands that name items by their ids: delete, cancel and retry. */
+/** Handles the commands that name items by their ids: delete, cancel, retry and {@link Repairs}. */
 public final class ItemCommands {
     private final QueueTable queues;
     private final Pushes pushes;
@@ -47,6 +47,7 @@ public final class ItemCommands {
 
     public List<Handler<?>> handlers() {
         return List.of(
+                new Repairs(queues, this).handler(),
                 new Handler<>(QueueOps.DELETE, this::lacking, (call, delete) -> delete(delete)),
                 new Handler<>(QueueOps.RETRY, this::lacking, (call, retry) -> retry(call.stampNanos(), retry, false)),
                 new Handler<>(
@@ -69,7 +70,7 @@ public final class ItemCommands {
      * @param named the label of the command's queue
      * @param queue where the item is: that queue, or its dead-letter queue
      */
-    private record Found(Label named, QueueView queue, StoredItem item) {
+    record Found(Label named, QueueView queue, StoredItem item) {
         boolean isDeadLetter() {
             return !queue.label().equals(named);
         }
@@ -91,7 +92,8 @@ public final class ItemCommands {
         }
     }
 
-    private @Nullable Found find(QueueRef ref, ItemId id) {
+    @Nullable
+    Found find(QueueRef ref, ItemId id) {
         QueueView queue = queues.read(ref);
         if (queue == null) {
             return null;
@@ -112,7 +114,7 @@ public final class ItemCommands {
     }
 
     /** Returns whether one of the items may be on disk, in the queue or among its dead letters. Rights are checked again afterwards. */
-    private boolean needsLoad(QueueRef ref, List<ItemId> ids) {
+    boolean needsLoad(QueueRef ref, List<ItemId> ids) {
         QueueView queue = queues.existing(ref);
         QueueView dead = deadLettersOf(queue);
         if (dead != null && queue.follows(LevelRule.KNOWN_IDS_NEED_NO_LOAD)) {
@@ -128,7 +130,8 @@ public final class ItemCommands {
 
     // ---- rights
 
-    private @Nullable String lacking(QueueAccess access, DeleteItems delete) {
+    @Nullable
+    String lacking(QueueAccess access, DeleteItems delete) {
         return lacking(
                 access,
                 delete.queue(),
@@ -137,7 +140,8 @@ public final class ItemCommands {
     }
 
     /** Returning a dead letter needs the rights of a move. */
-    private @Nullable String lacking(QueueAccess access, RetryItems retry) {
+    @Nullable
+    String lacking(QueueAccess access, RetryItems retry) {
         return lacking(access, retry.queue(), retry.ids(), found -> {
             QueueRef target = found.retryTarget();
             return target == null
@@ -206,18 +210,24 @@ public final class ItemCommands {
                 .filter(found -> StoredCheckpoints.mayExist(found.item())
                         && (found.retryTarget() != null || found.stateInItsQueue() == ItemState.DELAYED))
                 .toList();
-        long bytes = restarted.stream()
+        return obstacleToRewrite(restarted, "the items with checkpoints", "retry from the start");
+    }
+
+    /** Returns null if all these items are in the heap. The two texts name them and the command in a rejection. */
+    @Nullable
+    Result obstacleToRewrite(List<Found> rewritten, String items, String command) {
+        long bytes = rewritten.stream()
                 .mapToLong(found -> found.item().body().length())
                 .sum();
         if (bytes > RetryFromStart.MAX_BYTES) {
             return new Result.Rejected(
                     Reason.LIMIT_EXCEEDED,
-                    "nothing was retried: the items with checkpoints have " + bytes
-                            + " bytes, and one retry from the start takes " + RetryFromStart.MAX_BYTES
+                    "nothing was retried: " + items + " have " + bytes
+                            + " bytes, and one " + command + " takes " + RetryFromStart.MAX_BYTES
                             + "; name fewer at once");
         }
         boolean waits = false;
-        for (List<Found> ofQueue : restarted.stream()
+        for (List<Found> ofQueue : rewritten.stream()
                 .collect(Collectors.partitioningBy(Found::isDeadLetter))
                 .values()) {
             waits |= !ofQueue.isEmpty()
@@ -226,7 +236,7 @@ public final class ItemCommands {
                                     ofQueue.get(0).queue(),
                                     ofQueue.stream().map(Found::item).toList());
         }
-        for (Found found : restarted) {
+        for (Found found : rewritten) {
             if (found.queue().lacksChunkOf(found.item())) {
                 return Result.noItem(Next.STALLED, found.queue());
             }
@@ -260,7 +270,7 @@ public final class ItemCommands {
                 states.add(Optional.of(target == null ? found.stateInItsQueue() : ItemState.DEAD));
                 Result refusal = target == null
                         ? readyNow(stampNanos, found, fromStart)
-                        : revive(stampNanos, found, target, fromStart);
+                        : revive(stampNanos, found, target, retried(found.item(), fromStart));
                 if (refusal != null) {
                     return refusal instanceof Result.Rejected full && full.reason() == Reason.LIMIT_EXCEEDED && i > 0
                             ? new Result.Rejected(
@@ -290,8 +300,9 @@ public final class ItemCommands {
         return null;
     }
 
-    /** Returns a dead letter to the end of a queue; null if it fits. */
-    private @Nullable Result revive(long stampNanos, Found found, QueueRef target, boolean fromStart) {
+    /** Returns a dead letter to the end of a queue, with the stored bytes of {@code after}; null if it fits. */
+    @Nullable
+    Result revive(long stampNanos, Found found, QueueRef target, StoredItem after) {
         Queue to = queues.write(target);
         if (to == null) {
             return Result.noSuchQueue(target);
@@ -299,15 +310,15 @@ public final class ItemCommands {
         Queue from = queues.write(found.queue());
         StoredItem item = found.item();
         from.remove(item, Departure.RETRIED);
-        ItemExtras extras = item.extras().withTtl(ItemExtras.NO_TTL).moved(from.idOf(item), false);
-        return pushes.append(to, stampNanos, List.of(retried(item.with(extras), fromStart)));
+        ItemExtras extras = after.extras().withTtl(ItemExtras.NO_TTL).moved(from.idOf(item), false);
+        return pushes.append(to, stampNanos, List.of(after.with(extras)));
     }
 
-    private StoredItem retried(StoredItem item, boolean fromStart) {
+    StoredItem retried(StoredItem item, boolean fromStart) {
         return fromStart ? StoredCheckpoints.without(item, queues.store()) : item;
     }
 
-    private void compact(QueueRef ref) {
+    void compact(QueueRef ref) {
         QueueView queue = queues.existing(ref);
         QueueView dead = deadLettersOf(queue);
         queues.write(queue).compact();

@@ -42,6 +42,17 @@ public final class StoredCheckpoints {
         return item.with(store.add(stored)).with(extras.withResizedLarge(fields.length));
     }
 
+    /** Returns a copy of an item in the heap with another body. Its fields are written again, since they end with the body's length. */
+    public static StoredItem withContent(StoredItem item, byte[] content, ItemStore store) {
+        ItemExtras extras = item.extras();
+        Body attributes = item.body().before(extras.attributeBytes()).after(extras.largeBytes());
+        byte[] fields = of(item, store).stored(attributes.length(), content.length);
+        byte[] stored = Arrays.copyOf(fields, extras.attributeBytes() + content.length);
+        store.copy(attributes, stored, fields.length);
+        System.arraycopy(content, 0, stored, extras.attributeBytes(), content.length);
+        return item.with(store.add(stored));
+    }
+
     /** Returns the item without checkpoints and progress. */
     public static StoredItem without(StoredItem item, ItemStore store) {
         CheckpointField field = of(item, store);

@@ -1,0 +1,84 @@
+package org.ftqueue.wire.queue;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.JobCommand.Repair;
+import org.ftqueue.api.SeenJob;
+import org.ftqueue.wire.QueueFields;
+import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.WireReader;
+import org.ftqueue.wire.WireWriter;
+
+/** The bytes, the growth and the log text of {@link ItemOps#REPAIR}. Thread-safe. */
+public final class RepairCodec {
+    private RepairCodec() {}
+
+    static void write(WireWriter out, Repair repair) {
+        QueueFields.ref(out, repair.queue())
+                .u8(repair.action().ordinal() + 1)
+                .u16(repair.jobs().size());
+        for (Repair.Target job : repair.jobs()) {
+            SeenJob seen = job.seen();
+            ItemCodec.id(out, seen.id())
+                    .u64(seen.pushedAtMillis())
+                    .u64(seen.failedAtMillis())
+                    .bytes32(job.body());
+        }
+    }
+
+    static Repair read(WireReader in) {
+        return new Repair(
+                QueueFields.ref(in),
+                constant(in, "action", Repair.Action.values()),
+                in.list(in.u16("job count"), RepairCodec::target));
+    }
+
+    private static Repair.Target target(WireReader in) {
+        return new Repair.Target(
+                new SeenJob(ItemCodec.id(in), in.i64("time of the push"), in.i64("time of the failure")),
+                in.bytes32("body", Item.MAX_BYTES));
+    }
+
+    /** Returns the reply with these verdicts. */
+    public static byte[] verdicts(List<Repair.Verdict> verdicts) {
+        WireWriter out = new WireWriter().u16(verdicts.size());
+        verdicts.forEach(verdict -> out.u8(verdict.ordinal() + 1));
+        return out.toByteArray();
+    }
+
+    static List<Repair.Verdict> decodeVerdicts(byte[] reply) {
+        return new WireReader(reply)
+                .whole(
+                        "verdicts",
+                        in -> in.list(in.u16("job count"), each -> constant(each, "verdict", Repair.Verdict.values())));
+    }
+
+    private static <E> E constant(WireReader in, String field, E[] constants) {
+        int code = in.u8(field);
+        if (code < 1 || code > constants.length) {
+            throw new WireException(field + " is " + code + ", 1 to " + constants.length + " is allowed");
+        }
+        return constants[code - 1];
+    }
+
+    /** New bodies count as a push, since they can be far longer than the old ones. */
+    static Growth growth(Repair repair) {
+        Growth picks = Growth.picks(Growth.Kind.DELETES, repair.queue(), repair.ids());
+        long bytes = repair.jobs().stream().mapToLong(job -> job.body().length).sum();
+        return repair.action().deletes()
+                ? picks
+                : Growth.adds(repair.queue(), Math.max(1, bytes), picks.itemRecords(), 0, 0);
+    }
+
+    static String text(Repair repair, boolean payload) {
+        String action = repair.action().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        return "(" + action + ") " + ItemRows.text(repair.queue(), repair.ids())
+                + (payload && !repair.action().deletes()
+                        ? repair.jobs().stream()
+                                .map(job -> Item.text(job.body()))
+                                .collect(Collectors.joining(", ", ": ", ""))
+                        : "");
+    }
+}

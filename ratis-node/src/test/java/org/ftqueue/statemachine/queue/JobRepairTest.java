@@ -1,0 +1,111 @@
+package org.ftqueue.statemachine.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.statemachine.queue.PagedQueue.JOBS;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.ftqueue.api.Fairness;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.JobCommand.Repair;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.SeenJob;
+import org.ftqueue.wire.queue.ItemOps;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A repaired job is the same job, and a repair acts only on what was seen. */
+class JobRepairTest extends LongJobScenario {
+    JobRepairTest() {
+        super(Level.NEWEST);
+    }
+
+    private QueuedItem dead(String body, PushOptions options) {
+        ItemId id = push(body, options);
+        Lease lease = take();
+        save(lease, "charged", "7");
+        queue.apply(new QueueCommand.GiveBack(lease, QueueCommand.GiveBack.How.REJECT, 0, "wrong address"));
+        return status(id);
+    }
+
+    private static Repair repair(Repair.Action action, String body, QueuedItem... jobs) {
+        return new Repair(
+                JOBS,
+                action,
+                Stream.of(jobs)
+                        .map(job -> new Repair.Target(SeenJob.of(job), Item.of(body)))
+                        .toList());
+    }
+
+    private List<Repair.Verdict> apply(Repair repair) {
+        return ItemOps.REPAIR.decodeReply(queue.apply(repair));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 10", "false, 9000", "true, 10", "true, 9000"})
+    void aDeadLetterOnDiskKeepsAllButItsBody(boolean fair, int bodyBytes) {
+        queue.apply(QueueCommand.Configure.fairness(JOBS, Fairness.Change.NONE.withFair(fair)));
+        open();
+        QueuedItem before =
+                dead("x".repeat(bodyBytes), MEMBER.inGroup(Label.of("acme")).withAttribute("trace", "a1"));
+        toDisk();
+
+        assertThat(apply(repair(Repair.Action.RETRY, "fixed", before))).containsExactly(Repair.Verdict.CHANGED);
+        toDisk();
+        queue.restart();
+
+        QueuedItem after = deliver(JOBS).item();
+        assertThat(Item.text(after.body())).isEqualTo("fixed");
+        assertThat(kept(after)).isEqualTo(kept(before));
+        assertThat(List.of(show().pending(), show().failed())).containsExactly(1L, 0L);
+    }
+
+    private static List<Object> kept(QueuedItem job) {
+        return List.of(
+                job.idempotencyKey(), job.group(), job.attributes(), job.batch(), job.checkpoints(), job.failure());
+    }
+
+    @ParameterizedTest
+    @EnumSource(Repair.Action.class)
+    void aJobThatRunsOrHasFailedAgainIsLeftAlone(Repair.Action action) {
+        QueuedItem seen = dead("job", PushOptions.NONE);
+        Repair late = repair(action, "", seen);
+        queue.apply(new QueueCommand.RetryItems(JOBS, late.ids()));
+        assertThat(apply(late)).containsExactly(Repair.Verdict.OTHER_STATE);
+        Lease lease = take();
+        assertThat(apply(late)).containsExactly(Repair.Verdict.OTHER_STATE);
+        queue.machine.entryBegins(0, 0, SeenJob.of(seen).failedAtMillis() + 1);
+        queue.apply(new QueueCommand.Reject(lease));
+
+        assertThat(apply(late)).containsExactly(Repair.Verdict.FAILED_AGAIN);
+        assertThat(Item.text(status(seen.id()).body())).isEqualTo("job");
+    }
+
+    @Test
+    void aBodyThatDoesNotFitChangesNothing() throws IOException {
+        QueuedItem first = dead("a", PushOptions.NONE);
+        QueuedItem second = dead("b", PushOptions.NONE);
+        String largest = "x".repeat(Item.MAX_BYTES);
+        queue.apply(new QueueCommand.Configure(
+                JOBS, Optional.empty(), Optional.empty(), OptionalLong.of(1), OptionalLong.empty()));
+
+        assertRejected(repair(Repair.Action.RETRY, largest, first), Reason.TOO_LARGE, "shorten it");
+        assertRejected(repair(Repair.Action.RETRY, "c", first, second), Reason.LIMIT_EXCEEDED, "do not fit");
+
+        assertThat(apply(repair(Repair.Action.RETRY_FROM_START, largest, first)))
+                .containsExactly(Repair.Verdict.CHANGED);
+        assertThat(deliver(JOBS).item().checkpoints()).isEmpty();
+    }
+}
