@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reduces the reason of a failure to its cause: its main line, with a placeholder for each number, id, address and time. Failures that
- * differ only in those have the same cause. Thread-safe.
+ * Reduces the reason of a failure to its cause: its {@link ErrorSummary}, with a placeholder for each number, id, address and time, but not
+ * for {@link ErrorCodes}. Jobs are deleted by cause, so in doubt two failures get two causes. Thread-safe.
  */
 public final class FailureCause {
     /** The longest cause, in characters. */
@@ -45,10 +45,10 @@ public final class FailureCause {
     /** What a Python task puts before the error of its last attempt. The cause is the same as that of the earlier attempts. */
     private static final Pattern LAST_ATTEMPT = Pattern.compile("the task has used its \\d++ deliveries; caused by ");
 
-    /** The first line of pydantic, which names the field in the second. */
-    private static final Pattern HEADING = Pattern.compile("\\d validation errors? for ");
+    /** The end of a summary that names a line of code. */
+    private static final Pattern PLACE = Pattern.compile(" \\(at [\\w$.-]{1,80}+:\\d{1,7}\\)$");
 
-    private static final Pattern ERROR = Pattern.compile("(?i)error|exception|^panic|^fatal");
+    private static final Pattern ROOT_TYPE = Pattern.compile(".*(" + ErrorSummary.CAUSED_BY + "[\\w.$]{1,120}+):");
 
     /** Applied before words are looked at. */
     private static final List<Rule> VALUES = List.of(
@@ -74,36 +74,35 @@ public final class FailureCause {
 
     /** Returns the cause as one line; it is empty for a blank reason. It is a user's text, and may have any other characters. */
     public static String of(String reason) {
-        String text = mainLine(cut(reason.stripLeading(), MOST_READ));
+        String summary = summary(ErrorSummary.cut(reason.stripLeading(), MOST_READ));
+        Matcher place = PLACE.matcher(summary);
+        String end = place.find() ? place.group() : "";
+        String text = summary.substring(0, summary.length() - end.length());
         for (Rule rule : VALUES) {
             text = rule.applyTo(text);
         }
-        return cut(withPlaceholders(text).strip(), MAX_LENGTH);
+        text = withPlaceholders(text).strip();
+        if (text.length() + end.length() > MAX_LENGTH) {
+            Matcher root = ROOT_TYPE.matcher(text);
+            end = (root.lookingAt() ? root.group(1) : "") + end;
+        }
+        return ErrorSummary.cut(text, MAX_LENGTH - end.length()) + end;
     }
 
-    /** An exception comes before its stack, while a program prints its error after all else. */
-    private static String mainLine(String reason) {
+    private static String summary(String reason) {
         Matcher program = PROGRAM.matcher(reason);
         if (!program.lookingAt()) {
             Matcher last = LAST_ATTEMPT.matcher(reason);
-            String error = last.lookingAt() ? reason.substring(last.end()) : reason;
-            String first = error.lines().findFirst().orElse("");
-            return HEADING.matcher(first).find()
-                    ? error.lines()
-                            .limit(2)
-                            .filter(line -> !line.startsWith(" "))
-                            .collect(Collectors.joining(": "))
-                    : first;
+            return ErrorSummary.ofException()
+                    .read(last.lookingAt() ? reason.substring(last.end()) : reason)
+                    .line();
         }
+        String output = reason.substring(program.end());
+        String first = output.lines().findFirst().orElse("");
         return program.group()
-                + reason.substring(program.end())
-                        .lines()
-                        .filter(line -> !line.isEmpty() && !Character.isWhitespace(line.charAt(0)))
-                        .reduce((earlier, later) -> ERROR.matcher(earlier).find()
-                                        && !ERROR.matcher(later).find()
-                                ? earlier
-                                : later)
-                        .orElse("");
+                + (output.startsWith(ErrorSummary.OMISSION, first.length())
+                        ? first
+                        : ErrorSummary.ofProgram().read(output).line());
     }
 
     /** Replaces each run of words that is one value, such as a UUID, a date or a list of numbers, by one placeholder. */
@@ -129,7 +128,7 @@ public final class FailureCause {
                 }
                 continue;
             }
-            if (isValue(text, at, end)) {
+            if (isValue(text, at, end) && !ErrorCodes.isCode(text, at, end)) {
                 if (afterValue >= 0) {
                     cause.setLength(afterValue);
                 } else {
@@ -207,11 +206,5 @@ public final class FailureCause {
 
     private static boolean isPartOfDate(String text, int first, int end) {
         return Character.isUpperCase(text.charAt(first)) && DATE_WORDS.contains(text.substring(first, end));
-    }
-
-    private static String cut(String text, int length) {
-        return text.length() <= length
-                ? text
-                : text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length);
     }
 }

@@ -80,12 +80,12 @@ class FailureCauseTest {
     @Test
     void ofAProgramsOutputTheLastErrorCounts() {
         assertThat(FailureCause.of("exit code 1: ...back (most recent call last):\n  File \"a.py\"\nKeyError: 7"))
-                .isEqualTo("exit code #: KeyError: #");
+                .isEqualTo("exit code 1: KeyError: #");
         assertThat(FailureCause.of("exit code 1: a.js:1\nTypeError: no\n    at onError (a.js:1)\n\nNode.js v20"))
-                .isEqualTo("exit code #: TypeError: no");
+                .isEqualTo("exit code 1: TypeError: no");
         assertThat(FailureCause.of("exit code 2: sending to north\nmailbox full"))
-                .isEqualTo("exit code #: mailbox full");
-        assertThat(FailureCause.of("exit code 2")).isEqualTo("exit code #");
+                .isEqualTo("exit code 2: mailbox full");
+        assertThat(FailureCause.of("exit code 2")).isEqualTo("exit code 2");
     }
 
     @Test
@@ -107,5 +107,35 @@ class FailureCauseTest {
     void aCauseIsBounded() {
         assertThat(FailureCause.of(" \n")).isEmpty();
         assertThat(FailureCause.of("x" + "😀".repeat(5_000))).hasSize(FailureCause.MAX_LENGTH - 1);
+    }
+
+    @Test
+    void codesStayAndTheIdsBesideThemDoNot() {
+        for (String code : List.of(
+                "status_code=503", "HTTP 429", "SQLSTATE 40P01", "520 Server Error", "An error occurred (404)")) {
+            assertThat(FailureCause.of(code + " for order 404 at http://10.0.0.7/status/17"))
+                    .isEqualTo(code + " for order # at http://#/status/#");
+        }
+    }
+
+    @Test
+    void aLongMessageDoesNotHideItsRootCause() {
+        assertThat(FailureCause.of("Failed: " + "word ".repeat(150) + "; caused by KeyError: 7"))
+                .endsWith("; caused by KeyError");
+    }
+
+    @Test
+    void theComplaintOfAWrapperDoesNotHideTheError() {
+        assertThat(FailureCause.of("exit code 2: fatal: no such branch\nmake: *** Error 1"))
+                .isEqualTo("exit code 2: fatal: no such branch; then make: *** Error #");
+        assertThat(FailureCause.of(
+                        "exit code 1: Error: Command failed: convert\n    at a (a.js:1) {\n  status: 65,\n}"))
+                .isEqualTo("exit code 1: Error: Command failed: convert, status 65");
+    }
+
+    @Test
+    void anErrorThatAProgramHasSurvivedDoesNotHideItsLastLine() {
+        assertThat(FailureCause.of("exit code 2: CacheError: cold\nsending\nmailbox full"))
+                .isEqualTo("exit code 2: CacheError: cold; then mailbox full");
     }
 }

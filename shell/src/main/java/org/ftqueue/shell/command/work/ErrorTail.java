@@ -1,13 +1,16 @@
 package org.ftqueue.shell.command.work;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.List;
 import java.util.regex.Pattern;
+import org.ftqueue.text.ErrorSummary;
 import org.ftqueue.tls.AccessKey;
 
-/** Passes a program's standard error on, and keeps its end for the item's failure. For one thread. */
+/** Passes a program's standard error on, and keeps its error and its end for the item's failure. For one thread. */
 final class ErrorTail implements Printed {
     /** Leaves room for the exit code or the timeout in a stored reason. */
     static final int MOST_BYTES = 900;
@@ -17,10 +20,25 @@ final class ErrorTail implements Printed {
 
     private static final Pattern ACCESS_KEY = Pattern.compile(AccessKey.PREFIX + "[0-9a-f_]+");
 
+    /** Leaves some space for the end. */
+    private static final int MOST_SUMMARY_BYTES = 800;
+
     private final Printed next;
+    private final List<String> secretLines;
+    private final ErrorSummary summary = ErrorSummary.ofProgram();
+
+    /** The beginning of the line that has not ended yet. */
+    private final ByteBuffer line = ByteBuffer.allocate(KEPT_BYTES);
+
     private byte[] kept = new byte[0];
 
-    ErrorTail(Printed next) {
+    /** Access keys are never kept, nor is any line of these secrets, since a program may join or indent the lines. */
+    ErrorTail(Printed next, Collection<String> secrets) {
+        this.secretLines = secrets.stream()
+                .flatMap(String::lines)
+                .map(String::strip)
+                .filter(part -> !part.isEmpty())
+                .toList();
         this.next = next;
     }
 
@@ -31,6 +49,13 @@ final class ErrorTail implements Printed {
         byte[] joined = Arrays.copyOfRange(kept, kept.length - old, kept.length + fresh);
         System.arraycopy(bytes, count - fresh, joined, old, fresh);
         kept = joined;
+        for (int i = 0; i < count; i++) {
+            if (bytes[i] == '\n' || bytes[i] == '\r') {
+                endLine();
+            } else if (line.hasRemaining()) {
+                line.put(bytes[i]);
+            }
+        }
         next.add(bytes, count);
     }
 
@@ -39,45 +64,63 @@ final class ErrorTail implements Printed {
         next.end();
     }
 
-    /** Returns the end as text of at most {@link #MOST_BYTES}, without access keys and these secrets. Bytes that are not UTF-8 become U+FFFD. */
-    String text(Collection<String> secrets) {
+    private void endLine() {
+        String text = new String(line.array(), 0, line.position(), StandardCharsets.UTF_8);
+        summary.read(withoutSecrets(text, 0, Math.min(text.length(), MOST_BYTES)));
+        line.clear();
+    }
+
+    /** Returns at most {@link #MOST_BYTES}: the end, and before it the error if the end lacks that. Bytes that are not UTF-8 become U+FFFD. */
+    String text() {
+        endLine();
+        String end = last(MOST_BYTES);
+        if (!summary.hasError() || ErrorSummary.ofProgram().read(end).line().equals(summary.line())) {
+            return end;
+        }
+        byte[] error = summary.line().getBytes(StandardCharsets.UTF_8);
+        int length = nextCharacter(error, Math.min(error.length, MOST_SUMMARY_BYTES));
+        return new String(error, 0, length, StandardCharsets.UTF_8)
+                + ErrorSummary.OMISSION
+                + last(MOST_BYTES - length - ErrorSummary.OMISSION.length());
+    }
+
+    private String last(int mostBytes) {
         String all = new String(kept, StandardCharsets.UTF_8).strip();
-        // The cut comes first: replacements shorten the text, and would bring a secret into view of which only the end
-        // was kept.
-        int from = Math.max(0, all.length() - MOST_BYTES);
-        BitSet secret = find(secrets, all);
+        int from = Math.max(0, all.length() - mostBytes);
+        String text = withoutSecrets(all, from, all.length());
+        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+        if (from == 0 && utf8.length <= mostBytes) {
+            return text;
+        }
+        int start = nextCharacter(utf8, Math.max(0, utf8.length - mostBytes + "...".length()));
+        return "..." + new String(utf8, start, utf8.length - start, StandardCharsets.UTF_8);
+    }
+
+    private static int nextCharacter(byte[] utf8, int from) {
+        int at = from;
+        while (at < utf8.length && (utf8[at] & 0xC0) == 0x80) {
+            at++;
+        }
+        return at;
+    }
+
+    /** The cut comes first: replacements shorten the text, and would bring a secret into view of which only a part was kept. */
+    private String withoutSecrets(String all, int from, int end) {
+        BitSet secret = new BitSet();
+        ACCESS_KEY.matcher(all).results().forEach(key -> secret.set(key.start(), key.end()));
+        for (String part : secretLines) {
+            for (int at = all.indexOf(part); at >= 0; at = all.indexOf(part, at + 1)) {
+                secret.set(at, at + part.length());
+            }
+        }
         StringBuilder text = new StringBuilder();
-        for (int i = from; i < all.length(); i++) {
+        for (int i = from; i < end; i++) {
             if (!secret.get(i)) {
                 text.append(all.charAt(i));
             } else if (i == from || !secret.get(i - 1)) {
                 text.append("[secret]");
             }
         }
-        byte[] utf8 = text.toString().getBytes(StandardCharsets.UTF_8);
-        if (from == 0 && utf8.length <= MOST_BYTES) {
-            return text.toString();
-        }
-        int start = Math.max(0, utf8.length - MOST_BYTES + "...".length());
-        while ((utf8[start] & 0xC0) == 0x80) {
-            start++;
-        }
-        return "..." + new String(utf8, start, utf8.length - start, StandardCharsets.UTF_8);
-    }
-
-    /** Returns the positions of access keys and of each line of these secrets, since a program may join or indent the lines. */
-    private static BitSet find(Collection<String> secrets, String text) {
-        BitSet found = new BitSet();
-        ACCESS_KEY.matcher(text).results().forEach(key -> found.set(key.start(), key.end()));
-        secrets.stream()
-                .flatMap(String::lines)
-                .map(String::strip)
-                .filter(line -> !line.isEmpty())
-                .forEach(line -> {
-                    for (int at = text.indexOf(line); at >= 0; at = text.indexOf(line, at + 1)) {
-                        found.set(at, at + line.length());
-                    }
-                });
-        return found;
+        return text.toString();
     }
 }

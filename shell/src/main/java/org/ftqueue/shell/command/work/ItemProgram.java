@@ -42,7 +42,7 @@ record ItemProgram(
     @Override
     public void handle(WorkItem item) throws ProgramFailure {
         Results results = use.newResults();
-        ErrorTail errors = new ErrorTail(new WholeLines(report::complained));
+        ErrorTail errors = new ErrorTail(new WholeLines(report::complained), program.secrets());
         ReaderWaits waits = new ReaderWaits(System::nanoTime);
         AtomicReference<CompletableFuture<Void>> lastWrite = new AtomicReference<>();
         try (RunSocket socket = program.newSocket()) {
@@ -58,12 +58,12 @@ record ItemProgram(
             });
             awaitLastOutput(Optional.ofNullable(lastWrite.get()));
         } catch (ProgramFailure failure) {
-            fail(item, failure.withErrors(errors.text(program.secrets())), waits);
+            fail(item, failure.withErrors(errors.text()), waits);
         } catch (InterruptedException ended) {
             if (waits.heldUpTheRun()) {
                 throw new WorkerFaultException(UNREAD).intermittent();
             }
-            throw ProgramFailure.of("it was terminated").withErrors(errors.text(program.secrets()));
+            throw ProgramFailure.of("it was terminated").withErrors(errors.text());
         } catch (IOException ownFault) {
             throw new WorkerFaultException(Failures.of(ownFault).getMessage());
         }
