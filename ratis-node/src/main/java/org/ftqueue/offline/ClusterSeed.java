@@ -21,6 +21,7 @@ import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.raft.InitialSnapshot;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.statemachine.Replica;
+import org.ftqueue.statemachine.queue.RestoredQueues;
 
 /**
  * A new cluster that begins with the state of another one. Its members need not talk to each other to agree on who they are:
@@ -52,8 +53,14 @@ public final class ClusterSeed {
     public ClusterSeed(String cluster, UUID origin, List<Member> members, Replica state, ChunkSource chunks) {
         this.chunks = chunks;
         this.cluster = cluster;
+        RestoredQueues queues = state.restoredQueues();
+        // Earlier versions skip no numbers, so a node that one of them has restored must get another cluster id.
+        String skips = queues.skipsNumbersItself() ? "" : " with skipped numbers";
         this.clusterId = UUID.nameUUIDFromBytes(
-                ("ftqueue cluster " + cluster + " out of " + origin).getBytes(StandardCharsets.UTF_8));
+                ("ftqueue cluster " + cluster + " out of " + origin + skips).getBytes(StandardCharsets.UTF_8));
+        if (!queues.skipsNumbersItself()) {
+            queues.skipNumbers((int) clusterId.getLeastSignificantBits());
+        }
         this.members = List.copyOf(members);
         state.refound(clusterId);
         this.state = state.freeze();

@@ -30,9 +30,10 @@ public final class Restore {
      *
      * @param paused whether all queues begin paused
      * @param admin  a client that becomes admin if access control is on
+     * @param attempt tells the restores of one backup below level 7 apart, whose numbers jump by an amount that follows from it
      */
-    public record Changes(boolean paused, Optional<String> admin) {
-        public static final Changes NONE = new Changes(false, Optional.empty());
+    public record Changes(boolean paused, Optional<String> admin, long attempt) {
+        public static final Changes NONE = new Changes(false, Optional.empty(), 1);
     }
 
     /** As {@link #of(OpenBackup, ClusterConfig, Changes)}, without changes. */
@@ -78,7 +79,7 @@ public final class Restore {
             }
             origin = derived(origin, "admin " + admin.get());
         }
-        return origin;
+        return state.restoredQueues().skipsNumbersItself() ? origin : derived(origin, "attempt " + changes.attempt());
     }
 
     private static UUID derived(UUID origin, String change) {

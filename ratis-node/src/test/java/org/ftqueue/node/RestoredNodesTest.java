@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(Waits.TEST_SECONDS)
 @Slow
 class RestoredNodesTest {
-    private static final Restore.Changes PAUSED = new Restore.Changes(true, Optional.empty());
+    private static final Restore.Changes PAUSED = new Restore.Changes(true, Optional.empty(), 1);
     private static final long DAY_MILLIS = 1_800_000_000_000L;
 
     @TempDir

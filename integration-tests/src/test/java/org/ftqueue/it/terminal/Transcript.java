@@ -1,5 +1,6 @@
 package org.ftqueue.it.terminal;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -23,7 +24,12 @@ import org.ftqueue.it.protocol.Json;
  * the answer in JSON or its checksum, and the exit code if that is not 0. {@code {files}} is the directory of the files that it is about.
  * A command {@code AmazonSQS.ACTION JSON} is a request to the SQS port, and {@code book.py QUEUE END} runs that worker.
  */
-record Transcript(List<Exchange> exchanges) {
+record Transcript(List<Exchange> exchanges, boolean restored) {
+    /** The fields that show a queue id or an item number, and what that looks like after its jump. */
+    private static final Set<String> NUMBERED = Set.of("id", "lease", "pushed");
+
+    private static final Pattern JUMPED = Pattern.compile("(\\d+-)?\\d{7,}.*");
+
     private static final String PROMPT = "ftq> ";
     private static final Pattern NEW_AFTER_RESTORE =
             Pattern.compile(",\"ids\":\\[[^]]+]|,\"(ReceiptHandle|followUp)\":\"[^\"]*\"");
@@ -43,11 +49,11 @@ record Transcript(List<Exchange> exchanges) {
                 exchanges.get(exchanges.size() - 1).answer().add(line);
             }
         }
-        return new Transcript(exchanges);
+        return new Transcript(exchanges, false);
     }
 
     /**
-     * Returns this without what a restore changes on purpose: the ids of new items, the receipt handles of SQS, and from level 6 on
+     * Returns this without what a restore changes on purpose: the ids and numbers of new items and queues, the receipt handles of SQS, and from level 6 on
      * the duplicates of unique keys.
      */
     Transcript afterRestore(int level) {
@@ -63,7 +69,7 @@ record Transcript(List<Exchange> exchanges) {
                                         .map(line ->
                                                 NEW_AFTER_RESTORE.matcher(line).replaceAll(""))
                                         .toList()))
-                .toList());
+                .toList(), true);
     }
 
     /** Gives all commands again, and wants the same answers. Objects may have more fields now, as users were told. */
@@ -104,12 +110,13 @@ record Transcript(List<Exchange> exchanges) {
     }
 
     /** Without the fields that were not there then. */
-    private static Object common(Object now, Object then) {
+    private Object common(Object now, Object then) {
         if (now instanceof Map<?, ?> fields && then instanceof Map<?, ?> known) {
             Map<Object, Object> common = new LinkedHashMap<>();
             fields.forEach((name, value) -> {
                 if (known.containsKey(name)) {
-                    common.put(name, common(value, known.get(name)));
+                    boolean jumped = restored && NUMBERED.contains(String.valueOf(name)) && JUMPED.matcher(String.valueOf(value)).matches();
+                    common.put(name, jumped ? known.get(name) : common(value, known.get(name)));
                 }
             });
             return common;

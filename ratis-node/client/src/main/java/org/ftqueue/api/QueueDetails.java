@@ -19,6 +19,7 @@ import org.ftqueue.api.RecentJobs.Percentiles;
  * @param oldestReadyMillis how long the oldest ready item has been ready; 0 if there is none
  * @param settings          the defaults if the cluster is below level 3
  * @param groups            how many groups have items, with the items that have no group as one; 0 unless the queue is fair
+ * @param unconverted       how many items from before the queue became fair have yet to join the turns; 0 from nodes before 0.7.0
  */
 public record QueueDetails(
         QueueSummary summary,
@@ -30,7 +31,23 @@ public record QueueDetails(
         QueueTraffic traffic,
         QueueSettings settings,
         QueueOutcomes outcomes,
-        long groups) {
+        long groups,
+        long unconverted) {
+    /** A queue that is not in the middle of becoming fair. */
+    public QueueDetails(
+            QueueSummary summary,
+            long leased,
+            long delayed,
+            long dead,
+            long oldestReadyMillis,
+            QueueOptions options,
+            QueueTraffic traffic,
+            QueueSettings settings,
+            QueueOutcomes outcomes,
+            long groups) {
+        this(summary, leased, delayed, dead, oldestReadyMillis, options, traffic, settings, outcomes, groups, 0);
+    }
+
     /** A queue that is not fair. */
     public QueueDetails(
             QueueSummary summary,

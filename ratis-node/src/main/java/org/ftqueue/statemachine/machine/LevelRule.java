@@ -15,6 +15,8 @@ public enum LevelRule {
     ACCESS_CONTROL(Level.SECOND),
     /** A queue records when its items arrived. */
     ITEM_AGES(Level.SECOND),
+    /** Snapshots store the numbers of items, which can have gaps. */
+    ITEM_NUMBERS(Level.SECOND),
 
     /** The leader moves items to chunks and back. */
     BACKLOG_ON_DISK(Level.THIRD, "a backlog"),
@@ -109,7 +111,12 @@ public enum LevelRule {
     /** An item from before a restore absorbs no push. It may have run since the backup, so its worker may skip it. */
     RESTORE_FREES_UNIQUE_KEYS(Level.SIXTH, "a unique job that a restore has brought back"),
     /** The rejection of a status says if the item is in another queue. */
-    STATUS_REPORTS_MOVE(Level.SIXTH, "the status of an item that was moved");
+    STATUS_REPORTS_MOVE(Level.SIXTH, "the status of an item that was moved"),
+
+    /** The first entry of a restored or recovered cluster skips queue ids and item numbers. Below this level, the restore itself does. */
+    RESTORE_SKIPS_NUMBERS(Level.SEVENTH, "a second restore of one backup"),
+    /** A conversion and a push to a fair queue take the group from the attribute of an SQS message, as a move does. */
+    SQS_TENANT_KEPT(Level.SEVENTH, "SQS: `MessageGroupId` at `--fair on`");
 
     private final int firstLevel;
     private final @Nullable String upgradeNote;

@@ -209,7 +209,7 @@ public final class QueueStateMachine implements StateMachine {
     public void entryBegins(long logEra, int crc, long dayMillis) {
         queues.idEra().entryBegins(logEra, crc);
         if (queues.follows(LevelRule.ITEM_RECORDS)) {
-            queues.idEra().renewIfRestored();
+            queues.beginEraIfRestored();
         }
         if (queues.follows(LevelRule.TIME_OF_DAY)) {
             queues.timeOfDay().follow(dayMillis, queues.level());
@@ -590,7 +590,7 @@ public final class QueueStateMachine implements StateMachine {
     }
 
     public RestoredQueues restored() {
-        return new RestoredQueues(queues);
+        return new RestoredQueues(queues, nowNanos);
     }
 
     /** Sets the replicated time of the snapshot's last entry, by which reads and timers go until the next entry. */

@@ -1,11 +1,13 @@
 package org.ftqueue.statemachine.queue;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Label;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
+import org.ftqueue.statemachine.queue.state.NumberJump;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
@@ -13,8 +15,10 @@ import org.ftqueue.statemachine.queue.state.QueueView;
 /** The queues of a state that was read from a backup, and that no log drives yet. Used by one thread. */
 public final class RestoredQueues {
     private final QueueTable queues;
+    private final long nowNanos;
 
-    RestoredQueues(QueueTable queues) {
+    RestoredQueues(QueueTable queues, long nowNanos) {
+        this.nowNanos = nowNanos;
         this.queues = queues;
     }
 
@@ -42,5 +46,24 @@ public final class RestoredQueues {
             queue.setSettings(queue.settings().withPaused(true));
         }
         return true;
+    }
+
+    /** Returns whether the new cluster's first entry lets the numbers jump; otherwise {@link #skipNumbers} must. */
+    public boolean skipsNumbersItself() {
+        return queues.follows(LevelRule.RESTORE_SKIPS_NUMBERS);
+    }
+
+    /** Lets queue ids and item numbers jump, by an amount that follows from these bits. The state keeps the format of its level. */
+    public void skipNumbers(int random) {
+        queues.skipNumbers(new NumberJump(random));
+    }
+
+    /** Returns the jobs that time ends also in a paused queue, the soonest first. Passes over all tracked items. */
+    public List<EndingJobs> endingJobs() {
+        return queues.freeze().values().stream()
+                .flatMap(queue ->
+                        EndingJobs.in(queue, nowNanos, queues.timeOfDay().nanos()))
+                .sorted(Comparator.comparing(EndingJobs::firstAfter))
+                .toList();
     }
 }

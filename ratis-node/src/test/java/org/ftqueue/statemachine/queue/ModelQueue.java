@@ -28,6 +28,7 @@ final class ModelQueue {
     QueueOptions options;
     QueueSettings settings = QueueSettings.DEFAULT;
     long pushed;
+    long arrivals;
     long popped;
     long acknowledged;
     long failed;
@@ -142,6 +143,7 @@ final class ModelQueue {
 
     void add(ModelItem item) {
         item.number = pushed++;
+        arrivals++;
         items.add(item);
     }
 
@@ -165,7 +167,7 @@ final class ModelQueue {
     }
 
     QueueSummary summary() {
-        return new QueueSummary(id, label, ready().size(), bytes(items), pushed, popped);
+        return new QueueSummary(id, label, ready().size(), bytes(items), arrivals, popped);
     }
 
     static long bytes(List<ModelItem> items) {
@@ -178,6 +180,7 @@ final class ModelQueue {
         copy.keys.putAll(keys);
         copy.settings = settings;
         copy.pushed = pushed;
+        copy.arrivals = arrivals;
         copy.tokenNanos = tokenNanos;
         copy.filledAtNanos = filledAtNanos;
         copy.popped = popped;

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue;
 
+import org.ftqueue.statemachine.queue.state.NumberJump;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.statemachine.queue.QueueModelTest.write;
 
@@ -127,6 +128,7 @@ final class ModelRun {
         if (restored) {
             logEra++;
             model.era = crc;
+            model.state.skipNumbers(new NumberJump(crc));
         }
         machine.entryBegins(logEra, crc, dayMillis);
         boolean holdersLostAccess = at.index() % 5 == 0;

@@ -31,6 +31,7 @@ import org.ftqueue.statemachine.queue.items.Unconverted;
 import org.ftqueue.statemachine.queue.paging.MachineProgress;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.state.FairSteps;
+import org.ftqueue.statemachine.queue.state.NumberJump;
 import org.jspecify.annotations.Nullable;
 
 /** The queues and clocks of the {@link QueueModel}, and what happens to items that fail or whose time comes. */
@@ -79,6 +80,13 @@ final class ModelState {
         ModelQueue queue = new ModelQueue(++created, label, options);
         queues.put(queue.id, queue);
         return queue;
+    }
+
+    void skipNumbers(NumberJump jump) {
+        if (level.isAtLeast(Level.SEVENTH)) {
+            created += jump.queuesAfter(created);
+            queues.values().forEach(queue -> queue.pushed += jump.itemsFrom(queue.pushed));
+        }
     }
 
     record Size(long items, long bytes) {

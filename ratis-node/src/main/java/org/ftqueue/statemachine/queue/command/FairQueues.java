@@ -1,22 +1,21 @@
 package org.ftqueue.statemachine.queue.command;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import org.ftqueue.api.Attributes;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand.SetGroup;
 import org.ftqueue.api.QueueCommand.UnsetGroup;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
-import org.ftqueue.api.SqsCommands;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.store.SqsTenants;
 import org.ftqueue.wire.queue.GroupOps;
 import org.jspecify.annotations.Nullable;
 
@@ -79,10 +78,10 @@ public final class FairQueues {
                         + queue.label() + (queue.follows(LevelRule.FAIR_AT_ANY_TIME) ? "'" : "' while it is empty"));
     }
 
-    /** Returns the group that the attributes of a message of a standard SQS queue name. */
-    public static Optional<Label> tenantIn(Attributes attributes) {
-        return Optional.ofNullable(attributes.values().get(SqsCommands.GROUP_ID))
-                .filter(id -> !id.isEmpty() && id.getBytes(StandardCharsets.UTF_8).length <= Label.MAX_BYTES)
-                .map(Label::of);
+    /** Returns the group that a push to this queue joins. An imported SQS message names it only in an attribute. */
+    public static Optional<Label> groupOf(QueueView queue, PushOptions options) {
+        return options.group().isPresent() || queue.ordersGroups() || !queue.follows(LevelRule.SQS_TENANT_KEPT)
+                ? options.group()
+                : SqsTenants.in(options.attributes());
     }
 }

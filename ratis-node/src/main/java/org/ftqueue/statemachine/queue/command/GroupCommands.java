@@ -215,7 +215,7 @@ public final class GroupCommands {
     }
 
     private Result awaitConversion(QueueView queue) {
-        if (FairSteps.awaitedPart(queue) != null) {
+        if (FairSteps.needsLoad(queue)) {
             queues.wants().noteFirst(queue, 1);
             return Result.NOT_LOADED;
         }

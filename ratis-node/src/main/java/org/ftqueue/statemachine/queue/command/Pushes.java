@@ -25,9 +25,9 @@ import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.Timer;
 import org.ftqueue.statemachine.queue.store.ItemExtras;
 import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.SqsTenants;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.statemachine.queue.store.Ties;
-import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.SqsItemFields;
@@ -185,7 +185,7 @@ public final class Pushes {
         }
         refusal = limitRefusal(queue, push);
         refusal = refusal == null && options.unique().isPresent() ? UniquePushes.limitRefusal(queue) : refusal;
-        Label group = options.group().orElse(null);
+        Label group = FairQueues.groupOf(queue, options).orElse(null);
         if (refusal == null && !call.running().include(queue, group)) {
             refusal = GroupCapacity.pushRefusal(queue, group, count, Fairness.MAX_GROUPS);
         }
@@ -283,7 +283,7 @@ public final class Pushes {
                         attributeBytes,
                         ItemExtras.NO_TTL,
                         null,
-                        options.group().orElse(null))
+                        FairQueues.groupOf(queue, options).orElse(null))
                 .withLarge(large.length)
                 .withTies(Ties.toBatch(batchId) | (unique == null ? 0 : Ties.UNIQUE));
         List<byte[]> stored = attributeBytes == 0 ? push.items() : withAttributes(push, large);
@@ -330,8 +330,9 @@ public final class Pushes {
 
     /** Adds items that are moved, as they were in their old queue, all or none. Returns null if they fit. */
     public @Nullable Result move(QueueView from, Queue to, long stampNanos, List<StoredItem> items) {
-        List<StoredItem> arriving =
-                to.ordersGroups() ? items : items.stream().map(this::withTenant).toList();
+        List<StoredItem> arriving = to.ordersGroups()
+                ? items
+                : items.stream().map(item -> SqsTenants.grouped(item, store)).toList();
         Result refusal = GroupCapacity.moveRefusal(to, arriving, Fairness.MAX_GROUPS);
         return refusal != null
                 ? refusal
@@ -339,19 +340,6 @@ public final class Pushes {
                         to,
                         stampNanos,
                         arriving.stream().map(item -> moved(from, item)).toList());
-    }
-
-    /** A message of a standard SQS queue that is not fair has its group only as an attribute. A move has loaded the item. */
-    private StoredItem withTenant(StoredItem item) {
-        ItemExtras extras = item.extras();
-        if (extras.group() != null || extras.attributeBytes() == 0) {
-            return item;
-        }
-        byte[] stored = store.bytesOf(item.body());
-        WireReader in = new WireReader(stored, extras.largeBytes(), extras.attributeBytes() - extras.largeBytes());
-        return FairQueues.tenantIn(ItemCodec.attributes(in))
-                .map(tenant -> item.with(extras.withGroup(tenant)))
-                .orElse(item);
     }
 
     /** From level 3 on, a moved item keeps its record. */

@@ -1,6 +1,8 @@
 package org.ftqueue.statemachine.queue.items;
 
 import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
@@ -10,12 +12,27 @@ public final class Conversion {
     private final FreshList list;
     private final TrackedItems tracked;
     private final Lookahead<StoredItem> items;
+    private final Predicate<StoredItem> needsBody;
+    private final UnaryOperator<StoredItem> grouped;
 
-    public Conversion(FreshList list, TrackedItems tracked) {
+    /**
+     * Begins a step.
+     *
+     * @param needsBody whether it must stop at a tracked item, until the leader has loaded that
+     * @param grouped   returns an item with the group that it joins
+     */
+    public Conversion(
+            FreshList list, TrackedItems tracked, Predicate<StoredItem> needsBody, UnaryOperator<StoredItem> grouped) {
+        this.needsBody = needsBody;
+        this.grouped = grouped;
         this.list = list;
         this.tracked = tracked;
-        long first = tracked.unconverted().first();
-        this.items = Lookahead.merge(
+        this.items = trackedFrom(tracked, tracked.unconverted().first());
+    }
+
+    /** Returns the tracked items from this number on, in the order in which they are converted. */
+    public static Lookahead<StoredItem> trackedFrom(TrackedItemsView tracked, long first) {
+        return Lookahead.merge(
                 StoredItem.BY_NUMBER,
                 tracked.from(Standing.UNREADY, first),
                 Lookahead.merge(
@@ -42,7 +59,10 @@ public final class Conversion {
     public void run(int most, boolean mayGrow) {
         skipGap();
         for (int steps = 0; steps < most && !tracked.unconverted().isEmpty(); skipGap(), steps++) {
-            if (!isAtList(list, tracked.unconverted())) {
+            StoredItem next = items.peek();
+            if (next != null && next.number() == tracked.unconverted().first() && needsBody.test(next)) {
+                break;
+            } else if (!isAtList(list, tracked.unconverted())) {
                 convertTracked();
             } else if (mayGrow && awaitedPart(list, tracked.unconverted()) == null) {
                 convertHead();
@@ -92,6 +112,6 @@ public final class Conversion {
 
     private void add(StoredItem item, Standing standing) {
         tracked.convertedBelow(item.number() + 1);
-        tracked.add(item, standing);
+        tracked.add(grouped.apply(item), standing);
     }
 }

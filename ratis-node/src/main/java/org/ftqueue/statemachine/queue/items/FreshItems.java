@@ -125,9 +125,9 @@ public final class FreshItems implements FreshItemsView {
         times.note(number, numbering.first(), stampNanos, dayMillis);
     }
 
-    /** Leaves out this number, which follows the last one. */
-    public void skip(long number) {
-        numbering.skip(number, number + 1, bodies.size());
+    /** Leaves out the numbers from the one after the last item to below {@code end}. */
+    public void skip(long first, long end) {
+        numbering.skip(first, end, bodies.size());
     }
 
     // ---- the head

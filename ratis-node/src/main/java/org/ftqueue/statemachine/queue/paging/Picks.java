@@ -10,9 +10,11 @@ import org.ftqueue.statemachine.queue.items.Group;
 import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
+import org.ftqueue.statemachine.queue.state.FairSteps;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.SqsTenants;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
@@ -38,6 +40,7 @@ final class Picks {
     private final ItemStore store;
     private final boolean keepsGaps;
     private final boolean picksAll;
+    private final boolean readsTenants;
     private final NavigableSet<ItemId> wanted;
     private final NavigableSet<Long> ownNumbers = new TreeSet<>();
 
@@ -52,6 +55,7 @@ final class Picks {
 
     private Picks(QueueView queue, List<ItemId> wanted, ItemStore store, boolean keepsGaps, boolean picksAll) {
         this.picksAll = picksAll;
+        this.readsTenants = FairSteps.readsTenants(queue);
         this.queueId = queue.id();
         this.ids = queue.ids();
         this.store = store;
@@ -117,7 +121,7 @@ final class Picks {
     }
 
     private StoredItem tracked(ColdPart part, byte[] pack, ItemPack.Entry entry) {
-        StoredItem item = entry.item();
+        StoredItem item = readsTenants ? SqsTenants.grouped(entry.item(), store) : entry.item();
         int length = item.body().length();
         return StoredItem.of(
                 item.number(),

@@ -9,8 +9,10 @@ import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.delivery.TurnsAhead;
 import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.Conversion;
 import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.items.Turns;
+import org.ftqueue.statemachine.queue.items.Unconverted;
 import org.ftqueue.statemachine.queue.state.FairSteps;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -74,6 +76,21 @@ final class TurnLoads implements ReadAhead {
         // Nothing is read ahead while space is short.
         if (unconverted != null && (aheadBytes > 0 || FairSteps.isOverdue(queue))) {
             loads.addToIndex(queue, unconverted);
+        } else if (FairSteps.awaitsBody(queue) && (aheadBytes > 0 || want.isUrgent() || FairSteps.isOverdue(queue))) {
+            addUnconvertedBodies();
+        }
+    }
+
+    /** Adds the bodies that the next step of a conversion reads; one at least. */
+    private void addUnconvertedBodies() {
+        Unconverted rest = queue.tracked().unconverted();
+        Iterator<StoredItem> items = Conversion.trackedFrom(queue.tracked(), rest.first());
+        loads.addBody(items.next());
+        for (int step = 1; step < FairSteps.MOST_STEPS && hasSpace() && items.hasNext(); step++) {
+            StoredItem item = items.next();
+            if (rest.has(item.number()) && FairSteps.needsBody(queue, item)) {
+                loads.addBody(item);
+            }
         }
     }
 

@@ -16,7 +16,6 @@ import org.ftqueue.api.SqsCommands.SqsSend;
 import org.ftqueue.api.SqsReplies.Receipt;
 import org.ftqueue.api.SqsReplies.Status;
 import org.ftqueue.api.SqsReplies.Stored;
-import org.ftqueue.statemachine.queue.command.FairQueues;
 import org.ftqueue.statemachine.queue.command.Handler;
 import org.ftqueue.statemachine.queue.command.Pushes;
 import org.ftqueue.statemachine.queue.command.Result;
@@ -24,6 +23,7 @@ import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.SqsQueue;
+import org.ftqueue.statemachine.queue.store.SqsTenants;
 import org.ftqueue.wire.queue.SqsCodec;
 import org.ftqueue.wire.queue.SqsOps;
 import org.jspecify.annotations.Nullable;
@@ -153,7 +153,7 @@ public final class SqsSends {
 
     /** The listener does not know whether a queue is fair, and sends the group as an attribute. */
     private static Optional<Label> groupIdOf(Message message) {
-        return FairQueues.tenantIn(message.attributes());
+        return SqsTenants.in(message.attributes());
     }
 
     private static Receipt done(QueueView queue, long number) {

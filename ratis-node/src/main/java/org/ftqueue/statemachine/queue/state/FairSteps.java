@@ -6,10 +6,14 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.Conversion;
+import org.ftqueue.statemachine.queue.items.FairGroup;
 import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.items.Unconverted;
+import org.ftqueue.statemachine.queue.store.SqsTenants;
+import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +53,39 @@ public final class FairSteps {
         return part != null && mayGrow(queue) && !part.chunk().equals(queue.missingChunk()) ? part : null;
     }
 
+    /** Returns whether earlier SQS messages of this queue join the groups that their attributes name. */
+    public static boolean readsTenants(QueueView queue) {
+        return !queue.ordersGroups() && queue.follows(LevelRule.SQS_TENANT_KEPT);
+    }
+
+    /** Returns whether the group of an unconverted item may be named on disk. A lost body holds no other item up. */
+    public static boolean needsBody(QueueView queue, StoredItem item) {
+        return item.isOnDisk() && SqsTenants.mayLackGroup(item) && readsTenants(queue) && !queue.lacksChunkOf(item);
+    }
+
+    /** Returns whether a conversion waits for the body of its next item. Any thread, for a frozen queue. */
+    public static boolean awaitsBody(QueueView queue) {
+        StoredItem next = queue.isConverting()
+                ? queue.tracked().onDisk().get(queue.tracked().unconverted().first())
+                : null;
+        return next != null && needsBody(queue, next);
+    }
+
+    /** Returns whether a conversion waits for the leader to read a part or a body. */
+    public static boolean needsLoad(QueueView queue) {
+        return awaitedPart(queue) != null || awaitsBody(queue);
+    }
+
+    /** Returns how many items have yet to join their groups. During a conversion it passes over all groups. Any thread, for a frozen queue. */
+    public static long unconvertedItems(QueueView queue) {
+        return queue.isConverting()
+                ? queue.itemCount()
+                        - Objects.requireNonNull(queue.turns()).groups().stream()
+                                .mapToLong(FairGroup::itemCount)
+                                .sum()
+                : 0;
+    }
+
     /** At the limit that a leader has set for lack of space, a conversion goes on only as far as consumers need it. */
     private static boolean mayGrow(QueueView queue) {
         boolean hasSpace = queue.mostHeldBack() == 0 || queue.heldBackCount() < queue.mostHeldBack();
@@ -71,10 +108,10 @@ public final class FairSteps {
         Unconverted rest = queue.tracked().unconverted();
         return Conversion.isAtList(queue.fresh(), rest)
                 ? mayGrow(queue) && Conversion.awaitedPart(queue.fresh(), rest) == null
-                : !rest.isEmpty();
+                : !rest.isEmpty() && !awaitsBody(queue);
     }
 
-    private static void convert(Queue queue, int most) {
+    static void convert(Queue queue, int most) {
         Spills.conversionOf(queue).run(most, mayGrow(queue));
     }
 
@@ -87,12 +124,12 @@ public final class FairSteps {
     void note(QueueView queue) {
         if (queue.isConverting() || hasOldRates(queue)) {
             unfinished.add(queue.id());
-            askForPart(queue);
+            askForLoad(queue);
         }
     }
 
-    private void askForPart(QueueView queue) {
-        if (awaitedPart(queue) != null) {
+    private void askForLoad(QueueView queue) {
+        if (needsLoad(queue)) {
             queues.wants().noteFirst(queue, 0);
         }
     }
@@ -108,7 +145,7 @@ public final class FairSteps {
         });
         List<QueueView> all =
                 unfinished.stream().map(id -> queues.existing(QueueRef.of(id))).toList();
-        all.forEach(this::askForPart);
+        all.forEach(this::askForLoad);
         List<QueueView> going = all.stream()
                 .filter(queue -> hasOldRates(queue) || canConvert(queue))
                 .limit(MOST_STEPS)
@@ -129,9 +166,9 @@ public final class FairSteps {
         return any(queue -> canConvert(queue) || hasOldRates(queue));
     }
 
-    /** Returns whether the next entry would ask the leader for a part, which a new leader must hear again. */
+    /** Returns whether the next entry would ask the leader for a load, which a new leader must hear again. */
     boolean awaitsLoad() {
-        return any(queue -> awaitedPart(queue) != null);
+        return any(FairSteps::needsLoad);
     }
 
     private boolean any(Predicate<QueueView> test) {

@@ -25,12 +25,14 @@ public final class IdEra {
         entryCrc = crc;
     }
 
-    /** Must be called at level 3 before a command of the entry runs. */
-    public void renewIfRestored() {
-        if (entryEra != logEra) {
-            logEra = entryEra;
-            tag = entryCrc == 0 ? 1 : entryCrc;
+    /** Must be called at level 3 before a command of the entry runs. Returns whether an era has begun. */
+    public boolean renewIfRestored() {
+        if (entryEra == logEra) {
+            return false;
         }
+        logEra = entryEra;
+        tag = entryCrc == 0 ? 1 : entryCrc;
+        return true;
     }
 
     /** Returns the checksum of the entry that is being applied. */

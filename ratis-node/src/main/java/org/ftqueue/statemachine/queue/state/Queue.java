@@ -29,6 +29,7 @@ import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.BodyList;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.ItemExtras;
+import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
@@ -211,13 +212,20 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     }
 
     private void addTracked(StoredItem item, boolean ready) {
-        fresh.tail().skip(pushed);
+        fresh.tail().skip(pushed, pushed + 1);
         if (ready) {
             tracked.addReady(item);
         } else {
             tracked.addUnready(item);
         }
         count(item.body().length());
+    }
+
+    void skipNumbers(NumberJump jump) {
+        long next = pushed + jump.itemsFrom(pushed);
+        fresh.tail().skip(pushed, next);
+        ids = ids.skipping(pushed, next);
+        pushed = next;
     }
 
     private void count(int itemBytes) {
@@ -588,6 +596,10 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     /** For {@code Spills}, which changes the form of items and neither adds nor removes one. */
     FreshList freshToPage() {
         return fresh;
+    }
+
+    ItemStore store() {
+        return context.store;
     }
 
     /** As {@link #freshToPage}. */

@@ -344,6 +344,21 @@ public final class QueueTable {
         }
     }
 
+    /** Gives new ids and numbers to all that follows, if this is the first entry of a restored or recovered cluster. */
+    public void beginEraIfRestored() {
+        if (context.idEra.renewIfRestored() && follows(LevelRule.RESTORE_SKIPS_NUMBERS)) {
+            skipNumbers(new NumberJump(context.idEra.tag()));
+        }
+    }
+
+    /** Leaves out queue ids, and item numbers in each queue. Level 1 has no leases, and cannot store a gap between items. */
+    public void skipNumbers(NumberJump jump) {
+        lastId += jump.queuesAfter(lastId);
+        if (follows(LevelRule.ITEM_NUMBERS)) {
+            ids.values().forEach(id -> write(id).skipNumbers(jump));
+        }
+    }
+
     // ---- transactions
 
     /** Runs a change, and undoes it if its result is a rejection. Calls must not be nested. */

@@ -161,8 +161,13 @@ public interface QueueView {
                 : groups().parts().get(first);
     }
 
-    /** Items ever pushed. */
+    /** Returns the number of the next item. A restore lets it jump. */
     long pushed();
+
+    /** Returns how many items ever came. */
+    default long arrivals() {
+        return pushed() - ids().skipped();
+    }
 
     /** Items ever popped, acknowledged or moved away; those purged or deleted are not among them. */
     default long popped() {
@@ -217,7 +222,7 @@ public interface QueueView {
 
     /** Returns the items that came less those that went to a consumer or another queue. Unlike its size, a purge does not lower it. */
     default long balance() {
-        return pushed() - popped();
+        return arrivals() - popped();
     }
 
     /** Returns the replicated time since which the item that is delivered next has been ready, or up to a second earlier. */

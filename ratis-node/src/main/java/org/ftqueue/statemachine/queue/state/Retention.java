@@ -45,6 +45,11 @@ public record Retention(List<Mark> marks, long expiredBelow, long dueNanos) {
         return new Retention(List.copyOf(kept), expired, stampNanos + intervalNanos);
     }
 
+    /** Returns the replicated time from which an item that is there at {@code stampNanos} can expire. */
+    public long firstExpiryNanos(long stampNanos, long periodNanos) {
+        return (marks.isEmpty() ? stampNanos : marks.get(0).nanos()) + periodNanos;
+    }
+
     public Retention dueAt(long nanos) {
         return new Retention(marks, expiredBelow, nanos);
     }

@@ -22,6 +22,7 @@ import org.ftqueue.statemachine.queue.items.TrackedItems;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.FailureNote;
 import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.SqsTenants;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
@@ -233,13 +234,21 @@ public final class Spills {
             // Items from the head of the list then join their groups in one step.
             conversionOf(queue).skipGap();
         }
-        load.picked().forEach(queue.trackedToPage()::addReady);
+        load.picked().forEach(item -> queue.trackedToPage().addReady(withTenant(queue, item)));
         loaded(queue, part.chunk());
     }
 
     /** Returns one step of a conversion, which also changes only the form of items. */
     static Conversion conversionOf(Queue queue) {
-        return new Conversion(queue.freshToPage(), queue.trackedToPage());
+        return new Conversion(
+                queue.freshToPage(),
+                queue.trackedToPage(),
+                item -> FairSteps.needsBody(queue, item),
+                item -> withTenant(queue, item));
+    }
+
+    private static StoredItem withTenant(Queue queue, StoredItem item) {
+        return FairSteps.readsTenants(queue) ? SqsTenants.grouped(item, queue.store()) : item;
     }
 
     /** A fault of the leader must not cost items. */
@@ -269,6 +278,7 @@ public final class Spills {
     }
 
     private void loadBodies(Queue queue, BacklogCommand.LoadBodies load) {
+        boolean awaited = FairSteps.awaitsBody(queue);
         for (int i = 0; i < Math.min(load.numbers().size(), load.bodies().size()); i++) {
             StoredItem item = queue.tracked().onDisk().get(load.numbers().get(i));
             byte[] body = load.bodies().get(i);
@@ -276,6 +286,10 @@ public final class Spills {
                 queue.trackedToPage().relocate(item, FailureNote.loaded(item, body, store));
                 loaded(queue, cold.chunk());
             }
+        }
+        if (awaited) {
+            // At once, or the bodies could go back to disk unread.
+            FairSteps.convert(queue, FairSteps.MOST_STEPS);
         }
     }
 

@@ -34,6 +34,7 @@ import org.ftqueue.statemachine.queue.items.QueueKind;
 import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.store.SqsTenants;
 import org.ftqueue.statemachine.queue.store.StoredCheckpoints;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.ChatCodec;
@@ -231,13 +232,13 @@ public final class Claims {
             if (queue != null && turns != null) {
                 requestBytes += (push.items().size() + 1L) * RECORD_BYTES;
                 fairResults.countPush(queue, turns, push);
-                notePush(queue, push.options().group());
+                notePush(queue, FairQueues.groupOf(queue, push.options()));
             }
         } else if (plain instanceof SqsCommands.SqsSend send) {
             for (QueueView queue : existing(QueueOps.growth(send))) {
                 send.messages()
                         .forEach(message ->
-                                notePush(queue, message.group().or(() -> FairQueues.tenantIn(message.attributes()))));
+                                notePush(queue, message.group().or(() -> SqsTenants.in(message.attributes()))));
             }
         }
     }

@@ -3,6 +3,7 @@ package org.ftqueue.statemachine.queue.view;
 import java.util.Set;
 import java.util.TreeSet;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.statemachine.queue.command.FairQueues;
 import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.QueueView;
 
@@ -33,8 +34,7 @@ final class FairResults {
     void countPush(QueueView queue, Turns turns, QueueCommand.Push push) {
         targetIds.add(queue.id());
         pushed += push.items().size();
-        addsGroup |= push.options()
-                .group()
+        addsGroup |= FairQueues.groupOf(queue, push.options())
                 .filter(name -> turns.get(name).itemCount() == 0)
                 .isPresent();
     }

@@ -35,9 +35,13 @@ final class ItemStatus {
     private final ColdReader reader;
     private final ItemReply reply;
 
+    /** Whether the id is from before a restore, and its queue is unknown: that may have been destroyed, or lost in the restore. */
+    private final boolean mayBeLost;
+
     private ItemStatus(
             QueueTable queues, QueueView queue, ItemId id, Handler.Call call, ItemStore store, ColdReader reader) {
         this.id = id;
+        this.mayBeLost = queues.read(id.queueId()) == null && id.era() != queues.idEra().tag();
         this.queue = queue;
         this.deadLetters = DeadLetters.of(queue, label -> queues.read(QueueRef.of(label)));
         this.done = queues.read(-queue.id());
@@ -99,7 +103,11 @@ final class ItemStatus {
                         + "': it is done, " + (queue.ledger().outcomes(0).cancelled() > 0 ? "cancelled, " : "")
                         + "deleted or in another queue"
                         + (done == null ? "; with 'ftq queue set --keep-done', a queue keeps done items" : ""));
-        throw moved.explain(gone, id, reader);
+        RejectedException refusal = moved.explain(gone, id, reader);
+        if (mayBeLost && refusal.detail().isEmpty()) {
+            throw new RejectedException(Reason.NO_SUCH_ITEM, "this cluster does not know the id " + id + "; a restore may have lost the item");
+        }
+        throw refusal;
     }
 
     private boolean add(QueueView place, StoredItem item) {

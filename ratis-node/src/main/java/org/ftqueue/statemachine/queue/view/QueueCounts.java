@@ -23,7 +23,7 @@ public final class QueueCounts {
         int at = 0;
         for (QueueView queue : queues) {
             ids[at] = queue.id();
-            pushed[at] = queue.pushed();
+            pushed[at] = queue.arrivals();
             popped[at] = poppedForRate(queue);
             at++;
         }

@@ -14,6 +14,7 @@ import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.Glob;
 import org.ftqueue.statemachine.queue.state.DoneItems;
+import org.ftqueue.statemachine.queue.state.FairSteps;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.pcollections.TreePMap;
@@ -70,7 +71,15 @@ public record QueueListing(
 
     private static QueueSummary summary(QueueView queue) {
         return new QueueSummary(
-                queue.id(), queue.label(), queue.readyCount(), queue.bytes(), queue.pushed(), queue.popped());
+                queue.id(), queue.label(), queue.readyCount(), queue.bytes(), pushed(queue), queue.popped());
+    }
+
+    /** The relays of an outbox derive the number of their checkpoint from this figure. */
+    private static long pushed(QueueView queue) {
+        long arrivals = queue.arrivals();
+        return arrivals < queue.pushed() && queue.label().toString().startsWith("ftq.outbox.")
+                ? queue.pushed()
+                : arrivals;
     }
 
     QueueDetails details(QueueView queue) {
@@ -86,11 +95,12 @@ public record QueueListing(
                 dead(queue),
                 readyMillis(queue.readySinceNanos()),
                 queue.options(),
-                traffic.of(queue.id(), queue.pushed(), QueueCounts.poppedForRate(queue))
+                traffic.of(queue.id(), queue.arrivals(), QueueCounts.poppedForRate(queue))
                         .with(traffic.jobs(queue.id(), queue.balance(), withNames)),
                 queue.settings(),
                 queue.ledger().outcomes(DoneItems.countIn(done.get(-queue.id()))),
-                queue.turns() == null ? 0 : queue.turns().groupsWithItems());
+                queue.turns() == null ? 0 : queue.turns().groupsWithItems(),
+                FairSteps.unconvertedItems(queue));
     }
 
     /** Items in its dead-letter queue, without those that are known to come from other queues. */

@@ -10,10 +10,13 @@ import java.util.stream.Collectors;
 import org.ftqueue.api.Label;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.statemachine.Replica;
+import org.ftqueue.statemachine.queue.EndingJobs;
 import org.ftqueue.text.ShellWord;
 
 /** Tells the operator what a restore undoes and repeats. */
 public final class RestoreNotes {
+    private static final int MOST_WARNINGS = 20;
+
     private RestoreNotes() {}
 
     /** Returns when the backup with this state was made, by its cluster's clock; empty below level 3. */
@@ -39,8 +42,6 @@ public final class RestoreNotes {
                 "delays, leases and times to live continue where they stood; each schedule pushes once for its missed times");
         lines.add(
                 "access keys, certificates and rights that were revoked since then are valid again; revoke them again");
-        lines.add(
-                "restart workers older than 0.6.0, and programs that settle leases themselves: an old lease can match another job");
         List<Label> pausedBefore = state.restoredQueues().paused();
         if (!pausedBefore.isEmpty()) {
             lines.add("queues that were paused before the backup: " + pausedBefore.size()
@@ -51,6 +52,45 @@ public final class RestoreNotes {
                         ? "all queues are paused; to let workers continue, run: " + resume(pausedBefore)
                         : "workers get jobs as soon as the nodes run; a restore with --paused would hold them back");
         return lines;
+    }
+
+    /** Returns warnings that name the jobs which end during the pause; none for a restore without one. */
+    public static List<String> endingJobs(Replica state, boolean paused) {
+        List<EndingJobs> all = paused ? state.restoredQueues().endingJobs() : List.of();
+        List<String> lines = new ArrayList<>(
+                all.stream().limit(MOST_WARNINGS).map(RestoreNotes::warning).toList());
+        if (all.size() > MOST_WARNINGS) {
+            lines.add("ftq: warning: further jobs that end later despite the pause: "
+                    + all.stream()
+                            .skip(MOST_WARNINGS)
+                            .mapToLong(EndingJobs::count)
+                            .sum());
+        }
+        return lines;
+    }
+
+    private static String warning(EndingJobs jobs) {
+        String queue = ShellWord.of(jobs.queue());
+        String retry = "'ftq queue retry " + queue + " ID' brings one back";
+        String export = "'ftq queue export " + queue + "' saves them before that";
+        return switch (jobs.fate()) {
+            case LAST_LEASE -> warning(jobs, "become dead letters when their last lease expires", retry);
+            case EXPIRED -> warning(jobs, "become dead letters when their time to live ends", retry);
+            case DROPPED -> warning(jobs, "are dropped when their time to live ends", export);
+            case RETENTION -> warning(jobs, "are dropped when their retention period ends", export);
+        };
+    }
+
+    private static String warning(EndingJobs jobs, String fate, String remedy) {
+        String ids = jobs.examples().isEmpty()
+                ? ""
+                : jobs.examples().stream()
+                        .map(Object::toString)
+                        .collect(Collectors.joining(
+                                ", ", " (", jobs.count() > jobs.examples().size() ? ", ...)" : ")"));
+        return "ftq: warning: despite the pause, jobs of queue '" + jobs.queue() + "' " + fate + ": " + jobs.count()
+                + ids + ", from " + new Cell.Millis(jobs.firstAfter().toMillis()).withUnit() + " after the start; "
+                + remedy;
     }
 
     private static String age(Instant date, Instant now) {

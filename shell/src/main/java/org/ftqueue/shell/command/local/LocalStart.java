@@ -14,6 +14,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.RaftTransport;
 import org.ftqueue.config.Overrides;
+import org.ftqueue.env.Randomness;
 import org.ftqueue.node.backup.OpenBackup;
 import org.ftqueue.offline.Restore;
 import org.ftqueue.shell.command.backup.RestoreNotes;
@@ -160,6 +161,7 @@ final class LocalStart extends ShellCommand {
         Failure.refuseDirectory(backup);
         try (OpenBackup state = OpenBackup.of(backup)) {
             List<String> notes = new ArrayList<>(RestoreNotes.of(state.state(), paused, Instant.now()));
+            notes.addAll(RestoreNotes.endingJobs(state.state(), paused));
             if (state.state().isAccessControlled()) {
                 tls = true;
                 notes.add("access control is on, so this cluster has TLS; your client '" + ClusterChoice.USER
@@ -181,7 +183,12 @@ final class LocalStart extends ShellCommand {
             NewCluster cluster = new NewCluster("local", nodes == null ? DEFAULT_NODES : nodes, first);
             return state.isPresent()
                     ? cluster.writeTo(
-                            directory, state.get(), new Restore.Changes(paused, Optional.of(ClusterChoice.USER)))
+                            directory,
+                            state.get(),
+                            new Restore.Changes(
+                                    paused,
+                                    Optional.of(ClusterChoice.USER),
+                                    Randomness.system().bits64()))
                     : cluster.writeTo(directory);
         }
         if (state.isPresent()) {

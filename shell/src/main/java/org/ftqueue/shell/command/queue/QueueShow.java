@@ -28,6 +28,7 @@ import picocli.CommandLine.Mixin;
             "leader. Push and pop rates are averages over the last 10 to 20 seconds.",
             "A table shows a pause, limits and the visibility timeout for SQS only if they were set.",
             "'groups' counts the groups of a fair queue that have items; 'ftq group list' shows the largest.",
+            "After '--fair on', 'unconverted' counts the earlier items that have yet to join their groups.",
             "The outcomes count acknowledged items, failed attempts, and items that were dead-lettered or",
             "dropped. 'done' items are kept now ('queue set --keep-done'); 'doneEvicted' ones were deleted",
             "early, because space was short. A table leaves the outcomes out while all are 0.",
@@ -87,6 +88,7 @@ final class QueueShow extends ShellCommand implements DashedWords {
         (shell.output().forPeople() ? outcomes : fields).add(OutcomeColumns.cancelled(details.outcomes()));
         if (!shell.output().forPeople()) {
             fields.addAll(JobTimes.fields(details));
+            fields.add(Field.onlyData("unconverted", details.unconverted()));
             return shell.print(Result.one(fields));
         }
         // One line has no space for all.
@@ -98,6 +100,13 @@ final class QueueShow extends ShellCommand implements DashedWords {
         for (Result table : further) {
             shell.output().tell("");
             shell.print(table);
+        }
+        if (details.unconverted() > 0) {
+            shell.output().tell("");
+            shell.output()
+                    .tell("becoming fair: " + details.unconverted() + " of "
+                            + (queue.size() + details.leased() + details.delayed())
+                            + " items have yet to join the turns");
         }
         return code;
     }
