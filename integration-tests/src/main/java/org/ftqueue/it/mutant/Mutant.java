@@ -307,6 +307,11 @@ public enum Mutant {
                     "StoredItem item = queues.held(lease);",
                     "StoredItem item = queues.read(lease.queueId()).tracked().get(lease.item());")),
 
+    REPAIRS_ANY_FAILURE(
+            "a repair does not compare the time of the last failure",
+            List.of(FaultKind.KILL_FOLLOWER),
+            new Patch("statemachine/queue/command/Repairs.java", "!= seen.failedAtMillis()", "< 0")),
+
     PUSHES_WITHOUT_CHECKPOINT(
             "a transaction stores its pushes, but only checks the lease of its checkpoint",
             List.of(FaultKind.KILL_FOLLOWER),

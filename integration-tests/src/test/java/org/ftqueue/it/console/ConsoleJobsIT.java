@@ -201,7 +201,7 @@ class ConsoleJobsIT {
         List<TakenItem> running = take(feeds, 2);
         fail(running.subList(0, 1), GiveBack.How.REJECT, missing);
         fail(start(feeds, "fetch", 1), GiveBack.How.REJECT, missing);
-        page.click("#causes button[aria-label*='1,200']", "Delete");
+        page.click("#causes button[aria-label*='1,200']", "Delete dead");
         page.await(OUTCOME, "Deleted 1,198 jobs. Left alone, because they have run again or are gone: 2.");
         assertThat(items(feeds, ItemState.DEAD)).hasSize(3);
         finish(running.subList(1, 2));
@@ -221,6 +221,57 @@ class ConsoleJobsIT {
         page.click("#causes button[aria-label*='2 jobs']", "Retry");
         page.await(OUTCOME, "Retried 2 jobs.");
         assertThat(client.size(feeds).join()).isEqualTo(2);
+    }
+
+    @Test
+    void aDeletionShowsTheReasonsAndTakesRetryingJobsOnlyIfTheyAreChosen() throws Exception {
+        QueueRef calls = create("calls");
+        fail(start(calls, "call", 3), GiveBack.How.REJECT, i -> "no order " + (i == 0 ? 90210 : 90211));
+        fail(start(calls, "call", 4), GiveBack.How.RELEASE, i -> "no order 90212");
+        page.open(address + token + "&view=failures&queue=calls");
+        page.await("#causes button", "Delete retrying");
+        page.assertFitsEveryWindow("deletions");
+
+        page.click("Delete dead");
+
+        page.await(OUTCOME, "Deleted 3 jobs.");
+        assertThat((String) page.run("return question;"))
+                .contains("delete 3 dead letters", "2 with: no order 90211\n1 with: no order 90210");
+        assertThat(items(calls, ItemState.DELAYED)).hasSize(4);
+        page.click("Delete retrying");
+        page.await(OUTCOME, "Deleted 4 jobs.");
+    }
+
+    @Test
+    void aDeadLetterIsEditedAndRetriedUnlessItHasFailedAgain() throws Exception {
+        QueueRef orders = create("orders");
+        List<TakenItem> job = start(orders, "shop.ship", 1);
+        client.call(JobOps.CHECKPOINT, Checkpoint.of(job.get(0).lease(), "charged", "1250"))
+                .join();
+        fail(job, GiveBack.How.REJECT, i -> "ValueError: no such address");
+        QueuedItem dead = items(orders, ItemState.DEAD).get(0);
+        String body = "{\"task\": \"shop.ship\",\n\"args\": [\"Köln " + MARKUP + "x".repeat(60_000) + "\"]}";
+        page.open(address + token + "&queue=orders&item=" + dead.id());
+        page.click("Edit and retry");
+        page.assertFitsEveryWindow("repair");
+        assertThat(page.texts("#item-actions")).isEmpty();
+        client.retry(orders, List.of(dead.id())).join();
+        fail(take(orders, 1), GiveBack.How.REJECT, i -> "again");
+
+        page.enter("#repair-body", body);
+        page.await(OUTCOME, "has run again or is gone");
+        assertThat(page.run("return (await find('#repair-body', '')).value;")).isEqualTo(body);
+        page.reload();
+        page.click("Edit and retry");
+        page.enter("#repair-body", body);
+
+        page.await(OUTCOME, "with the new body");
+        page.await("#body", "Köln");
+        assertThat(page.texts("#repair, #item-edit")).isEmpty();
+        QueuedItem repaired = items(orders, ItemState.READY).get(0);
+        assertThat(Item.text(repaired.body())).isEqualTo(body);
+        assertThat(repaired.idempotencyKey()).isEqualTo(dead.idempotencyKey());
+        assertThat(repaired.checkpoints()).containsKey("charged");
     }
 
     private void report(Lease lease, long done) {

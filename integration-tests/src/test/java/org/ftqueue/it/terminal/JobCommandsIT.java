@@ -129,7 +129,11 @@ class JobCommandsIT {
         assertThat(export.err()).contains("1 item was exported with checkpoints");
         for (String records : List.of(export.out(), done("queue items long -o json"))) {
             Path file = Files.writeString(DESK.home().resolve("long.jsonl"), records);
-            assertOneLine(0, "starts from the beginning", "queue import pieces", file.toString());
+            assertThat(run("queue import pieces", file.toString()))
+                    .matches(ended -> ended.code() == 0)
+                    .extracting(FtqCommand.Ended::err)
+                    .asString()
+                    .contains("delivered before", "starts from the beginning");
         }
     }
 

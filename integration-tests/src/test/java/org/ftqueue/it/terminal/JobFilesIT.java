@@ -88,6 +88,11 @@ class JobFilesIT {
                     .contains(
                             "1234 of 2500 records are stored, and the next is in line 1235",
                             queue.equals("keyed") ? "run the command again" : "--skip 1234");
+            if (queue.equals("keyed")) {
+                assertThat(run("queue import keyed --key k " + save(jsonLines(7)))
+                                .err())
+                        .contains("the first 1234 are stored", "remove the first 1234 records");
+            }
             done("queue set " + queue + " --max-items none");
             assertThat(done(command + (queue.equals("keyed") ? "" : " --skip 1234")))
                     .isEqualTo("1266\n");
@@ -128,6 +133,45 @@ class JobFilesIT {
         assertThat(run(command + file).err()).contains("'once.import-keys' to be empty, not paused");
         done("queue resume once.import-keys");
         assertThat(done(command + file)).isEqualTo("2000\n");
+    }
+
+    @Test
+    void theRefusalOfAChangedFileCountsSkippedRecordsAndThoseOfLongSteps() throws IOException {
+        done("queue create counted");
+        done("queue import counted --key k --skip 5 " + save("item\n" + "x\n".repeat(20_106)));
+
+        assertThat(run("queue import counted --key k --skip 5 " + save(jsonLines(7)))
+                        .err())
+                .contains("the first 20106 are stored");
+        assertThat(run("queue import counted --key k " + save(jsonLines(7))).err())
+                .contains("some or all are stored");
+    }
+
+    @Test
+    void anImportCountsWhatItDoesNotKeepAndCanFillABatch() throws IOException {
+        DESK.inProcess()
+                .done(
+                        "-e",
+                        "queue create source; queue create copy; batch open old --then source end; batch open new --then copy end");
+        done("queue push source a b c d --batch old --ttl 1h");
+        done("queue reject source "
+                + done("queue take source --count 2 --lease 1h").split("\t")[0]);
+
+        assertThat(run("queue import copy --dry-run " + save(done("queue items source -o json")))
+                        .err())
+                .contains(
+                        "1 record was exported as dead",
+                        "--retry",
+                        "1 record was delivered before",
+                        "4 records were found with a batch",
+                        "2 records were found with expiresAt",
+                        "3 records were found with another queue");
+        assertThat(run("queue import copy --batch new " + save(done("queue export source")))
+                        .err())
+                .contains("3 records were found with a batch")
+                .doesNotContain("expiresAt");
+        assertThat(done("batch show new -o json")).contains("\"pending\":3");
+        DESK.inProcess().done("--yes", "-e", "batch remove old; batch remove new");
     }
 
     @Test

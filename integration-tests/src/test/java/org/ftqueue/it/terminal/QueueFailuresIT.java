@@ -69,6 +69,23 @@ class QueueFailuresIT {
     }
 
     @Test
+    void aDeletionShowsHowTheReasonsDifferAndCanBeLimitedToOneState() throws IOException {
+        done("queue create api");
+        String reason = " --reason " + "long-".repeat(60) + "order:";
+        fail("api", "call", 2, "reject" + reason + 90210);
+        fail("api", "call", 3, "release --delay 1h" + reason + 90211);
+        String delete = "queue failures api --delete " + failures("api").get(0).get("causeId");
+
+        assertThat(run(delete).err())
+                .containsPattern("3 with: ….*90211\n *2 with: ….*90210\n")
+                .contains("--state dead");
+        assertThat(counts("api --state retrying")).containsExactly("api call 0+3");
+        assertThat(run(delete + " --state dead --yes")).isEqualTo(new FtqCommand.Ended(0, "2\n", ""));
+        assertThat(done(delete + " --state retrying --yes")).isEqualTo("3\n");
+        assertThat(run(delete + " --state ready").err()).contains("use dead or retrying");
+    }
+
+    @Test
     void aSharedDeadLetterQueueCountsEachJobOnceAndARetryGoesOnAfterAFullQueue() throws IOException {
         for (String queue : List.of("left", "right")) {
             done("queue create " + queue);

@@ -57,7 +57,7 @@ class TaskPagesIT {
         String page = "jobs/when-a-job-fails.md";
         assertThat(PageBlocks.text(page).split("\n## "))
                 .filteredOn(section -> section.contains("\nIn the console: "))
-                .hasSize(10)
+                .hasSize(11)
                 .allMatch(section -> section.contains("$ ftq "));
         List<String> blocks = new ArrayList<>(PageBlocks.of(page, "console"));
         // The last block makes the queue.

@@ -53,6 +53,11 @@ final class ConsoleCall {
         return request;
     }
 
+    /** Returns whether the cluster is at level 7 or above. */
+    boolean hasRepairs() {
+        return level.isAtLeast(Level.SEVENTH);
+    }
+
     /** Returns whether the cluster is at level 3 or above. */
     boolean hasItemRecords() {
         return level.isAbove(Level.SECOND);

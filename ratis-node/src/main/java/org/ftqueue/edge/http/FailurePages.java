@@ -12,12 +12,14 @@ import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.SeenJob;
 import org.ftqueue.observe.failure.Cause;
 import org.ftqueue.observe.failure.Counted;
 import org.ftqueue.observe.failure.FailureGroup;
 import org.ftqueue.observe.failure.FailureSelection;
 import org.ftqueue.observe.failure.FailureSource;
 import org.ftqueue.observe.failure.FailureTally;
+import org.ftqueue.observe.failure.ReasonSample;
 import org.ftqueue.wire.queue.QueueOps;
 
 /**
@@ -60,7 +62,7 @@ final class FailurePages {
         });
     }
 
-    /** Lists the ids of the jobs of one page that were counted for a cause. */
+    /** Lists the ids of the jobs of one page that were counted for a cause, their reasons, and from level 7 on how they were seen. */
     static void ids(ConsoleCall call) {
         FailureSelection selection = new FailureSelection(
                 source(call),
@@ -70,13 +72,13 @@ final class FailurePages {
                 call,
                 Query.MAX_PAGE,
                 page -> JsonText.object(json -> {
-                    json.writeArrayFieldStart("ids");
-                    for (QueuedItem item : page.items()) {
-                        if (selection.has(item)) {
-                            json.writeString(item.id().toString());
-                        }
+                    List<QueuedItem> jobs =
+                            page.items().stream().filter(selection::has).toList();
+                    writeTexts(json, "ids", jobs.stream().map(QueuedItem::id).toList());
+                    if (call.hasRepairs()) {
+                        writeTexts(json, "seen", jobs.stream().map(SeenJob::of).toList());
                     }
-                    json.writeEndArray();
+                    writeReasons(json, jobs);
                     JsonText.optional(json, "next", page.next());
                 }));
     }
@@ -114,5 +116,26 @@ final class FailurePages {
         JsonText.optional(json, "lastAt", total.lastAt());
         json.writeStringField("exampleId", group.exampleId().toString());
         json.writeEndObject();
+    }
+
+    private static void writeTexts(JsonGenerator json, String name, List<?> values) throws IOException {
+        json.writeArrayFieldStart(name);
+        for (Object value : values) {
+            json.writeString(value.toString());
+        }
+        json.writeEndArray();
+    }
+
+    private static void writeReasons(JsonGenerator json, List<QueuedItem> jobs) throws IOException {
+        ReasonSample reasons = new ReasonSample();
+        jobs.forEach(reasons::add);
+        json.writeArrayFieldStart("reasons");
+        for (ReasonSample.Line reason : reasons.mostFrequent()) {
+            json.writeStartObject();
+            json.writeStringField("text", reason.text());
+            json.writeNumberField("count", reason.count());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
     }
 }

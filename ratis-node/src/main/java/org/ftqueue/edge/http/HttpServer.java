@@ -20,10 +20,10 @@ import org.ftqueue.tls.Caller;
  */
 public final class HttpServer implements Listener {
     /**
-     * Each connection may hold a page that its client does not read. No page needs a body. The idle time is above the usual
+     * Each connection may hold a page that its client does not read. A body is at most an edited item. The idle time is above the usual
      * scrape intervals, so that Prometheus keeps its connection.
      */
-    static final HttpLimits LIMITS = new HttpLimits(64, 16_384, 120_000);
+    static final HttpLimits LIMITS = new HttpLimits(64, ItemPages.MOST_BYTES, 120_000);
 
     private static final int THREADS = 2;
 

@@ -10,6 +10,7 @@ import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Progress;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.SeenJob;
 import org.ftqueue.wire.TaskName;
 
 /** Writes items for the console. A body is Base64, so that the page gets its exact bytes. Thread-safe. */
@@ -24,6 +25,7 @@ final class ItemJson {
                 json.writeStartObject();
                 fields(json, item, mostBytes);
                 if (whole) {
+                    json.writeStringField("seen", SeenJob.of(item).toString());
                     attributes(json, item.attributes());
                     checkpoints(json, item.checkpoints());
                 }

@@ -63,6 +63,8 @@ final class ItemPages {
             post("/delete-items", ItemPages::delete),
             post("/retry-items", ItemPages::retry),
             post("/retry-from-start", ItemPages::retryFromStart),
+            post("/repair-item", RepairPages::repair),
+            post("/delete-failed", RepairPages::delete),
             post("/cancel-items", ItemPages::cancel),
             get("/failures", FailurePages::causes),
             get("/failed-items", FailurePages::jobs),

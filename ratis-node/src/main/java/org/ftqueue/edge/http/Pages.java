@@ -46,6 +46,7 @@ final class Pages {
             "progress",
             "queue",
             "queues",
+            "repair",
             "requests",
             "schedules",
             "secret",

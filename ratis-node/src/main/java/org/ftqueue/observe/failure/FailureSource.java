@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.QueuedItem;
 
 /** The listings of a queue that have failed jobs. In this order, a job that is dead-lettered during a scan is not counted twice. */
@@ -36,6 +37,11 @@ public enum FailureSource {
             case READY -> filter.in(ItemState.READY);
             case RETRYING -> filter.retrying();
         };
+    }
+
+    /** Returns the action that deletes a job only while it is in this listing. */
+    public Repair.Action deletion() {
+        return this == RETRYING ? Repair.Action.DELETE_RETRYING : Repair.Action.DELETE_DEAD;
     }
 
     /** Returns whether an item of this listing is a failed job. */

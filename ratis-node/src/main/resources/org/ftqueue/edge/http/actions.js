@@ -5,6 +5,7 @@ import { $, counted, say, visible, visibleLine, whole } from './text.js';
 
 /** The most that the node lists at once. Their ids fit one request. */
 const MOST_ITEMS = 200;
+const MOST_REASONS = 5;
 
 /** Of the change that runs; null if none does. */
 let running = null;
@@ -82,9 +83,19 @@ export const retryItems = (queue, items, path = 'retry-items') => run(async () =
 });
 
 export const retryFromStart = (queue, items) => {
-  if (running || !confirm(`Retry ${subject(items)} from the start? The checkpoints are deleted, and finished steps run again.`)) return;
+  const question = `Retry ${subject(items)} from the start? The checkpoints are deleted, and finished steps run again. `
+    + "The writes and pushes of 'once' are not repeated.";
+  if (running || !confirm(question)) return;
   retryItems(queue, items, 'retry-from-start');
 };
+
+/** Retries a dead letter with a new body, and calls `repaired` if that has succeeded. */
+export const repairItem = (queue, { id, seen }, body, fromStart, repaired) => run(async () => {
+  const { changed } = await post('repair-item', { queue, seen, fromStart: fromStart ? '1' : '0' }, body);
+  if (!changed) throw new Failure(CONFLICT, `item ${id} has run again or is gone. Copy your text, and reload the page.`);
+  repaired();
+  return `Retried item ${id} with the new body.`;
+});
 
 export const cancelItems = (queue, items) => {
   const question = `Cancel ${subject(items)}? A running handler stops at its next checkpoint. A cancelled job cannot be retried.`;
@@ -145,35 +156,55 @@ export const retryAll = ({ queue, group, match }) => {
   }, () => retried ? total() : '');
 };
 
-/** Yields the jobs that a scan has counted for a cause, as many at a time as one request can name. */
-async function* countedJobs({ queue, causeId, sources }, signal) {
+/** Yields the jobs that a scan has counted for a cause, page by page, with their most frequent reasons. */
+async function* countedPages({ queue, causeId, sources }, signal) {
   for (const [source, { count, lastAt }] of Object.entries(sources)) {
     let left = count;
     let from = null;
     do {
       const page = await get('failed-ids', { queue, source, cause: causeId, lastAt, from }, signal);
-      const jobs = page.ids.slice(0, left).map(id => ({ id }));
+      const jobs = page.ids.slice(0, left).map((id, at) => ({ id, source, seen: page.seen?.[at] }));
       left -= jobs.length;
-      while (jobs.length) yield jobs.splice(0, MOST_ITEMS);
+      yield { jobs, reasons: page.reasons ?? [] };
       from = page.next;
     } while (from && left);
   }
 }
 
-/** Shows the count of a cause, and changes its jobs if the user confirms. `send` gets some jobs, and a function that counts changed ones. */
-const changeCause = (group, verb, participle, send) => {
+/** Returns lines about the reasons of the counted jobs; none if all have the same. */
+const differingReasons = async (group, signal) => {
+  const counts = new Map();
+  let others = 0;
+  tell('Reading the reasons …', 'Stop');
+  for await (const { jobs, reasons } of countedPages(group, signal)) {
+    others += jobs.length;
+    reasons.forEach(({ text, count }) => counts.set(text, (counts.get(text) ?? 0) + count));
+  }
+  const top = [...counts].sort(([, one], [, other]) => other - one).slice(0, MOST_REASONS);
+  top.forEach(([, count]) => { others -= count; });
+  return counts.size < 2 ? '' : `\n\nTheir reasons differ:${top.map(([text, count]) => `\n${whole(count)} with: ${visibleLine(text)}`).join('')}`
+    + (others > 0 ? `\nand ${whole(others)} more` : '');
+};
+
+/**
+ * Shows the count of a cause, and changes its jobs if the user confirms. `send` gets some jobs, and a function that counts changed ones.
+ * `details` returns the end of the question.
+ */
+const changeCause = (group, verb, participle, send, noun = 'job', details = () => '') => {
   const task = group.task ? ` of task '${visible(group.task)}'` : '';
-  const question = `${verb} ${counted(group.count, 'job')}${task} in queue '${visible(group.queue)}'?\n\n${visibleLine(group.cause)}`;
-  if (running || !confirm(question)) return;
+  const question = `${verb} ${counted(group.count, noun)}${task} in queue '${visible(group.queue)}'?\n\n${visibleLine(group.cause)}`;
   let changed = 0;
   const total = () => `${participle} ${counted(changed, 'job')}.`;
   const showProgress = () => tell(`${participle} ${whole(changed)} of ${counted(group.count, 'job')} …`, 'Stop');
   run(async signal => {
+    if (!confirm(question + await details(group, signal))) return 'Nothing was changed.';
     showProgress();
-    for await (const jobs of countedJobs(group, signal)) {
-      signal.throwIfAborted();
-      await send(jobs, count => { changed += count; });
-      showProgress();
+    for await (const { jobs } of countedPages(group, signal)) {
+      while (jobs.length) {
+        signal.throwIfAborted();
+        await send(jobs.splice(0, MOST_ITEMS), count => { changed += count; });
+        showProgress();
+      }
     }
     return total() + (changed < group.count ? ` Left alone, because they have run again or are gone: ${whole(group.count - changed)}.` : '');
   }, () => changed ? total() : '');
@@ -181,10 +212,13 @@ const changeCause = (group, verb, participle, send) => {
 
 export const retryCause = group => changeCause(group, 'Retry', 'Retried', (jobs, changed) => retryWhatFits(group.queue, jobs, changed));
 
+/** Below level 7, a job has no `seen`, and is deleted by its id. */
 export const deleteCause = group => changeCause(group, 'Permanently delete', 'Deleted', async (jobs, changed) => {
-  const { states } = await post('delete-items', { queue: group.queue, ids: ids(jobs) });
-  changed(states.length - countOf(states, null));
-});
+  const { queue } = group;
+  const [{ source, seen }] = jobs;
+  changed(seen ? (await post('delete-failed', { queue, source }, jobs.map(job => job.seen).join())).changed
+    : jobs.length - countOf((await post('delete-items', { queue, ids: ids(jobs) })).states, null));
+}, group.sources.retrying ? 'retrying job' : 'dead letter', differingReasons);
 
 export const setPaused = (queue, paused) => run(async () => {
   await post(paused ? 'pause' : 'resume', { queue });

@@ -8,7 +8,7 @@ const TOKEN = /"(?:[^"\\]|\\.)*"?|[{[]\s*[}\]]|[{}[\],:]|[^\s{}[\],:"]+/gs;
 const BEGINS_AS_JSON = /^\s*(\[\s*)*(\{\s*"|\[\s*["\d-])/;
 
 /** Returns null for bytes that are not UTF-8 or contain a zero. The beginning of a body may end inside a character. */
-const decoded = (bytes, isCut) => {
+export const decoded = (bytes, isCut) => {
   try {
     return bytes.includes(0) ? null : new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes, { stream: isCut });
   } catch (notText) {
@@ -16,7 +16,7 @@ const decoded = (bytes, isCut) => {
   }
 };
 
-const isJson = (text, isCut) => {
+export const isJson = (text, isCut) => {
   if (isCut) return BEGINS_AS_JSON.test(text);
   try {
     return /^\s*[{[]/.test(text) && Boolean(JSON.parse(text));

@@ -28,6 +28,18 @@ const button = (text, group, action) => make('button', {
   onclick: () => action(group),
 }, text);
 
+/**
+ * A job that waits for a retry may still succeed, so it is never deleted together with the dead letters.
+ * @type {(group: Group) => HTMLElement[]}
+ */
+const deleteButtons = group => {
+  const { retrying, ...dead } = group.sources;
+  const count = group.count - (retrying?.count ?? 0);
+  return [
+    ...count ? [button('Delete dead', { ...group, count, sources: dead }, deleteCause)] : [],
+    ...retrying ? [button('Delete retrying', { ...group, count: retrying.count, sources: { retrying } }, deleteCause)] : []];
+};
+
 /** @type {(group: Group, isComplete?: boolean, withQueue?: boolean) => HTMLElement} */
 const row = (group, isComplete, withQueue) => {
   const { queue, task, causeId, exampleId, count } = group;
@@ -43,7 +55,7 @@ const row = (group, isComplete, withQueue) => {
     cell(`number ${retrying ? '' : 'zero'}`, 'retrying ', whole(retrying)),
     timeCell('first ', group.firstAt),
     timeCell('last ', group.lastAt),
-    cell('buttons', '', ...isComplete ? [button('Retry', group, retryCause), button('Delete', group, deleteCause)] : [])));
+    cell('buttons', '', ...isComplete ? [button('Retry', group, retryCause), ...deleteButtons(group)] : [])));
 };
 
 /**

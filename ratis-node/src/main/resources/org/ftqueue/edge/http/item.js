@@ -5,6 +5,7 @@ import { batchLink } from './batches.js';
 import { argumentsOf, bytesOf, forms, sizeNote } from './body.js';
 import { keyed, patch } from './patch.js';
 import { progressNodes } from './progress.js';
+import { canBeEdited, closeEditorOfOthers, openEditor } from './repair.js';
 import { CONFLICT, get, reportIn, upgradeNote } from './requests.js';
 import { $, describe, holderName, make, named, relative, say, timeOfDay, visibleLines, whole } from './text.js';
 
@@ -49,7 +50,7 @@ const showSteps = ({ progress, checkpoints = [] }) => {
     make('tr', {}, make('th', { scope: 'row' }, named(name)), make('td', {}, make('code', {}, visibleLines(value)))))));
 };
 
-/** Shows the parts that never change. */
+/** Shows the parts that only a repair changes. */
 const showContent = item => {
   $('item-call').hidden = !item.task;
   $('item-task').replaceChildren(named(item.task ?? ''));
@@ -82,6 +83,7 @@ const show = (item, level) => {
   if (item.result) showBytes('result', item.result);
   $('item-delete').hidden = cancelled || item.state === 'done';
   $('item-cancel').hidden = level < 6 || !canBeCancelled(item);
+  $('item-edit').hidden = !canBeEdited(item, level);
   $('item-restart').hidden = !canStartOver(item);
   $('item-retry').hidden = !canBeRetried(item);
   say($('item-retry'), item.state === 'delayed' ? 'Run now' : 'Retry');
@@ -99,7 +101,7 @@ const load = async (own, level) => {
   showGone(!item);
   if (!item) return;
   $('item').hidden = false;
-  if (!own.item) showContent(item);
+  if (own.item?.base64 !== item.base64) showContent(item);
   show(item, level);
   own.item = item;
   own.isDue = canBeCancelled(item);
@@ -117,6 +119,7 @@ const renew = async (own, level) => {
   }
 };
 
+$('item-edit').addEventListener('click', () => openEditor(shown.queue, shown.item));
 $('item-restart').addEventListener('click', () => retryFromStart(shown.queue, [shown.item]));
 $('item-cancel').addEventListener('click', () => cancelItems(shown.queue, [shown.item]));
 $('item-retry').addEventListener('click', () => retryItems(shown.queue, [shown.item]));
@@ -126,6 +129,7 @@ export const itemView = {
   element: $('item-view'),
 
   open(place, figures, signal) {
+    closeEditorOfOthers(place.item);
     $('item-queue').replaceChildren(named(place.queue));
     $('item-queue').href = href({ ...place, item: null });
     $('item-title').replaceChildren(named(place.item));

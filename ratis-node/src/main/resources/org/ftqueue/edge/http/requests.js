@@ -26,14 +26,14 @@ export class Failure extends Error {
   }
 }
 
-const send = async (method, path, values, timeoutMillis) => {
+const send = async (method, path, values, timeoutMillis, body) => {
   const tooLong = new AbortController();
   const timeout = setTimeout(() => tooLong.abort(), timeoutMillis);
   const headers = { 'FTQueue-Console': 'yes', ...secretHeaders() };
   let answer;
   let text;
   try {
-    answer = await fetch(`${path}?${encoded(values)}`, { method, headers, signal: tooLong.signal });
+    answer = await fetch(`${path}?${encoded(values)}`, { method, headers, body, signal: tooLong.signal });
     text = await answer.text();
   } catch (noAnswer) {
     throw new Failure(0, `The node does not answer.${method === 'GET' ? '' : ' It may have happened or not.'}`);
@@ -50,9 +50,9 @@ const send = async (method, path, values, timeoutMillis) => {
 export const figuresAt = async (path, values = {}) => JSON.parse(await send('GET', path, values, FIGURES_TIMEOUT_MILLIS));
 
 /** Returns the text of the answer. */
-export const ask = (method, path, values) => send(method, path, values, ITEMS_TIMEOUT_MILLIS);
+export const ask = (method, path, values, body) => send(method, path, values, ITEMS_TIMEOUT_MILLIS, body);
 
-export const post = async (path, values) => JSON.parse(await ask('POST', path, values));
+export const post = async (path, values, body) => JSON.parse(await ask('POST', path, values, body));
 
 /** Throws once the signal is aborted, so that a late answer is never shown. */
 export const get = async (path, values, signal) => {

@@ -100,6 +100,7 @@ class ConsoleAccessTest {
         "GET,  /failed-ids?queue=jobs&source=dead&cause=0123456789ab, READ, READ",
         "POST, /cancel-items?queue=jobs&ids=1-0,     MANAGE, MANAGE",
         "POST, /retry-from-start?queue=jobs&ids=1-0, MANAGE, MANAGE",
+        "POST, /repair-item?queue=jobs&seen=1-0@5/6,  MANAGE, MANAGE",
         "POST, /delete-items?queue=jobs&ids=1-0,     MANAGE, MANAGE",
         "POST, /retry-items?queue=jobs&ids=1-0,      MANAGE, MANAGE",
         "POST, /pause?queue=jobs,                    MANAGE, MANAGE",

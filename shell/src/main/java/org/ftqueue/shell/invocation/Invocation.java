@@ -253,6 +253,12 @@ public record Invocation(
         return environment.in();
     }
 
+    /** Returns the directory for temporary files: that in {@code TMPDIR}, or the JVM's. */
+    public Path temporaryDirectory() {
+        String named = environment.variables().getOrDefault("TMPDIR", "");
+        return Path.of(named.isEmpty() ? System.getProperty("java.io.tmpdir") : named);
+    }
+
     /** Whether a person is there to answer. */
     public boolean canAsk() {
         return environment.terminal().interactive() && !inputUse.isScript();

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a job of each row below the header of a CSV file. Used once. */
@@ -46,8 +47,15 @@ final class CsvJobs {
             } else if (headerLine > 0) {
                 jobs.accept(job(row));
                 last = row;
-            } else {
+            } else if (file.hasHeader()) {
                 readHeader(row);
+            } else {
+                readHeader(new CsvRow(
+                        row.line(),
+                        IntStream.rangeClosed(1, row.cells().size())
+                                .mapToObj(i -> "column" + i)
+                                .toList()));
+                jobs.accept(job(row));
             }
         });
         if (headerLine == 0 && hasTitle) {
@@ -60,9 +68,13 @@ final class CsvJobs {
         if (file.headerLine().isEmpty() && hasTitle) {
             remarks.accept(file.source() + ": line " + headerLine
                     + " is the header, and the text above it is skipped; --header-line names another line");
-        } else if (file.headerLine().isEmpty() && file.rows() && names.size() == 1) {
+        }
+        if (file.headerLine().isEmpty() && file.rows() && names.size() == 1) {
             remarks.accept(file.source() + " is read as CSV with the one column " + JobFile.quote(names.get(0))
-                    + "; for lines without a header, use 'ftq queue push --file'");
+                    + "; for lines without a header, use --no-header or 'ftq queue push --file'");
+        } else if (file.rows() && file.hasHeader() && headerLine > 0) {
+            remarks.accept(file.source() + ": the header in line " + headerLine + " is "
+                    + JobFile.quote(String.join(", ", names)) + "; if that row is a job, use --no-header");
         }
         if (last != null && TOTAL.matcher(CsvRow.trim(last.cells().get(0))).matches()) {
             remarks.accept(
@@ -100,7 +112,7 @@ final class CsvJobs {
         } else if (file.headerLine().isEmpty() && CsvLayout.isValue(name)) {
             throw new IllegalArgumentException(
                     JobFile.quote(name)
-                            + " looks like a value, not like the name of a column; add a header, or give its line with --header-line");
+                            + " looks like a value, not like the name of a column; give the line of the header with --header-line, or use --no-header");
         }
         return file.groupFrom().map(RecordField::normal).equals(Optional.of(RecordField.normal(name)))
                 ? RecordField.GROUP

@@ -45,7 +45,7 @@ record CsvLayout(String separator, long headerLine) {
         boolean declares = declared.lookingAt();
         Optional<String> given =
                 file.separator().or(() -> declares ? Optional.of(declared.group(1)) : Optional.empty());
-        int firstLine = file.headerLine().orElse(declares ? 2 : 1);
+        int firstLine = file.headerLine().filter(any -> file.hasHeader()).orElse(declares ? 2 : 1);
         List<Candidate> candidates = new ArrayList<>();
         for (String separator : given.map(List::of).orElse(SEPARATORS)) {
             List<CsvRow> rows = rows(file, head, separator, firstLine);

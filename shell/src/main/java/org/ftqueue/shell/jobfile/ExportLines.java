@@ -74,6 +74,11 @@ public final class ExportLines {
     private static void writeForReaders(QueuedItem item, JsonGenerator json) throws IOException {
         json.writeStringField(RecordField.STATE.title(), item.stateWord());
         write("pushedAt", item.pushedAt(), json);
+        write(RecordField.BATCH.title(), item.batch(), json);
+        if (item.deliveries() > 0 || item.failure().isPresent()) {
+            json.writeNumberField(RecordField.DELIVERIES.title(), item.deliveries());
+            json.writeStringField(RecordField.IDEMPOTENCY_KEY.title(), item.idempotencyKey());
+        }
         if (!item.checkpoints().isEmpty()) {
             json.writeFieldName(RecordField.CHECKPOINTS.title());
             json.writeRawValue(new Cell.Json(item.saved().toJson()).text());

@@ -7,7 +7,7 @@ import org.ftqueue.api.PushOptions;
  *
  * @param line where it begins, from 1
  * @param body not copied
- * @param hadCheckpoints whether the record has checkpoints, which the new item will lack
+ * @param past what the record says beside the fields of a push
  */
 @SuppressWarnings("ArrayRecordComponent") // A body is large, and is not copied.
-public record Job(long line, byte[] body, PushOptions options, boolean hadCheckpoints) {}
+public record Job(long line, byte[] body, PushOptions options, JobPast past) {}

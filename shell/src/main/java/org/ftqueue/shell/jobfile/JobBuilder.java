@@ -29,8 +29,7 @@ final class JobBuilder {
     private Attributes attributes = Attributes.NONE;
     private long delayMillis;
     private long ttlMillis;
-    private boolean leased;
-    private boolean hadCheckpoints;
+    private final JobPast past = new JobPast();
 
     /** Sets a field from its text. An empty text is no value, except for a body. */
     void set(RecordField field, String text) {
@@ -38,7 +37,9 @@ final class JobBuilder {
                 || (text.isEmpty() && field != RecordField.ITEM && field != RecordField.ITEM_BASE64)) {
             return;
         }
-        once(field);
+        if (!field.isPast()) {
+            once(field);
+        }
         try {
             switch (field) {
                 case ITEM -> setBody(Item.of(whole(text)));
@@ -49,8 +50,16 @@ final class JobBuilder {
                 case DUE_AT -> dueAt = Optional.of(time(text));
                 case DELAY -> delayMillis = millis(Durations.parse(Fitting.cut(text, LONGEST_TIME)));
                 case TTL -> ttlMillis = millis(Durations.parsePositive(Fitting.cut(text, LONGEST_TIME)));
-                case STATE -> leased = text.equals(ItemState.LEASED.word());
-                case CHECKPOINTS -> hadCheckpoints = !text.equals("{}");
+                case STATE,
+                        CHECKPOINTS,
+                        ID,
+                        IDEMPOTENCY_KEY,
+                        PUSHED_AT,
+                        FAILURE,
+                        DELIVERIES,
+                        EXPIRES_AT,
+                        BATCH,
+                        QUEUE -> past.set(field, text);
                 case IGNORED -> {}
             }
         } catch (IllegalArgumentException wrong) {
@@ -61,8 +70,8 @@ final class JobBuilder {
         }
     }
 
-    void noteCheckpoints() {
-        hadCheckpoints = true;
+    void setFailedAt(String text) {
+        past.setFailedAt(text);
     }
 
     void setAttributes(Attributes all) {
@@ -83,13 +92,13 @@ final class JobBuilder {
                         Optional.empty(),
                         0,
                         attributes,
-                        leased ? Optional.empty() : dueAt,
+                        past.isIn(ItemState.LEASED) ? Optional.empty() : dueAt,
                         ttlMillis,
                         group,
                         unique,
                         false,
                         Optional.empty()),
-                hadCheckpoints);
+                past);
     }
 
     private void once(RecordField field) {

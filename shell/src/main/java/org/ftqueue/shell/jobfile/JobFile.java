@@ -16,7 +16,7 @@ import org.ftqueue.shell.render.Fitting;
  * @param source     the file as messages name it
  * @param rows       whether each row is a body, rather than a record
  * @param groupFrom  with {@code rows}, the column that has the group
- * @param headerLine of a CSV file, from 1
+ * @param headerLine of a CSV file, from 1; or {@link #NO_HEADER}
  */
 public record JobFile(
         String source,
@@ -25,6 +25,9 @@ public record JobFile(
         Optional<Charset> encoding,
         Optional<String> separator,
         Optional<Integer> headerLine) {
+    /** Stands for the line of the header if the first row is data. The columns are then called column1, column2 and so on. */
+    public static final int NO_HEADER = 0;
+
     private static final int QUOTED_CHARS = 60;
 
     /** Also below a comment, which is then refused rather than taken for a CSV header. */
@@ -46,6 +49,10 @@ public record JobFile(
         } else {
             new JsonRecords(this, text).read(jobs);
         }
+    }
+
+    boolean hasHeader() {
+        return !headerLine.equals(Optional.of(NO_HEADER));
     }
 
     private boolean isJson(String head) {

@@ -9,7 +9,17 @@ import java.util.function.Consumer;
 import org.ftqueue.shell.environment.Failure;
 
 /** Reads records from JSON objects that follow each other, stand in an array, or are the {@code items} of a listing. */
-record JsonRecords(JobFile file, FileText text) {
+final class JsonRecords {
+    private final JobFile file;
+    private final FileText text;
+
+    /** The line of the record that is being read, unless that is written over several lines; otherwise 0. */
+    private long openLine;
+
+    JsonRecords(JobFile file, FileText text) {
+        this.file = file;
+        this.text = text;
+    }
 
     /** Passes each job on, as {@link JobFile#read}. */
     void read(Consumer<Job> jobs) throws IOException {
@@ -32,7 +42,14 @@ record JsonRecords(JobFile file, FileText text) {
         }
     }
 
+    /** The parser notices a line that was cut off only in a later line. */
     private Failure mistake(JsonLocation at, String problem) {
+        if (openLine > 0 && at.getLineNr() > openLine) {
+            return file.mistake(
+                    openLine,
+                    "the record does not end in this line, which may be cut off; it was read up to line "
+                            + at.getLineNr() + ", column " + at.getColumnNr() + ": " + problem);
+        }
         return file.mistake(at.getLineNr(), at.getColumnNr(), problem);
     }
 
@@ -49,10 +66,13 @@ record JsonRecords(JobFile file, FileText text) {
         }
         long line = json.currentTokenLocation().getLineNr();
         text.beginRecord(line);
+        openLine = line;
         String name = json.nextFieldName();
+        openLine = json.currentTokenLocation().getLineNr() == line ? line : 0;
         if ("items".equals(name)
                 && json.getParsingContext().getParent().inRoot()
                 && json.nextToken() == JsonToken.START_ARRAY) {
+            openLine = 0;
             readListing(json, jobs);
             return;
         }
@@ -60,6 +80,7 @@ record JsonRecords(JobFile file, FileText text) {
         for (; name != null; name = json.nextFieldName()) {
             readValue(json, RecordField.named(name), job);
         }
+        openLine = 0;
         jobs.accept(job.build(line));
     }
 
@@ -81,12 +102,17 @@ record JsonRecords(JobFile file, FileText text) {
             json.skipChildren();
         } else if (value == JsonToken.START_OBJECT && field == RecordField.ATTRIBUTES) {
             job.setAttributes(JsonValues.attributes(json));
-        } else if (value == JsonToken.START_OBJECT && field == RecordField.CHECKPOINTS) {
-            while (json.nextFieldName() != null) {
-                job.noteCheckpoints();
-                json.nextToken();
+        } else if (value == JsonToken.START_OBJECT && field.isPast()) {
+            for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+                job.set(field, "{…}");
+                if (json.nextToken() == JsonToken.VALUE_STRING && field == RecordField.FAILURE && name.equals("at")) {
+                    job.setFailedAt(json.getText());
+                }
                 json.skipChildren();
             }
+        } else if (value == JsonToken.START_ARRAY && field.isPast()) {
+            job.set(field, "[…]");
+            json.skipChildren();
         } else if (value == JsonToken.START_OBJECT && field == RecordField.ITEM) {
             job.set(RecordField.ITEM_BASE64, listedBytes(json));
         } else {

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The names that a record may have. */
+/** The names that a record may have. Those of a push come first. */
 enum RecordField {
     ITEM("item"),
     ITEM_BASE64("itemBase64"),
@@ -16,10 +16,17 @@ enum RecordField {
     UNIQUE("unique"),
     /** In a listing, the {@code dueAt} of a leased item is the end of its lease. */
     STATE("state"),
-    /** A push cannot have them, so an import only warns. */
     CHECKPOINTS("checkpoints"),
-    /** What an export or a listing adds for readers. */
-    IGNORED("id");
+    ID("id"),
+    IDEMPOTENCY_KEY("idempotencyKey"),
+    PUSHED_AT("pushedAt"),
+    FAILURE("failure"),
+    DELIVERIES("deliveries"),
+    EXPIRES_AT("expiresAt"),
+    BATCH("batch"),
+    QUEUE("queue"),
+    /** The other names that a listing adds for readers. */
+    IGNORED("bytes");
 
     private static final Map<String, RecordField> BY_NAME = new HashMap<>();
 
@@ -27,20 +34,7 @@ enum RecordField {
         for (RecordField field : values()) {
             add(field.title, field);
         }
-        Stream.of(
-                        "queue",
-                        "deliveries",
-                        "bytes",
-                        "pushedAt",
-                        "expiresAt",
-                        "holder",
-                        "failure",
-                        "batch",
-                        "doneAt",
-                        "result",
-                        "progress",
-                        "idempotencyKey")
-                .forEach(name -> add(name, IGNORED));
+        Stream.of("holder", "doneAt", "result", "progress").forEach(name -> add(name, IGNORED));
     }
 
     private final String title;
@@ -52,6 +46,11 @@ enum RecordField {
     private static void add(String name, RecordField field) {
         BY_NAME.put(name, field);
         BY_NAME.put(normal(name), field);
+    }
+
+    /** Returns whether a push cannot have it, so that it belongs to the {@link JobPast}. */
+    boolean isPast() {
+        return compareTo(STATE) >= 0 && this != IGNORED;
     }
 
     /** Returns the name as an export writes it. */

@@ -84,6 +84,32 @@ class JobFileTest {
     }
 
     @Test
+    void theHeaderOfRowsIsShownAndCanBeAbsent() throws IOException {
+        String rows = "f81d4fae,acme\nc0ffee00,zeta\n";
+        var without = new JobFile(
+                "f", true, Optional.of("column2"), Optional.empty(), Optional.empty(), Optional.of(JobFile.NO_HEADER));
+
+        read(ROWS, rows);
+
+        assertThat(remarks).singleElement().asString().contains("'f81d4fae, acme'", "--no-header");
+        assertThat(bodies(read(without, rows)))
+                .hasSize(2)
+                .startsWith("{\"column1\":\"f81d4fae\",\"column2\":\"acme\"}");
+    }
+
+    @Test
+    void aLineThatIsCutAnywhereIsReportedWithItsOwnNumber() {
+        String line =
+                "{\"id\":\"1-0\",\"item\":\"a\\n\",\"attributes\":{\"a\":\"b\"},\"failure\":{\"at\":null,\"deliveries\":12}}\n";
+        for (int length = 1; length < line.length() - 1; length++) {
+            for (String rest : List.of("", "\n", "\n" + line, "\r\n" + line + line)) {
+                String text = line + line.substring(0, length) + rest;
+                assertThatThrownBy(() -> read(RECORDS, text), "%s", text).hasMessageStartingWith("f, line 2");
+            }
+        }
+    }
+
+    @Test
     void aSingleColumnKeepsItsCommas() throws IOException {
         assertThat(bodies(read(RECORDS, "\uFEFFitem\na,b\nc,d\n"))).containsExactly("a,b", "c,d");
         assertThat(read(ROWS, "name\nSmith, Ann\nBen\n")).hasSize(2);

@@ -1,5 +1,6 @@
 package org.ftqueue.shell.command.queue;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -8,19 +9,24 @@ import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand;
+import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.SeenJob;
+import org.ftqueue.client.Fallback;
 import org.ftqueue.observe.failure.Cause;
 import org.ftqueue.observe.failure.FailureGroup;
 import org.ftqueue.observe.failure.FailureSource;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.IdSteps;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Progress;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.QueueOps;
 
 /** Retries or deletes the jobs that a {@link FailureScan} has counted for one cause, page by page. Used once; blocks. */
@@ -54,9 +60,13 @@ final class CauseChange {
     private final Operations operations;
     private long changed;
 
+    /** Whether the cluster compares each job with its listing. It cannot below level 7. */
+    private boolean deletesOnlySeen;
+
     CauseChange(Invocation shell, Action action) {
         this.shell = shell;
         this.action = action;
+        this.deletesOnlySeen = action.equals(Action.DELETE);
         this.work = new PartialWork(shell);
         this.operations = work.operations();
     }
@@ -83,16 +93,52 @@ final class CauseChange {
 
     private void change(FailureGroup group, FailureSource source, ItemFilter filter, Progress progress) {
         QueueRef queue = QueueRef.of(group.queue());
-        int mostIds = IdSteps.mostIds(ids -> action.command().apply(queue, ids), shell, operations);
+        int mostIds = IdSteps.mostIds(
+                ids -> deletesOnlySeen
+                        ? deletion(
+                                queue,
+                                source,
+                                ids.stream().map(id -> new SeenJob(id, 0, 0)).toList())
+                        : action.command().apply(queue, ids),
+                shell,
+                operations);
         new ItemListing(operations::readNow, group.in(source).count(), Cause.BODY_BYTES)
                 .withFullPages()
                 .list(queue, source.limit(filter), group.selection(source)::has, jobs -> {
-                    IdSteps.sendUntilFull(jobs.stream().map(QueuedItem::id).toList(), mostIds, ids -> send(queue, ids));
+                    IdSteps.sendUntilFull(
+                            jobs.stream().map(SeenJob::of).toList(), mostIds, step -> send(queue, source, step));
                     progress.reached(changed);
                 });
     }
 
-    private void send(QueueRef queue, List<ItemId> ids) {
+    private static Repair deletion(QueueRef queue, FailureSource source, List<SeenJob> jobs) {
+        return new Repair(
+                queue, source.deletion(), jobs.stream().map(Repair.Target::new).toList());
+    }
+
+    private void send(QueueRef queue, FailureSource source, List<SeenJob> jobs) {
+        if (deletesOnlySeen) {
+            try {
+                byte[] reply = operations
+                        .changeAnew(deletion(queue, source, jobs))
+                        .applied()
+                        .reply();
+                changed += Collections.frequency(ItemOps.REPAIR.decodeReply(reply), Repair.Verdict.CHANGED);
+                return;
+            } catch (Failure failure) {
+                if (!Fallback.isTooNew(failure)) {
+                    throw failure;
+                }
+                deletesOnlySeen = false;
+                shell.output()
+                        .remark(
+                                "ftq: below level 7, a job that starts just before its deletion is deleted too; see 'ftq cluster upgrade'");
+            }
+        }
+        sendIds(queue, jobs.stream().map(SeenJob::id).toList());
+    }
+
+    private void sendIds(QueueRef queue, List<ItemId> ids) {
         byte[] reply = operations
                 .changeAnew(action.command().apply(queue, ids))
                 .applied()

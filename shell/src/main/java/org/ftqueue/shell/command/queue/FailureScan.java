@@ -1,7 +1,9 @@
 package org.ftqueue.shell.command.queue;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
@@ -10,6 +12,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.observe.failure.Cause;
 import org.ftqueue.observe.failure.FailureSource;
 import org.ftqueue.observe.failure.FailureTally;
+import org.ftqueue.observe.failure.ReasonSample;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
@@ -25,10 +28,13 @@ final class FailureScan {
     private final ItemFilter filter;
     private final Predicate<QueuedItem> wanted;
     private final FailureTally tally = new FailureTally();
+    private final Set<FailureSource> sources;
+    private final ReasonSample reasons = new ReasonSample();
     private long scanned;
 
-    /** Prepares a scan of the jobs that pass the filter, in the cluster, and are wanted. */
-    FailureScan(Invocation shell, ItemFilter filter, Predicate<QueuedItem> wanted) {
+    /** Prepares a scan of the jobs of these listings that pass the filter, in the cluster, and are wanted. */
+    FailureScan(Invocation shell, Set<FailureSource> sources, ItemFilter filter, Predicate<QueuedItem> wanted) {
+        this.sources = sources;
         this.shell = shell;
         this.operations = new Operations(shell);
         this.filter = filter;
@@ -53,11 +59,18 @@ final class FailureScan {
                 true);
     }
 
-    private static List<Part> parts(QueueDetails queue, long ready) {
-        return List.of(
-                new Part(queue, FailureSource.DEAD, queue.dead()),
-                new Part(queue, FailureSource.READY, ready),
-                new Part(queue, FailureSource.RETRYING, queue.delayed()));
+    /** Returns the reasons of the jobs that were counted. */
+    ReasonSample reasons() {
+        return reasons;
+    }
+
+    private List<Part> parts(QueueDetails queue, long ready) {
+        return Stream.of(
+                        new Part(queue, FailureSource.DEAD, queue.dead()),
+                        new Part(queue, FailureSource.READY, ready),
+                        new Part(queue, FailureSource.RETRYING, queue.delayed()))
+                .filter(part -> sources.contains(part.source()))
+                .toList();
     }
 
     private FailureTally scan(List<Part> parts, boolean skipsRefused) {
@@ -89,7 +102,10 @@ final class FailureScan {
         long end = scanned + part.most();
         new ItemListing(operations::readNow, Long.MAX_VALUE, Cause.BODY_BYTES)
                 .list(QueueRef.of(queue.id()), part.source().limit(filter), item -> true, items -> {
-                    items.stream().filter(wanted).forEach(item -> tally.add(queue.label(), part.source(), item));
+                    items.stream().filter(wanted).filter(part.source()::has).forEach(item -> {
+                        tally.add(queue.label(), part.source(), item);
+                        reasons.add(item);
+                    });
                     scanned += items.size();
                     progress.reached(Math.min(scanned, end));
                 });

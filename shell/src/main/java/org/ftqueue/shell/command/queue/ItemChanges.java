@@ -13,6 +13,7 @@ import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.IdSteps;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.PartialWork;

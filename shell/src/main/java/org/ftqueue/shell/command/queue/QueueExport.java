@@ -112,8 +112,9 @@ final class QueueExport extends ShellCommand implements DashedWords {
                     + " leased; a job that its worker finishes runs again after an import");
         }
         if (resumable.get() > 0) {
-            output.remark("ftq: " + PartialWork.counted(resumable.get(), "item")
-                    + " exported with checkpoints, which an import drops; 'ftq queue move' and backups keep them");
+            output.remark(
+                    "ftq: " + PartialWork.counted(resumable.get(), "item")
+                            + " exported with checkpoints, which an import drops without --retry; 'ftq queue move' and backups keep them");
         }
         // A listing hides dead letters from a caller who may not read their queue.
         long deadLetters = group.get().isPresent() ? dead.get() : details.dead();

@@ -2,11 +2,15 @@ package org.ftqueue.shell.command.queue;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.observe.failure.Cause;
 import org.ftqueue.observe.failure.FailureGroup;
 import org.ftqueue.observe.failure.FailureSource;
 import org.ftqueue.observe.failure.FailureTally;
+import org.ftqueue.observe.failure.ReasonSample;
+import org.ftqueue.shell.command.queue.repair.RetryNotes;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
@@ -16,6 +20,7 @@ import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Table;
+import org.ftqueue.shell.render.Visible;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,7 +39,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  ftq queue failures jobs",
             "  ftq queue failures jobs --retry 5f0c2a9e41b7",
-            "  ftq queue failures jobs --delete 5f0c2a9e41b7 --yes",
+            "  ftq queue failures jobs --delete 5f0c2a9e41b7 --state dead",
             "  ftq queue failures -o json"
         })
 final class QueueFailures extends ShellCommand implements DashedWords {
@@ -47,7 +52,9 @@ final class QueueFailures extends ShellCommand implements DashedWords {
     @Option(names = "--retry", paramLabel = "CAUSE", description = "Retry the jobs of the cause with this id.")
     private @Nullable String retry;
 
-    @Option(names = "--from-start", description = "With --retry: drop the checkpoints of the jobs.")
+    @Option(
+            names = "--from-start",
+            description = "With --retry: drop the checkpoints of the jobs." + RetryNotes.FROM_START_HELP)
     private boolean fromStart;
 
     @Option(names = "--delete", paramLabel = "CAUSE", description = "Delete the jobs of the cause with this id.")
@@ -58,6 +65,12 @@ final class QueueFailures extends ShellCommand implements DashedWords {
             paramLabel = "TEXT",
             description = "Only jobs with this text in their body, attributes or failure.")
     private String match = "";
+
+    @Option(
+            names = "--state",
+            paramLabel = "dead|retrying",
+            description = "Only dead letters, or only jobs that wait for a retry (default: both).")
+    private @Nullable String state;
 
     @Mixin
     private GroupOption group = new GroupOption();
@@ -81,27 +94,64 @@ final class QueueFailures extends ShellCommand implements DashedWords {
         if (delete != null) {
             return change(CauseChange.Action.DELETE, delete, filter, shell);
         }
-        FailureScan scan = new FailureScan(shell, filter, job -> true);
+        FailureScan scan = new FailureScan(shell, sources(), filter, job -> true);
         print(argument.isGiven() ? scan.of(argument.queue()) : scan.ofAllQueues(), shell.output());
         return ExitCode.APPLIED;
     }
 
     private ExitCode change(CauseChange.Action action, String given, ItemFilter filter, Invocation shell) {
         String id = Invocation.checked(() -> Cause.parseId(given));
-        FailureGroup found = new FailureScan(
-                        shell, filter, job -> Cause.of(job).id().equals(id))
-                .of(argument.queue()).groups().stream()
-                        .findFirst()
-                        .orElseThrow(() -> new Failure(
-                                ExitCode.REJECTED,
-                                "no dead or retrying job" + scope() + " has the cause " + id
-                                        + "; 'ftq queue failures' lists the causes"));
+        FailureScan scan = new FailureScan(
+                shell, sources(), filter, job -> Cause.of(job).id().equals(id));
+        FailureGroup found = scan.of(argument.queue()).groups().stream()
+                .findFirst()
+                .orElseThrow(() -> new Failure(
+                        ExitCode.REJECTED,
+                        "no " + states() + " job" + scope() + " has the cause " + id
+                                + "; 'ftq queue failures' lists the causes"));
         long count = found.total().count();
+        if (delete != null) {
+            warnBeforeDeleting(found, scan.reasons().mostFrequent(), shell.output());
+        }
         shell.confirm(action.verb() + " " + count + (count == 1 ? " job" : " jobs") + " (" + dead(found) + " dead, "
                 + retrying(found) + " retrying)"
                 + found.cause().task().map(task -> " of task '" + task + "'").orElse("")
                 + " with the cause '" + found.cause().text() + "'");
+        if (fromStart) {
+            RetryNotes.fromStart(shell.output());
+        }
         return new CauseChange(shell, action).run(found, filter);
+    }
+
+    private void warnBeforeDeleting(FailureGroup found, List<ReasonSample.Line> reasons, Output output) {
+        if (reasons.size() > 1) {
+            output.remark("the jobs of this cause have different reasons; --match TEXT selects some of them:");
+            reasons.forEach(reason -> output.remark("  " + reason.count() + " with: " + Visible.line(reason.text())));
+            long others = found.total().count()
+                    - reasons.stream().mapToLong(ReasonSample.Line::count).sum();
+            if (others > 0) {
+                output.remark("  " + others + " with other reasons");
+            }
+        }
+        if (state == null && retrying(found) > 0) {
+            output.remark(
+                    "this includes jobs that wait for a retry, and may still succeed; --state dead leaves them out");
+        }
+    }
+
+    private Set<FailureSource> sources() {
+        return state == null
+                ? Set.of(FailureSource.values())
+                : switch (states()) {
+                    case "dead" -> Set.of(FailureSource.DEAD, FailureSource.READY);
+                    case "retrying" -> Set.of(FailureSource.RETRYING);
+                    default ->
+                        throw Failure.usage("'" + state + "' is not a state of failed jobs; use dead or retrying");
+                };
+    }
+
+    private String states() {
+        return state == null ? "dead or retrying" : state.toLowerCase(Locale.ROOT);
     }
 
     private String scope() {
@@ -115,7 +165,7 @@ final class QueueFailures extends ShellCommand implements DashedWords {
         if (!output.forPeople()) {
             output.print(forPrograms().of("failures", groups, Field.onlyData("ungrouped", tally.ungrouped())));
         } else if (groups.isEmpty()) {
-            output.remark("no dead or retrying jobs" + scope());
+            output.remark("no " + states() + " jobs" + scope());
         } else {
             output.print(forPeople(groups, output)
                     .of("failures", groups.stream().limit(TABLE_ROWS).toList()));

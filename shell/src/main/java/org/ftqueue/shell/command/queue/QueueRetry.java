@@ -1,10 +1,12 @@
 package org.ftqueue.shell.command.queue;
 
+import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
@@ -12,9 +14,12 @@ import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.shell.command.queue.repair.NewBody;
+import org.ftqueue.shell.command.queue.repair.RetryNotes;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
+import org.ftqueue.shell.invocation.IdSteps;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.PartialWork;
@@ -41,6 +46,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  ftq queue retry jobs 3-1042",
             "  ftq queue retry jobs 3-1042 --from-start",
+            "  ftq queue retry jobs 3-1042 --edit",
             "  ftq queue retry jobs --all",
             "  ftq queue retry jobs --all --group acme",
             "  ftq queue retry jobs --all --match 'timed out'"
@@ -62,20 +68,28 @@ final class QueueRetry extends ShellCommand implements DashedWords {
 
     @Option(
             names = "--from-start",
-            description = "Drop the checkpoints and the progress of the retried items, so that all steps run again.")
+            description = "Drop the checkpoints and the progress of the retried items, so that all steps run again."
+                    + RetryNotes.FROM_START_HELP)
     private boolean fromStart;
+
+    @Mixin
+    private NewBody body = new NewBody();
 
     @Mixin
     private GroupOption group = new GroupOption();
 
     @Override
-    protected ExitCode run(Invocation shell) {
+    protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
         QueueRef queue = arguments.queue();
         if (all == !arguments.ids().isEmpty()) {
             throw Failure.usage(
                     all
                             ? "ids and --all are given; use one of them"
                             : "which item? Give ids as 'ftq queue items' prints them, or --all for all dead letters");
+        }
+        if (body.isGiven() && arguments.ids().size() != 1) {
+            throw Failure.usage(
+                    "a new body is for one id; for many jobs, correct an export and use 'ftq queue import --retry'");
         }
         if (all) {
             return retryAll(queue, shell);
@@ -86,6 +100,9 @@ final class QueueRetry extends ShellCommand implements DashedWords {
         if (group.get().isPresent()) {
             throw Failure.usage("--group goes with --all; ids name the items already");
         }
+        if (body.isGiven()) {
+            return body.retry(queue, arguments.ids().get(0), fromStart, shell);
+        }
         ItemChanges changes = new ItemChanges(
                 fromStart ? "retry --from-start" : "retry", arguments, ids -> request(queue, ids), shell);
         for (ItemState state : List.of(ItemState.READY, ItemState.LEASED)) {
@@ -94,6 +111,11 @@ final class QueueRetry extends ShellCommand implements DashedWords {
                 shell.output()
                         .remark("not retried, since " + state.word() + " already: " + ItemArguments.some(unchanged));
             }
+        }
+        if (fromStart
+                && Stream.of(ItemState.DEAD, ItemState.DELAYED)
+                        .anyMatch(state -> !changes.had(Optional.of(state)).isEmpty())) {
+            RetryNotes.fromStart(shell.output());
         }
         return changes.print("retried", Set.of(ItemState.DEAD, ItemState.DELAYED));
     }
@@ -166,6 +188,9 @@ final class QueueRetry extends ShellCommand implements DashedWords {
                 shell.output()
                         .remark("not retried, since they have no record of a queue that they failed in: "
                                 + withoutOrigin + "; 'ftq queue move' moves them");
+            }
+            if (fromStart && count > 0) {
+                RetryNotes.fromStart(shell.output());
             }
             Field retried = Field.everywhere("retried", count);
             return last.isPresent()

@@ -35,10 +35,17 @@ final class FileOptions {
     @Option(names = "--header-line", paramLabel = "N", description = "Line of the CSV header (default: detected).")
     private @Nullable Integer headerLine;
 
+    @Option(
+            names = "--no-header",
+            description = "With --rows: the first CSV row is a job. The columns are called column1, column2, ….")
+    private boolean noHeader;
+
     /** Returns them for the file that messages name so. Throws a {@link Failure} if one is wrong. */
     JobFile of(String source) {
         if (groupFrom != null && !rows) {
             throw Failure.usage("--group-from goes with --rows; a record has its group under the name 'group'");
+        } else if (noHeader && (!rows || headerLine != null)) {
+            throw Failure.usage("--no-header goes with --rows, and not with --header-line");
         } else if (headerLine != null && headerLine < 1) {
             throw Failure.usage("--header-line is " + headerLine + "; lines are counted from 1");
         }
@@ -48,7 +55,7 @@ final class FileOptions {
                 Optional.ofNullable(groupFrom),
                 Optional.ofNullable(encoding).map(FileOptions::charset),
                 Optional.ofNullable(separator).map(FileOptions::character),
-                Optional.ofNullable(headerLine));
+                noHeader ? Optional.of(JobFile.NO_HEADER) : Optional.ofNullable(headerLine));
     }
 
     /** Returns them as they are typed. */
@@ -58,6 +65,9 @@ final class FileOptions {
         Optional.ofNullable(encoding).ifPresent(value -> words.add("--encoding=" + value));
         Optional.ofNullable(separator).ifPresent(value -> words.add("--separator=" + value));
         Optional.ofNullable(headerLine).ifPresent(value -> words.add("--header-line=" + value));
+        if (noHeader) {
+            words.add("--no-header");
+        }
         return words;
     }
 

@@ -1,14 +1,10 @@
 package org.ftqueue.shell.command.queue.load;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
@@ -16,6 +12,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.invocation.Invocation;
@@ -43,28 +40,32 @@ final class Import {
      *
      * @param skip how many records at the start are only checked
      */
-    record Plan(Label queue, Path file, FileOptions reading, Optional<Label> key, long skip, boolean dryRun) {
-        boolean readsStandardInput() {
-            return file.toString().equals("-");
-        }
-    }
+    record Plan(
+            Label queue,
+            Path file,
+            FileOptions reading,
+            Optional<Label> key,
+            Optional<Label> batch,
+            long skip,
+            boolean dryRun) {}
 
     private final Plan plan;
     private final Invocation shell;
+    private final InputFile input;
     private final JobFile file;
     private final PartialWork work;
     private final Operations operations;
     private final Fingerprint fingerprint = new Fingerprint();
     private long records;
-    private long withCheckpoints;
+
     private @Nullable Load load;
 
     Import(Plan plan, Invocation shell) {
         this.plan = plan;
         this.shell = shell;
-        this.file = plan.reading()
-                .of(plan.readsStandardInput() ? "standard input" : plan.file().toString());
         this.work = new PartialWork(shell);
+        this.input = new InputFile(plan.file(), plan.reading(), shell, work);
+        this.file = input.format();
         this.operations = work.operations();
     }
 
@@ -86,8 +87,7 @@ final class Import {
     private Load checkAndLoad(int queueId) throws IOException {
         int maxBytes = (shell.cluster().isGroup() ? operations.maxCommandBytes() : Envelope.MAX_COMMAND_BYTES)
                 - TRANSACTION_BYTES;
-        String temporary = shell.environment().variables().getOrDefault("TMPDIR", "");
-        try (Spool spool = new Spool(Path.of(temporary.isEmpty() ? System.getProperty("java.io.tmpdir") : temporary))) {
+        try (Spool spool = new Spool(shell.temporaryDirectory())) {
             check(QueueRef.of(queueId), maxBytes, spool);
             ImportKey key = plan.key().map(name -> checkedKey(name, queueId)).orElse(null);
             Load all = new Load(
@@ -106,7 +106,7 @@ final class Import {
     }
 
     private ImportKey checkedKey(Label name, int queueId) {
-        ImportKey key = new ImportKey(operations, plan.queue(), queueId, name, fingerprint);
+        ImportKey key = new ImportKey(operations, plan.queue(), queueId, name, fingerprint, plan.skip());
         if (!plan.dryRun()) {
             key.prepare();
         }
@@ -119,42 +119,40 @@ final class Import {
     private void check(QueueRef queue, int maxBytes, Spool spool) throws IOException {
         boolean toGroup = shell.cluster().isGroup();
         List<String> remarks = new ArrayList<>();
-        boolean sized = !plan.readsStandardInput() && Files.isRegularFile(plan.file());
-        try (InputStream in = plan.readsStandardInput()
-                        ? shell.dataInput()
-                        : work.blocking(() -> Files.newInputStream(plan.file()));
-                Progress progress = sized ? shell.progress("check", Files.size(plan.file())) : Progress.silent()) {
-            Consumer<Job> jobs = job -> {
-                if (records++ < plan.skip()) {
-                    return;
-                }
-                byte[] push = QueueOps.encode(new QueueCommand.Push(queue, List.of(job.body()), job.options()));
-                if (toGroup) {
-                    checkForGroup(job, Integer.BYTES + push.length, maxBytes);
-                }
-                fingerprint.update(push);
-                withCheckpoints += job.hadCheckpoints() ? 1 : 0;
-                if (!plan.dryRun()) {
-                    spool.add(job.line(), push);
-                } else if (records == plan.skip() + 1) {
-                    remarks.add("the first item"
-                            + job.options()
-                                    .group()
-                                    .map(group -> ", in group '" + group + "',")
-                                    .orElse("") + " is " + Fitting.cut(Item.text(job.body()), SHOWN_CHARS));
-                }
-            };
-            file.read(watched(in, progress), jobs, guess -> remarks.add("ftq: " + guess));
-        } finally {
-            remarks.forEach(shell.output()::remark);
-        }
+        NotKept notKept = new NotKept(plan.queue(), plan.batch());
+        input.read(job -> {
+            if (records++ < plan.skip()) {
+                return;
+            }
+            byte[] push = QueueOps.encode(new QueueCommand.Push(
+                    queue,
+                    List.of(job.body()),
+                    plan.batch().map(job.options()::inBatch).orElse(job.options())));
+            if (toGroup) {
+                checkForGroup(job, Integer.BYTES + push.length, maxBytes);
+            }
+            fingerprint.update(push);
+            notKept.add(job);
+            if (!plan.dryRun()) {
+                spool.add(job.line(), push);
+            } else if (records == plan.skip() + 1) {
+                remarks.add("the first item"
+                        + job.options()
+                                .group()
+                                .map(group -> ", in group '" + group + "',")
+                                .orElse("") + " is " + Fitting.cut(Item.text(job.body()), SHOWN_CHARS));
+            }
+        });
+        remarks.forEach(shell.output()::remark);
         if (records < plan.skip()) {
             throw Failure.usage("--skip is " + plan.skip() + ", but the number of records is " + records);
         }
-        if (withCheckpoints > 0) {
-            shell.output()
-                    .remark("ftq: " + PartialWork.counted(withCheckpoints, "record")
-                            + " found with checkpoints, which an import drops; such a job starts from the beginning");
+        notKept.warn(shell.output());
+        if (notKept.repeatsWork()
+                && !plan.dryRun()
+                && shell.canAsk()
+                && !work.blocking(() -> shell.agrees("push copies of jobs that have run before"))) {
+            throw new Failure(ExitCode.REJECTED, "the import was not confirmed");
         }
         spool.rewind();
     }
@@ -167,20 +165,6 @@ final class Import {
         } else if (job.options().dueAt().isPresent()) {
             throw file.mistake(job.line(), "a sequencer group has no time of day; use delay instead of dueAt");
         }
-    }
-
-    private InputStream watched(InputStream source, Progress progress) {
-        return new FilterInputStream(source) {
-            private long bytes;
-
-            @Override
-            public int read(byte[] into, int offset, int length) {
-                int count = work.blocking(() -> source.read(into, offset, length));
-                bytes += Math.max(0, count);
-                progress.reached(bytes);
-                return count;
-            }
-        };
     }
 
     private Failure position(Failure failure) {
@@ -201,6 +185,7 @@ final class Import {
         }
         List<String> again = new ArrayList<>(List.of("queue", "import", "--skip", Long.toString(stored)));
         again.addAll(plan.reading().words());
+        plan.batch().ifPresent(name -> again.add("--batch=" + name));
         again.addAll(List.of("--", plan.queue().toString(), plan.file().toString()));
         return failure.at(new Failure.Step(
                 failure.request().isPresent()

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
+import org.ftqueue.shell.command.queue.repair.RetryNotes;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
@@ -23,12 +24,15 @@ import picocli.CommandLine.Parameters;
             "A record has item or itemBase64, and may have group, attributes, dueAt or delay, ttl and unique.",
             "The whole file is checked before the first push.",
             "With --key, the command can be repeated for 7 days after its first run, and stores each record once.",
-            "Its progress is kept in the empty queue LABEL.import-keys, which is created on demand."
+            "Its progress is kept in the empty queue LABEL.import-keys, which is destroyed with LABEL.",
+            "With --retry, it repairs the dead letters of a corrected export instead, and prints their number.",
+            "A job that has run since the export is left alone, with exit code 1."
         },
         footer = {
             "",
             "Examples:",
             "  ftq queue import jobs backlog.jsonl --key move-1",
+            "  ftq queue import jobs corrected.jsonl --retry",
             "  ftq queue import jobs jobs.csv --dry-run",
             "  ftq queue import mail customers.csv --rows --group-from tenant"
         })
@@ -54,12 +58,27 @@ public final class QueueImport extends ShellCommand implements DashedWords {
             description = "Leave out the first N records, to resume an import that had no --key.")
     private long skip;
 
+    @Option(names = "--batch", paramLabel = "NAME", description = "Make the jobs members of this open batch.")
+    private @Nullable String batch;
+
+    @Option(
+            names = "--retry",
+            description = "Retry each exported dead letter with the body of its record. It stays the same job.")
+    private boolean retry;
+
+    @Option(
+            names = "--from-start",
+            description = "With --retry: drop the checkpoints of the jobs." + RetryNotes.FROM_START_HELP)
+    private boolean fromStart;
+
     @Mixin
     private FileOptions reading = new FileOptions();
 
     @Override
     protected ExitCode run(Invocation shell) {
-        if (skip < 0) {
+        if (fromStart && !retry) {
+            throw Failure.usage("--from-start goes with --retry");
+        } else if (skip < 0) {
             throw Failure.usage("--skip is " + skip + "; it must be at least 0");
         } else if (key != null && (key.isEmpty() || Item.of(key).length > Label.MAX_BYTES)) {
             throw Failure.usage("--key has 1 to " + Label.MAX_BYTES + " bytes");
@@ -71,8 +90,9 @@ public final class QueueImport extends ShellCommand implements DashedWords {
                 file,
                 reading,
                 Optional.ofNullable(key).map(Label::of),
+                Invocation.checked(() -> Optional.ofNullable(batch).map(Label::of)),
                 skip,
                 dryRun);
-        return shell.print(new Import(plan, shell).run());
+        return retry ? new RepairImport(plan, fromStart, shell).run() : shell.print(new Import(plan, shell).run());
     }
 }

@@ -33,11 +33,15 @@ final class Spool implements AutoCloseable {
     private static final int HEAD = Long.BYTES + Integer.BYTES;
 
     /**
-     * The push of one record.
+     * The push or the repair of one record.
      *
      * @param bytes that it takes in a transaction
      */
-    record Entry(long line, Push push, int bytes) {}
+    record Entry(long line, QueueCommand command, int bytes) {
+        Push push() {
+            return (Push) command;
+        }
+    }
 
     private final Path directory;
     private final FileChannel file;
@@ -66,7 +70,7 @@ final class Spool implements AutoCloseable {
         in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(file), BUFFER));
     }
 
-    /** Appends the encoded push of the record in this line. */
+    /** Appends the encoded command of the record in this line. */
     void add(long line, byte[] push) {
         try {
             out.write(head.clear().putLong(line).putInt(push.length).array());
@@ -130,7 +134,7 @@ final class Spool implements AutoCloseable {
         in.readFully(head.array());
         byte[] push = new byte[head.getInt(Long.BYTES)];
         in.readFully(push);
-        return new Entry(head.getLong(0), (Push) QueueOps.decodeCommand(push), Integer.BYTES + push.length);
+        return new Entry(head.getLong(0), QueueOps.decodeCommand(push), Integer.BYTES + push.length);
     }
 
     private Failure notWritten(IOException cause) {

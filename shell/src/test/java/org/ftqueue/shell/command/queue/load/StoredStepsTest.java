@@ -28,10 +28,11 @@ class StoredStepsTest {
         String file = key + ":cbf43926e30692830000000000000009";
         Fingerprint records = new Fingerprint();
         records.update(Item.of("123456789"));
-        assertThat(new ImportKey(null, Label.of("jobs"), 7, Label.of("move-1"), records).guard(0, 990))
+        assertThat(new ImportKey(null, Label.of("jobs"), 7, Label.of("move-1"), records, 0).guard(0, 990))
                 .filteredOn(Push.class::isInstance)
                 .extracting(push -> ((Push) push).options().key().orElseThrow().toString())
-                .containsExactly(file + ":0", file + ":0+990", key);
+                .containsExactly(
+                        file + ":0", file + ":0+990", key + "@0/10000:0", key + "@0/100:9", key + "@0/1:989", key);
     }
 
     @ParameterizedTest

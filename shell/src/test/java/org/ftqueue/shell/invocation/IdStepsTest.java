@@ -1,4 +1,4 @@
-package org.ftqueue.shell.command.queue;
+package org.ftqueue.shell.invocation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package org.ftqueue.shell.command.queue;
+package org.ftqueue.shell.invocation;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -7,12 +7,10 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.wire.queue.QueueOps;
 
 /** Cuts a list of item ids into requests that the cluster accepts. Thread-safe. */
-final class IdSteps {
+public final class IdSteps {
     private IdSteps() {}
 
     /**
@@ -21,7 +19,7 @@ final class IdSteps {
      *
      * @param command makes the request for some ids
      */
-    static int mostIds(Function<List<ItemId>, QueueCommand> command, Invocation shell, Operations operations) {
+    public static int mostIds(Function<List<ItemId>, QueueCommand> command, Invocation shell, Operations operations) {
         return shell.cluster().isGroup() ? mostIds(command, operations.maxCommandBytes()) : QueueCommand.MAX_IDS;
     }
 
@@ -40,11 +38,11 @@ final class IdSteps {
      * @param send blocks until its request is answered
      * @throws Failure of the first request that fails otherwise, or of the first id that does not fit
      */
-    static void sendUntilFull(List<ItemId> ids, int mostIds, Consumer<List<ItemId>> send) {
+    public static <T> void sendUntilFull(List<T> ids, int mostIds, Consumer<List<T>> send) {
         int most = mostIds;
         int sent = 0;
         while (sent < ids.size()) {
-            List<ItemId> step = ids.subList(sent, Math.min(ids.size(), sent + most));
+            List<T> step = ids.subList(sent, Math.min(ids.size(), sent + most));
             try {
                 send.accept(step);
                 sent += step.size();

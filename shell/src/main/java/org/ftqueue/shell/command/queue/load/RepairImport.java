@@ -1,0 +1,83 @@
+package org.ftqueue.shell.command.queue.load;
+
+import java.util.List;
+import org.ftqueue.api.JobCommand.Repair;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.shell.command.queue.repair.RepairSteps;
+import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.PartialWork;
+import org.ftqueue.shell.jobfile.Job;
+import org.ftqueue.shell.render.Field;
+import org.ftqueue.shell.render.Progress;
+import org.ftqueue.wire.queue.QueueOps;
+
+/** One run of {@code ftq queue import --retry}: checks a corrected export, then retries each dead letter with its body. Used once. */
+final class RepairImport {
+    private final Import.Plan plan;
+    private final boolean fromStart;
+    private final Invocation shell;
+    private final PartialWork work;
+    private final InputFile input;
+
+    RepairImport(Import.Plan plan, boolean fromStart, Invocation shell) {
+        this.plan = plan;
+        this.fromStart = fromStart;
+        this.shell = shell;
+        this.work = new PartialWork(shell);
+        this.input = new InputFile(plan.file(), plan.reading(), shell, work);
+    }
+
+    /** Blocks until each record has its verdict, and prints the counts. */
+    ExitCode run() {
+        if (input.format().rows()
+                || plan.key().isPresent()
+                || plan.batch().isPresent()
+                || plan.skip() > 0
+                || shell.options().requestId().isPresent()) {
+            throw Failure.usage(
+                    "--retry reads an export, keeps each job's batch, and is safe to repeat; leave out --rows, --batch, --key, --skip and --request-id");
+        }
+        Failure.refuseDirectory(plan.file());
+        QueueRef queue = QueueRef.of(plan.queue());
+        RepairSteps steps = new RepairSteps(queue, fromStart, shell, work.operations());
+        long records = work.run(steps::position, () -> {
+            try (Spool spool = new Spool(shell.temporaryDirectory())) {
+                input.read(job -> spool.add(
+                        job.line(), QueueOps.encode(new Repair(queue, Repair.Action.RETRY, List.of(target(job))))));
+                if (!plan.dryRun()) {
+                    send(spool, steps);
+                }
+                return spool.size();
+            }
+        });
+        if (plan.dryRun() || records == 0) {
+            shell.output().remark(PartialWork.counted(records, "record") + " checked; nothing was retried");
+        }
+        return steps.print(Field.notPlain("records", records));
+    }
+
+    private Repair.Target target(Job job) {
+        try {
+            return new Repair.Target(job.past().seen(), job.body());
+        } catch (IllegalArgumentException wrong) {
+            throw input.format()
+                    .mistake(
+                            job.line(),
+                            wrong.getMessage()
+                                    + "; --retry needs the records of 'ftq queue export --state dead', with only their items changed");
+        }
+    }
+
+    private void send(Spool spool, RepairSteps steps) {
+        spool.rewind();
+        try (Progress progress = shell.progress("repair", spool.size())) {
+            for (long read = 1; spool.hasNext(); read++) {
+                steps.add(((Repair) spool.next().command()).jobs().get(0));
+                progress.reached(read);
+            }
+            steps.flush();
+        }
+    }
+}
