@@ -146,7 +146,8 @@ record JobAnswers(QueueModel model, Set<String> seen) {
     private void checkAbsent(Query.Status query, Outcome outcome) {
         ItemId id = query.id();
         ModelQueue origin = model.state.queues.get(id.queueId());
-        if (model.state.givenIds.contains(id)) {
+        boolean mayBeLost = origin == null && id.era() != model.era;
+        if (model.state.givenIds.contains(id) && !mayBeLost) {
             requireRejected(query, outcome, Reason.ITEM_GONE);
         } else if (origin == null ? id.queueId() > model.state.created : id.number() >= origin.pushed) {
             requireRejected(query, outcome, Reason.NO_SUCH_ITEM);
