@@ -1,6 +1,5 @@
 package org.ftqueue.it.terminal;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.ftqueue.api.Level;
@@ -58,18 +58,22 @@ record Transcript(List<Exchange> exchanges, boolean restored) {
      */
     Transcript afterRestore(int level) {
         boolean keepsUniqueKeys = level < Level.SIXTH.number();
-        return new Transcript(exchanges.stream()
-                .filter(exchange -> keepsUniqueKeys || !exchange.command().contains(" duplicate --unique "))
-                .filter(exchange -> !exchange.command().contains("\"ReceiptHandle\""))
-                .map(exchange -> exchange.command().contains("--request-id")
-                        ? exchange
-                        : new Exchange(
-                                exchange.command(),
-                                exchange.answer().stream()
-                                        .map(line ->
-                                                NEW_AFTER_RESTORE.matcher(line).replaceAll(""))
-                                        .toList()))
-                .toList(), true);
+        return new Transcript(
+                exchanges.stream()
+                        .filter(exchange ->
+                                keepsUniqueKeys || !exchange.command().contains(" duplicate --unique "))
+                        .filter(exchange -> !exchange.command().contains("\"ReceiptHandle\""))
+                        .map(exchange -> exchange.command().contains("--request-id")
+                                ? exchange
+                                : new Exchange(
+                                        exchange.command(),
+                                        exchange.answer().stream()
+                                                .map(line -> NEW_AFTER_RESTORE
+                                                        .matcher(line)
+                                                        .replaceAll(""))
+                                                .toList()))
+                        .toList(),
+                true);
     }
 
     /** Gives all commands again, and wants the same answers. Objects may have more fields now, as users were told. */
@@ -115,7 +119,9 @@ record Transcript(List<Exchange> exchanges, boolean restored) {
             Map<Object, Object> common = new LinkedHashMap<>();
             fields.forEach((name, value) -> {
                 if (known.containsKey(name)) {
-                    boolean jumped = restored && NUMBERED.contains(String.valueOf(name)) && JUMPED.matcher(String.valueOf(value)).matches();
+                    boolean jumped = restored
+                            && NUMBERED.contains(String.valueOf(name))
+                            && JUMPED.matcher(String.valueOf(value)).matches();
                     common.put(name, jumped ? known.get(name) : common(value, known.get(name)));
                 }
             });

@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.statemachine.queue.state.NumberJump;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.statemachine.queue.QueueModelTest.write;
 
@@ -41,6 +40,7 @@ import org.ftqueue.statemachine.machine.StateMachine.Reading;
 import org.ftqueue.statemachine.queue.QueueModel.Expected;
 import org.ftqueue.statemachine.queue.paging.MachineProgress;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
+import org.ftqueue.statemachine.queue.state.NumberJump;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.ItemReplies;

@@ -94,7 +94,8 @@ class RestoredNumbersTest {
         jobs.push("new", PushOptions.NONE);
 
         for (ItemId lost : List.of(new ItemId(1, 1, 0), new ItemId(3, 0, 0))) {
-            JobScenario.assertRejected(jobs.read(new QueueCommand.Query.Status(JOBS, lost)), Reason.NO_SUCH_ITEM, "the id " + lost);
+            JobScenario.assertRejected(
+                    jobs.read(new QueueCommand.Query.Status(JOBS, lost)), Reason.NO_SUCH_ITEM, "the id " + lost);
         }
     }
 

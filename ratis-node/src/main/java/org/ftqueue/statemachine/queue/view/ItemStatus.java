@@ -41,7 +41,8 @@ final class ItemStatus {
     private ItemStatus(
             QueueTable queues, QueueView queue, ItemId id, Handler.Call call, ItemStore store, ColdReader reader) {
         this.id = id;
-        this.mayBeLost = queues.read(id.queueId()) == null && id.era() != queues.idEra().tag();
+        this.mayBeLost =
+                queues.read(id.queueId()) == null && id.era() != queues.idEra().tag();
         this.queue = queue;
         this.deadLetters = DeadLetters.of(queue, label -> queues.read(QueueRef.of(label)));
         this.done = queues.read(-queue.id());
@@ -105,7 +106,9 @@ final class ItemStatus {
                         + (done == null ? "; with 'ftq queue set --keep-done', a queue keeps done items" : ""));
         RejectedException refusal = moved.explain(gone, id, reader);
         if (mayBeLost && refusal.detail().isEmpty()) {
-            throw new RejectedException(Reason.NO_SUCH_ITEM, "this cluster does not know the id " + id + "; a restore may have lost the item");
+            throw new RejectedException(
+                    Reason.NO_SUCH_ITEM,
+                    "this cluster does not know the id " + id + "; a restore may have lost the item");
         }
         throw refusal;
     }
