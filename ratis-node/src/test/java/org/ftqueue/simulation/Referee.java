@@ -128,7 +128,7 @@ final class Referee {
             model.scheduled(Step.decode(request.command()));
         } else if (request.kind() == Envelope.Kind.BACKLOG) {
             model.backlogChanged(request.command());
-        } else if (request.kind() == Envelope.Kind.READ) {
+        } else if (request.kind() == Envelope.Kind.READ && modelled) {
             model.read(QueueOps.decodeQuery(request.command()), outcome);
         } else if (request.kind() == Envelope.Kind.COMMAND
                 && !request.isAcknowledgement()

@@ -128,6 +128,8 @@ class JobFilesIT {
         assertThat(changed.err()).contains("was used for a file with other records");
 
         done("queue destroy once");
+        assertThat(done("queue list once*")).isEmpty();
+        done("queue create once.import-keys");
         done("queue create once");
         done("queue pause once.import-keys");
         assertThat(run(command + file).err()).contains("'once.import-keys' to be empty, not paused");

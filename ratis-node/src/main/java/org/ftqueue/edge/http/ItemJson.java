@@ -24,8 +24,10 @@ final class ItemJson {
             for (QueuedItem item : page.items()) {
                 json.writeStartObject();
                 fields(json, item, mostBytes);
-                if (whole) {
+                if (whole && (item.failure().isPresent() || item.state() == ItemState.DEAD)) {
                     json.writeStringField("seen", SeenJob.of(item).toString());
+                }
+                if (whole) {
                     attributes(json, item.attributes());
                     checkpoints(json, item.checkpoints());
                 }

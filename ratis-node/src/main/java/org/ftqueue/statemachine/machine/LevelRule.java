@@ -113,6 +113,9 @@ public enum LevelRule {
     /** The rejection of a status says if the item is in another queue. */
     STATUS_REPORTS_MOVE(Level.SIXTH, "the status of an item that was moved"),
 
+    /** Destroying a queue also destroys the empty queue that remembers its imports. */
+    IMPORT_KEYS_GO_WITH_QUEUE(Level.SEVENTH, "`LABEL.import-keys`"),
+
     /** The first entry of a restored or recovered cluster skips queue ids and item numbers. Below this level, the restore itself does. */
     RESTORE_SKIPS_NUMBERS(Level.SEVENTH, "a second restore of one backup"),
     /** A conversion and a push to a fair queue take the group from the attribute of an SQS message, as a move does. */

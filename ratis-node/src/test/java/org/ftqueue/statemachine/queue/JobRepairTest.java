@@ -17,6 +17,7 @@ import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.SeenJob;
@@ -107,5 +108,23 @@ class JobRepairTest extends LongJobScenario {
         assertThat(apply(repair(Repair.Action.RETRY_FROM_START, largest, first)))
                 .containsExactly(Repair.Verdict.CHANGED);
         assertThat(deliver(JOBS).item().checkpoints()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, 0", "true, true, 1", "false, false, 1"})
+    void theKeysOfImportsGoWithTheirQueueFromLevel7UnlessThereAreItems(boolean newest, boolean hasItem, int left) {
+        PagedQueue paged = new PagedQueue(newest ? Level.NEWEST : Level.SIXTH);
+        Label keys = Label.of("jobs.import-keys");
+        paged.apply(new QueueCommand.Create(keys));
+        paged.apply(
+                new QueueCommand.Push(QueueRef.of(keys), List.of(Item.of(0)), PushOptions.NONE.onceFor(keys, 1_000)));
+        if (!hasItem) {
+            paged.apply(new QueueCommand.Pop(QueueRef.of(keys), 1, false));
+        }
+
+        paged.apply(new QueueCommand.Destroy(JOBS, false));
+
+        assertThat(paged.machine.queueCount()).isEqualTo(left);
+        assertThat(paged.machine.needsTime()).isEqualTo(left > 0);
     }
 }

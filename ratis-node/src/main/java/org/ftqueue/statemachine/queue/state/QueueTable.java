@@ -21,6 +21,7 @@ import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.queue.ImportKeys;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -314,8 +315,18 @@ public final class QueueTable {
         }
     }
 
-    /** Removes a queue with its items, also those that are done. */
+    /** Removes a queue with its items, also those that are done, and the keys of its imports, which no other queue can use. */
     public void destroy(QueueView queue) {
+        remove(queue);
+        if (follows(LevelRule.IMPORT_KEYS_GO_WITH_QUEUE)) {
+            ImportKeys.of(queue.label())
+                    .map(label -> read(QueueRef.of(label)))
+                    .filter(keys -> keys.itemCount() == 0)
+                    .ifPresent(this::remove);
+        }
+    }
+
+    private void remove(QueueView queue) {
         write(queue).removeAll(Departure.DESTROYED);
         queues.remove(queue.id());
         destroyDone(queue);
