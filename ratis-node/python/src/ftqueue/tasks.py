@@ -21,7 +21,8 @@ from ._tasks._task_worker import Definition, TaskWorker
 from ._wire import _task_bodies
 from ._wire._task_bodies import Call, UnknownTaskError
 from ._worker import _event_loop
-from ._worker._run import Limits
+from ._worker._limits import Limits
+from ._worker._run import run_of
 from ._worker._work_item import WorkItem, handled, with_inherited_group
 from .client import AsyncTransaction, Client, Transaction
 from .commands import Duration
@@ -142,15 +143,19 @@ class Tasks:
         args: Sequence[Any] = (),
         kwargs: Mapping[str, Any] | None = None,
         name: str | None = None,
+        overlap: bool = True,
     ) -> None:
         """Declares that a task runs by `cron` in `zone` (default: UTC), or `every` so long. Its workers add the schedule.
 
-        `name` is that of the schedule (default: that of the task). A run is skipped while the previous one has not begun.
+        `name` is that of the schedule (default: that of the task). A run is skipped while the previous one has not begun. With
+        `overlap=False`, a run also waits until the previous one has ended.
         """
         if not isinstance(task, Task):
             raise TypeError(f"periodic needs a task, not a {type(task).__name__}; decorate the function with task first")
         _task_bodies.require_arguments(args, kwargs or {})
-        new = Periodic(name or task.name, task.queue, task.body(*args, **kwargs or {}), cron, zone, every, **task._options)
+        new = Periodic(
+            name or task.name, task.queue, task.body(*args, **kwargs or {}), cron, zone, every, overlap, **task._options
+        )
         if self._periodic.setdefault(new.name, new).digest != new.digest:
             raise ValueError(f"there is already a periodic task {new.name!r}; give this one another name")
 
@@ -298,7 +303,7 @@ class Task(Generic[P, R]):
 def _keeps_results(item: WorkItem) -> bool:
     """The test kit keeps all results. A worker that cannot read its queue's settings does not fail a job that is done."""
     try:
-        return not item._run.cluster or bool(item._run.cluster._execute(commands.details(item.queue)).settings.keep_done)
+        return not (cluster := run_of(item).cluster) or bool(cluster._execute(commands.details(item.queue)).settings.keep_done)
     except FtqError:
         return False
 

@@ -8,7 +8,7 @@ from typing import Any
 
 from ._tasks._memory_jobs import EnqueuedJob, MemoryJobs
 from ._worker import _calls
-from ._worker._results import current_task
+from ._worker._run import current_task, run_of
 from ._worker._simulated_job import Faults, Interrupts, Output, PushedItem, SimulatedJob
 from .errors import PermanentFailureError, WorkerFaultError
 from .tasks import Tasks
@@ -28,7 +28,7 @@ def call(
     """Calls a plain or async handler with one item, and returns its results. Raises what the handler raises.
 
     `fields` set those of the item, such as `attributes`, `deliveries`, `group`, `batch` or `checkpoints`. With `twice`, the
-    first acknowledgement is lost with its results, and the handler gets the same job again. `interrupt_after` names
+    first acknowledgement is lost with the results outside `once`, and the job runs again. `interrupt_after` names
     checkpoints or steps, or is True for all: after each, the job is stopped once as by a deployment, and runs again.
     """
     if inspect.iscoroutinefunction(handler):
@@ -81,10 +81,10 @@ def in_memory(tasks: Tasks, *, twice: bool = False, interrupt_after: Interrupts 
 
 def _run(handler: Callable[[WorkItem], object], job: SimulatedJob) -> None:
     for item in job.runs():
-        item._run.blocking_task = current_task()
+        run_of(item).blocking_task = current_task()
         with job.running():
             if (raised := _calls.call(handler, item)) is not None:
-                excused = item._interrupted or isinstance(raised, (PermanentFailureError, WorkerFaultError, ImportError))
-                if not excused and (used_up := item._run.limits.used_up(item.deliveries)):
+                excused = run_of(item).interrupted or isinstance(raised, (PermanentFailureError, WorkerFaultError, ImportError))
+                if not excused and (used_up := run_of(item).limits.used_up(item.deliveries)):
                     raise used_up from raised
                 raise raised

@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 
 import ftqueue
 from ftqueue import testing
-from ftqueue._worker._once import call, drivers
+from ftqueue._worker._once import call, drivers, owed, sweep
 from tests import LIMIT, REPOSITORY, eventually
 
 SCENARIOS = REPOSITORY / "ratis-node/outbox/src/test/resources/org/ftqueue/outbox/once-scenarios.txt"
@@ -37,7 +37,7 @@ class Cases:
     `call(method)`.
     """
 
-    #: Whether the small tier runs all scenarios, or only the first three.
+    #: Whether the small tier runs all scenarios, or only the first five.
     thorough = False
     #: Whether `once` can make the connection refuse `commit` and `rollback`.
     guarded = True
@@ -68,7 +68,7 @@ class Cases:
         self.sql("DROP TABLE ftq_once")
         every = scenarios()
         self.assertGreater(len(every), 20)
-        for title, *steps in every if self.thorough or os.environ.get("EVERY_SCENARIO") == "1" else every[:3]:
+        for title, *steps in every if self.thorough or os.environ.get("EVERY_SCENARIO") == "1" else every[:5]:
             with self.subTest(title):
                 self.reset()
                 for step in steps:
@@ -150,11 +150,14 @@ class Cases:
 
     def step_age(self, days):
         self.sql(f"UPDATE ftq_once SET check_at_ms = check_at_ms - {int(days) * 86_400_000}")
+        # A call of once may have swept and postponed them.
+        self.sql(f"UPDATE ftq_once SET check_at_ms = {owed.UNCONFIRMED} WHERE check_at_ms > {owed.UNCONFIRMED}")
         self.clean()
 
     def clean(self):
         async def one_round():
             async with drivers.opened(self.own.source()) as database:
+                await sweep.Sweep().run(database, self.client, 0)
                 await call.cleanup.run(database, self.client)
 
         self.own.finish(one_round())
@@ -165,12 +168,27 @@ class Cases:
             self.sql(statement)
         self.create_table()
 
+    def step_queue(self, how):
+        (self.client.destroy if how == "gone" else self.client.create)("next")
+
+    def step_restart(self, job):
+        self.client.retry(self.queue, self.jobs[job], from_start=True)
+
+    def step_owe(self, words):
+        serial = f"00{os.urandom(7).hex()}"
+        name, outcome = f"ftq.pushes 0000000000000001 00000001 {serial} 0000000000000001", self.binary(words.split()[1] + serial)
+        values = f"job_key, '{name}', jobs, {outcome}, 0, 4611686018427387904"
+        self.sql(f"INSERT INTO ftq_once (job_key, name, jobs, outcome, keep_ms, check_at_ms) SELECT {values} FROM ftq_once")
+
+    def binary(self, digits):
+        return f"decode('{digits}', 'hex')" if self.vendor == "postgresql" else f"X'{digits}'"
+
     def step_sql(self, statement):
         self.sql(statement)
 
     def step_store(self, words):
         job, name, digits = words.split()
-        value = f"decode('{digits}', 'hex')" if self.vendor == "postgresql" else f"X'{digits}'"
+        value = self.binary(digits)
         key = self.client.status(self.queue, self.jobs[job]).idempotency_key
         self.sql(f"UPDATE ftq_once SET outcome = {value} WHERE job_key = '{key}' AND name = '{name}'")
 
@@ -179,7 +197,9 @@ class Cases:
             "balance": self.balance,
             "calls": lambda: self.calls,
             "retried": lambda: "no" if isinstance(self.raised, ftqueue.PermanentFailureError) else "yes",
-            "rows": lambda: self.sql("SELECT count(*) FROM ftq_once")[0][0],
+            "all": lambda: self.sql("SELECT count(*) FROM ftq_once")[0][0],
+            "rows": lambda: self.sql("SELECT count(*) FROM ftq_once WHERE substr(name, 1, 4) <> 'ftq.'")[0][0],
+            "owed": lambda: self.sql(f"SELECT count(*) FROM ftq_once WHERE check_at_ms >= {owed.UNCONFIRMED}")[0][0],
             "next": lambda: ",".join(item.text for item in self.client.items("next")),
             "outcome": lambda: self.sql("SELECT outcome FROM ftq_once")[0][0].hex(),
             "result": lambda: (self.last.result or b"").decode(),

@@ -33,7 +33,8 @@ class Link:
         return self.loop.run_until_complete(work) if self.is_async else blocking(work)
 
     async def once(self, item, name, function, key):
-        return await resolved(item.once(self.connection, name, function if self.is_async else lambda: blocking(function()), key))
+        effect = function if self.is_async else lambda: blocking(function())
+        return await resolved(item.once(self.connection, name, effect, key, push_once=str(key).endswith("!")))
 
     async def execute(self, sql):
         executor = self.connection if hasattr(self.connection, "execute") else self.connection.cursor()

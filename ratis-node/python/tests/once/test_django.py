@@ -5,6 +5,7 @@ import json
 import os
 import subprocess
 import tempfile
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial
 from types import SimpleNamespace
@@ -21,6 +22,7 @@ from django.tasks import task
 
 import ftqueue
 from ftqueue import testing
+from ftqueue._worker import _presence
 from ftqueue.django import _once, current_item, once
 from tests import REPOSITORY
 from tests.django_tasks.settings import DATABASES, TASKS
@@ -82,6 +84,32 @@ def in_parts():
     return item.step("end", lambda: (once("end", lambda: notify("end")),))
 
 
+@task
+def in_a_pool(alias, how):
+    item = current_item()
+
+    def one(number):
+        def book():
+            return once(f"credit {number}", lambda: sql(BOOK.format(1), alias), number if how == "key" else None, alias)
+
+        try:
+            return item.step(str(number), book) if how == "step" else book()
+        finally:
+            connections.close_all()
+
+    # Calls that cannot tell their job do not take turns, and the servers have short lock timeouts.
+    with ThreadPoolExecutor(4 if how == "step" else 1) as pool:
+        list(pool.map(one, range(20)))
+    if item.deliveries == 1:
+        raise OSError("after the commits")
+
+
+@task
+def reads_first(alias):
+    with transaction.atomic(alias):
+        once("credit", lambda: sql(BOOK.format(100), alias), using=alias)
+
+
 class Link:
     def __init__(self, alias):
         self.alias = alias
@@ -96,7 +124,7 @@ class Link:
             connections.close_all()
 
     async def once(self, item, name, function, key):
-        return once(name, lambda: blocking(function()), key, self.alias)
+        return once(name, lambda: blocking(function()), key, self.alias, push_once=str(key).endswith("!"))
 
     async def execute(self, statement):
         sql(statement, self.alias)
@@ -117,6 +145,25 @@ class InDjango(Cases):
             for target in ("0001", "0002"):
                 call_command("migrate", "ftqueue", target, database=self.alias, verbosity=0)
 
+    def run_tasks(self, deliveries, *calls, backoff="1ms"):
+        self.client.destroy(self.client.create("default"))
+        ids = [job.enqueue(self.alias, *arguments).id for job, *arguments in calls]
+        call_command("ftqueue_worker", "--queue", "default", "--count", str(deliveries), "--backoff", backoff, verbosity=0)
+        return [self.client.status("default", each) for each in ids]
+
+    def test_a_thread_of_a_pool_books_once_or_raises(self):
+        for how in ("key", "step"):
+            self.reset()
+            self.assertEqual((self.run_tasks(2, (in_a_pool, how))[0].state, self.balance()), ("done", 20))
+        with _presence.working(by_command=True):
+            self.assertIn("cannot tell its job", self.run_tasks(1, (in_a_pool, "plain"))[0].failure.reason)
+        self.step_expect("balance=20")
+
+    def test_a_mistake_fails_its_own_job_and_not_the_worker(self):
+        jobs = self.run_tasks(5, *[(reads_first,)] * 4, (in_a_pool, "key"), backoff="10m")
+        self.assertEqual(([each.deliveries for each in jobs], self.balance()), ([1] * 5, 20))
+        self.assertIn("transaction of its own", jobs[0].failure.reason)
+
 
 class PostgresTest(InDjango, PostgresCases, TestCase):
     alias, thorough = "default", True
@@ -135,7 +182,7 @@ class PostgresTest(InDjango, PostgresCases, TestCase):
             self.reset()
             self.work(job, *arguments)
             self.assertEqual([json.loads(item.body)["args"] for item in self.client.items("urgent")], [["kept"]])
-            self.assertIn(b"kept", sql("SELECT outcome FROM ftq_once")[0][0])
+            self.assertIn(b"kept", sql("SELECT outcome FROM ftq_once WHERE name <> 'credit'")[0][0])
 
     def test_with_the_outbox_that_task_is_a_row(self):
         self.work(credit, "postgresql")
@@ -157,14 +204,22 @@ class PostgresTest(InDjango, PostgresCases, TestCase):
         ):
             self.assertEqual([json.loads(push.body)["args"] for push in self.run_twice_with(hook)], [["7"]])
 
-    def test_a_hook_that_enqueues_beside_other_work_is_refused(self):
+    def test_a_hook_that_enqueues_beside_other_work_runs_after_the_commit_with_a_warning(self):
+        seen, immediate = [], receipt.using(backend="immediate", queue_name="default")
+
         def both():
             receipt.enqueue("x")
-            self.fail()
+            seen.append(connections["default"].in_atomic_block)
 
-        for hook in (both, lambda: (receipt.enqueue("x"), self.fail()), lambda: self.fail(receipt.enqueue("x"))):
-            self.assertRaisesRegex(RuntimeError, "without on_commit", self.run_twice_with, hook)
-        self.step_expect("balance=0 rows=0")
+        def in_a_test():
+            if seen:
+                immediate.enqueue("x")
+
+        with self.assertLogs("ftqueue") as logged:
+            self.run_twice_with(both)
+            once("a", lambda: transaction.on_commit(in_a_test))
+        self.assertRegex(str(logged.output), "both enqueues.*in_a_test enqueues")
+        self.assertEqual((seen, self.balance()), ([False], 5))
 
     def test_a_hook_for_another_queue_system_waits_for_the_commit(self):
         other = mock.Mock()
@@ -225,7 +280,7 @@ class UsersTest(django.test.TestCase):
 
     def test_the_import_of_the_manual_enqueues_a_task_for_each_row(self):
         call_command("migrate", verbosity=0)
-        page = (REPOSITORY / "ratis-node/docs/reference/python-long-jobs.md").read_text("utf-8")
+        page = (REPOSITORY / "ratis-node/docs/reference/long-jobs.md").read_text("utf-8")
         model = type("Customer", (SimpleNamespace,), {"objects": SimpleNamespace(bulk_create=list)})
         names = {"task": task, "Customer": model, "welcome": receipt, "read_rows": lambda _: [{"pk": n} for n in range(1100)]}
         exec(page.split("```py\n")[1].partition("```")[0], names)

@@ -1,6 +1,7 @@
 """`item.once` with each driver, and with SQLAlchemy."""
 
 import asyncio
+import os
 import sqlite3
 import time
 from unittest import TestCase
@@ -11,12 +12,14 @@ import psycopg
 import psycopg2.extras
 import pymysql
 from sqlalchemy import NullPool, create_engine, orm, text
+from sqlalchemy.exc import OperationalError
 from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
 
 from ftqueue import WorkerFaultError, testing
 from tests import LIMIT
 from tests.once.cases import BOOK, PORTS
 from tests.once.links import MYSQL, POSTGRES, OnMySql, OnPostgres, OnSqlite
+from tests.once.sessions import SessionCases
 
 
 def book(connection):
@@ -129,6 +132,30 @@ class SqliteTest(OnSqlite, TestCase):
         self.step_run("a job(book=7)")
         self.step_expect("done balance=5")
 
+    def test_pushes_that_fill_several_requests_arrive_in_order_also_from_a_process(self):
+        def handle(item):
+            connection = sqlite3.connect(self.file, timeout=LIMIT)
+            for page in range(12):
+                rows = range(page * 100, page * 100 + 100)
+                item.once(connection, str(page), lambda rows=rows: any(item.push("next", str(n), ttl=900 + n) for n in rows))
+            for n in range(1200, 2100):
+                item.push("next", str(n), ttl=900 + n)
+
+        for options in ({}, {"processes": 1}):
+            self.reset()
+            self.client.push(self.queue, "")
+            self.client.work(self.queue, handle, count=1, **options)
+            self.assertEqual([int(each.body) for each in self.client.items("next")], list(range(2100)))
+
+    def test_the_pushes_of_a_killed_process_go_with_its_failure(self):
+        def handle(item):
+            item.once(sqlite3.connect(self.file, timeout=LIMIT), "a", lambda: item.push("next", "x") or None)
+            os._exit(1)
+
+        self.client.push(self.queue, "")
+        self.client.work(self.queue, handle, count=1, processes=1)
+        self.step_expect("next=x")
+
     def test_later_jobs_delete_old_rows_also_in_processes(self):
         def handle(item):
             connection = sqlite3.connect(self.file, timeout=LIMIT)
@@ -148,6 +175,16 @@ class AiosqliteTest(OnSqlite, TestCase):
     def connect(self):
         return aiosqlite.connect(self.file, timeout=0)
 
+    def test_calls_in_parallel_steps_wait_for_each_other(self):
+        async def handle(item):
+            def part(name):
+                return item.step(name, lambda: self.own.once(item, name, lambda: self.act(item, f"book=1 push={name}"), None))
+
+            await asyncio.gather(*map(part, map(str, range(30))))
+
+        output = self.own.finish(testing.call_async(handle, ""))
+        self.assertEqual(([int(each.body) for each in output], self.balance()), (list(range(30)), 30))
+
     def test_a_forgotten_await_is_no_success(self):
         async def handle(item):
             item.once(self.own.connection, "a", self.fail).close()
@@ -155,7 +192,7 @@ class AiosqliteTest(OnSqlite, TestCase):
         self.assertRaisesRegex(WorkerFaultError, "await it", testing.call, handle, "")
 
 
-class Alchemy:
+class Alchemy(SessionCases):
     """A subclass gives `url`."""
 
     statement = staticmethod(text)
@@ -209,6 +246,16 @@ class MySqlConnectionTest(Alchemy, OnMySql, TestCase):
 
     def connect(self):
         return self.engine().connect()
+
+    def test_a_deadlock_that_another_error_hides_is_retried(self):
+        def victim(connection):
+            with connection.begin_nested():
+                # What InnoDB does to the victim.
+                connection.exec_driver_sql("ROLLBACK")
+                connection.exec_driver_sql("SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1213")
+
+        with self.assertRaisesRegex(OperationalError, "1305"):
+            testing.call(lambda item: item.once(self.engine(), "a", victim), "")
 
 
 class SqliteConnectionTest(Alchemy, OnSqlite, TestCase):

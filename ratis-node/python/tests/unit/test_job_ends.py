@@ -73,7 +73,7 @@ class JobEndsTest(WithEndlessQueue):
             item.interrupted = False
 
         def never_looks(item):
-            eventually(lambda: item._interrupted)
+            eventually(lambda: item._run.interrupted)
             repr(item)
 
         def exits(item):

@@ -33,12 +33,13 @@ class NothingSilentTest(WithEndlessQueue):
     def given_back(self):
         return [each[17] for each in self.executed(GIVE_BACK)]
 
-    def test_a_push_in_a_process_pool_or_on_a_copy_ends_the_worker_and_acknowledges_nothing(self):
+    def test_a_push_in_a_process_pool_or_on_a_copy_fails_its_job(self):
         with ProcessPoolExecutor(1, multiprocessing.get_context("fork")) as pool:
             pool.submit(int).result()
             for handler in (lambda item: pool.submit(push_result, item).result(), lambda item: push_result(copy.deepcopy(item))):
-                self.assertRaisesRegex(WorkerFaultError, "processes=N", self.client.work, "q", handler, count=1)
-        self.assertEqual((self.executed(ACK), self.given_back()), ([], [UNCOUNTED] * 2))
+                self.client.work("q", handler, count=1)
+                self.assertIn(b"processes=N", self.executed(GIVE_BACK)[-1])
+        self.assertEqual((self.executed(ACK), self.given_back()), ([], [COUNTED] * 2))
 
     def test_a_push_after_the_end_of_the_handler_is_refused_and_logged(self):
         items = []

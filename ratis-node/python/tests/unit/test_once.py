@@ -31,6 +31,14 @@ class OnceTest(unittest.TestCase):
             self.assertEqual(testing.call(handler, "", twice=True), [("receipts", b"a", {"delay": 5})])
             self.assertEqual(self.balance(), balance)
 
+    def test_the_pushes_arrive_if_the_second_run_takes_another_path(self):
+        self.assertEqual(len(testing.call(lambda item: self.balance() or self.credit(item), "", twice=True)), 1)
+
+    def test_a_run_logs_how_many_effects_it_has_skipped(self):
+        with self.assertLogs("ftqueue", "INFO") as logged:
+            testing.call(lambda item: [item.once(self.db, "a", self.book, key=17) for _ in range(5)], "")
+        self.assertIn("has skipped 4 of", logged.output[0])
+
     def test_tasks_in_memory_run_twice(self):
         tasks, runs = ftqueue.Tasks(), []
 
@@ -43,9 +51,15 @@ class OnceTest(unittest.TestCase):
             self.assertEqual([count.enqueue().result(wait=1), count.enqueue().result(wait=1)], [1, 3])
         self.assertEqual(runs, [1, 2, 1, 2])
 
-    def test_a_function_that_gives_up_at_an_interrupt_is_rolled_back(self):
+    def test_a_function_that_gives_up_at_an_interrupt_is_rolled_back_and_none_begins_after_one(self):
+        def gives_up():
+            self.book()
+            ftqueue.current_item().interrupted = True
+            return ftqueue.current_item().interrupted
+
         with self.assertRaisesRegex(InterruptedError, "rolled back"):
-            testing.call(lambda item: item.once(self.db, "a", lambda: self.book() or item.interrupted), "", interrupted=True)
+            testing.call(lambda item: item.once(self.db, "a", gives_up), "")
+        self.assertRaises(ftqueue.JobInterrupted, testing.call, self.credit, "", interrupted=True)
         self.assertEqual(self.balance(), 0)
 
     def test_only_a_single_run_needs_no_table(self):
@@ -89,7 +103,7 @@ class OnceTest(unittest.TestCase):
 
         stored = outcome.Outcome(b"7", b"", steps("old"), 9).encode("old")
         for batch in ("old", "new", None):
-            self.assertEqual(outcome.decode(stored, batch), (b"7", b"", steps(batch), 9))
+            self.assertEqual(outcome.decode(stored, batch), (b"7", b"", steps(batch), 9, False))
         self.assertEqual(outcome.decode(stored[:-8], None).serial, 0)
         for damaged in (stored + b"x", *(stored[:end] for end in range(len(stored)) if end != len(stored) - 8)):
             self.assertIsNone(outcome.decode(damaged, None))

@@ -291,7 +291,7 @@ class WaitsTest(WithEndlessQueue):
     def test_a_step_that_gather_leaves_behind_is_stored_or_ends_quietly(self):
         async def handler(item):
             async def sibling():
-                while not getattr(item._results, until):  # noqa: ASYNC110
+                while item._run.is_live if until == "closed" else not item._run.abandoned:  # noqa: ASYNC110
                     await asyncio.sleep(0)
                 item.push("q", "a")
 
@@ -317,7 +317,7 @@ class WaitsTest(WithEndlessQueue):
                 item.checkpoint("row", row)
                 deadlines.append(item._run.deadline)
             item._run.restart_timeout(0)
-            eventually(lambda: item._interrupted)
+            eventually(lambda: item._run.interrupted)
             with suppress(ftqueue.JobInterrupted):
                 item.checkpoint("row", 2)
 
@@ -329,6 +329,6 @@ class WaitsTest(WithEndlessQueue):
 
 class ManualTest(unittest.TestCase):
     def test_the_example_of_the_reference_runs(self):
-        page, names = (REPOSITORY / "ratis-node/docs/reference/python-long-jobs.md").read_text("utf-8"), {}
+        page, names = (REPOSITORY / "ratis-node/docs/reference/long-jobs.md").read_text("utf-8"), {}
         exec(page.split("```python\n")[1].partition("```")[0], names)
         self.assertEqual(texts(names["results"]), ["photo-64.jpg", "photo-512.jpg"])

@@ -32,7 +32,7 @@ class TestingTest(unittest.TestCase):
         def handler(item):
             for given, expected in ((None, TRACE), (own, own), (full, full)):
                 item.push("out", "a", attributes=given)
-                from_a_process = pickle.loads(pickle.dumps(item._results[-1]))
+                from_a_process = pickle.loads(pickle.dumps(item._run.output.commands()[-1]))
                 self.assertEqual(from_a_process.encoded, commands.push("out", "a", attributes=expected).encoded)
 
         testing.call(handler, "", attributes={**TRACE, "other": "o"})

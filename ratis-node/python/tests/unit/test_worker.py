@@ -73,7 +73,7 @@ class WorkerTest(WithEndlessQueue):
         with virtual_clock():
             watched = worker.Worker(engine, worker.WorkOptions("q", print, timeout=100), handlers)
         item = worker.WorkItem(b"", ftqueue.Lease(1, 1, 1), "1-1", "q", 1, {}, None, None)
-        watched._begin(worker.Held(item, extend_at=10, deadline=100))
+        watched._begin(item._run, extend_at=10, deadline=100)
         for second in range(1000):
             watched._watch(second)
         self.assertEqual((engine.execute.call_count, item.interrupted), (10, False))

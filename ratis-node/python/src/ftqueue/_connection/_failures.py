@@ -4,6 +4,7 @@ import builtins
 import traceback
 from contextlib import suppress
 from types import FrameType
+from typing import TypeGuard
 
 from ..errors import PermanentFailureError, RetryLaterError, WorkerFaultError
 from ._tls import ACCESS_KEY
@@ -19,6 +20,14 @@ class DescribedError(Exception):
     after: float | None = None
 
 
+class MisuseError(WorkerFaultError):
+    """A job has used this package wrongly. That is an ordinary failure; released versions raised the base class for it."""
+
+
+def is_worker_fault(raised: object) -> TypeGuard[WorkerFaultError]:
+    return isinstance(raised, WorkerFaultError) and not isinstance(raised, MisuseError)
+
+
 class _ExcusableError(DescribedError, ImportError):
     """Like a missing module, it counts once other jobs succeed, and does not end the worker."""
 
@@ -31,7 +40,7 @@ def portable(raised: BaseException, excusable: bool = False) -> BaseException:
     """Returns an exception that can be pickled, and that means the same to a worker unless it is made `excusable`."""
     if isinstance(raised, PermanentFailureError):
         error: DescribedError = _DescribedPermanentError(describe(raised))
-    elif isinstance(raised, WorkerFaultError):
+    elif is_worker_fault(raised):
         return WorkerFaultError(describe(raised))
     else:
         error = (_ExcusableError if excusable or isinstance(raised, ImportError) else DescribedError)(describe(raised))
@@ -69,7 +78,7 @@ def _frames_of(raised: BaseException | None) -> tuple[str, ...]:
     """Returns frames outside this package, from the root cause outwards. They have no source text, which may be secret."""
     if isinstance(raised, DescribedError):
         return raised.frames
-    if isinstance(raised, WorkerFaultError):
+    if is_worker_fault(raised):
         return ()
     # The traceback of a cause ends where it was caught, so only all together lead back to the handler.
     frames = [

@@ -12,7 +12,8 @@ from .._wire import _task_bodies
 from .._wire._task_bodies import Call
 from .._worker import _django_transactions, _event_loop
 from .._worker._exits import ExitIsSuccess
-from .._worker._run import Limits
+from .._worker._limits import Limits
+from .._worker._run import run_of
 from .._worker._work_item import WorkItem
 from ..errors import PermanentFailureError, WorkerFaultError
 
@@ -65,23 +66,24 @@ class Hooks:
             # Workers of another version may have used up the deliveries without calling the function.
             if not _task_bodies.was_not_understood(call.task, reason):
                 raise PermanentFailureError(f"{used_up}; the last failed with {reason}") if reason else used_up
-        item._run.limit(limits)
+        run = run_of(item)
+        run.limit(limits)
         value = context = None
         try:
             with ExitStack() as stack:
                 for hook in self._of_job:
                     _enter(stack, hook, RunningJob(call.task, call.args, call.kwargs, item))
-                item._run.in_transaction = bool(self._of_job) and _django_transactions.is_any_open()
+                run.in_transaction = bool(self._of_job) and _django_transactions.is_any_open()
                 try:
                     # Inside the hooks, so that the transaction of a hook commits.
-                    with ExitIsSuccess(item):
+                    with ExitIsSuccess(run):
                         value = function()
-                    item._require_finished()
+                    run.require_finished()
                 finally:
                     context = copy_context()
-                    item._raise_if_over()
+                    run.raise_if_over()
         except BaseException as error:
-            item._run.failure = error, context or copy_context()
+            run.failure = error, context or copy_context()
             if verdict := verdict_in(error):
                 raise verdict from verdict.__cause__
             raise

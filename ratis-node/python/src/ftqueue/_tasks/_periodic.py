@@ -39,7 +39,9 @@ log = logging.getLogger("ftqueue")
 class Periodic:
     """A declared schedule. Raises TypeError or ValueError for a wrong option; the cluster checks cron and zone."""
 
-    def __init__(self, name: str, queue: str, body: bytes, cron: str, zone: str, every: Duration, **push: Any) -> None:
+    def __init__(
+        self, name: str, queue: str, body: bytes, cron: str, zone: str, every: Duration, overlap: bool = True, **push: Any
+    ) -> None:
         self.name, self.queue, self._body = name, queue, body
         self._attributes = push.pop("attributes", {})
         self._options = {"cron": cron, "zone": zone, "every": every, "unique": True, **push}
@@ -50,6 +52,10 @@ class Periodic:
                 raise TypeError("cron and zone must each be a str, such as '0 9 * * MON-FRI' and 'Europe/Berlin'")
             if others := push.keys() - {"ttl", "group"}:
                 raise ValueError(f"it cannot have the option {min(others)}; only ttl, group and attributes apply")
+            if type(overlap) is not bool or (not overlap and "group" in push):
+                raise ValueError("overlap must be True, or False for a task without a group")
+            #: Keeps its runs apart; empty if they may overlap.
+            self.own_group = "" if overlap else self._options.setdefault("group", f"schedule:{name}")
             self.digest = hashlib.sha256(self.command({}, replace=False).encoded).hexdigest()[:10]
         except (TypeError, ValueError) as error:
             raise type(error)(f"periodic task {name!r}: {error}") from None
@@ -124,6 +130,9 @@ class Schedules:
 
     def _update(self, periodic: Periodic, stored: Schedule | None, first: bool) -> None:
         name, own = periodic.name, periodic.digest
+        # The jobs of a group run one at a time, unless its queue is fair. A queue can become so at any time.
+        if periodic.own_group and self._client.details(periodic.queue).settings.fair:
+            self._change(name, commands.set_group(periodic.queue, periodic.own_group, max_leased=1))
         digests = stored.options.attributes.get(_DECLARED, "").split() if stored else []
         current, (_, rounds) = digests[:1] == [own], self._seen.get(name, ("", ABANDONED_AFTER_ROUNDS))
         if current and not rounds and not first:

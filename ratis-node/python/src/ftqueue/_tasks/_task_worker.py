@@ -17,8 +17,9 @@ from .._connection._engine import own_engines
 from .._connection._failures import portable
 from .._worker import _deaths
 from .._worker._handler_process import HandlerProcess
+from .._worker._limits import Limits
 from .._worker._relaunch import Launch
-from .._worker._run import Limits
+from .._worker._run import run_of
 from .._worker._work_item import WorkItem, handled
 from .._worker._work_options import Application, WorkOptions
 from ..errors import RejectedError
@@ -49,7 +50,7 @@ class TaskWorker:
 
     def work(self, queues: Sequence[str], given: Mapping[str, Any], launch: Launch | None = None, preload: bool = False) -> None:
         """Works like `Client.work` with the `given` options. Handler processes are forks with `preload`, or without `launch`."""
-        application = Application(self.hooks.around_process, self.report_death, None if preload else launch)
+        application = Application(self.hooks.around_process, self.report_death, None if preload else launch, launch is not None)
         given = {"fair": len(queues) > 1, **given, "_application": application}
         # Not a copy, which would share mutable values such as Sentry's scope. But an initializer sets variables for the jobs.
         handler = partial(self._handle, copy_context if given.get("initializer") else Context)
@@ -72,8 +73,9 @@ class TaskWorker:
         try:
             context.run(self.handler, item)
         except BaseException as error:
-            item._run.failure = item._run.failure or (error, context)
-            if item._interrupted or not isinstance(error, (SystemExit, asyncio.CancelledError)):
+            run = run_of(item)
+            run.failure = run.failure or (error, context)
+            if run.interrupted or not isinstance(error, (SystemExit, asyncio.CancelledError)):
                 raise
             # One task with such a bug must not end the worker of all others.
             raise portable(error, excusable=True) from None

@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from .. import commands
 from ..commands import Command, Queue
-from . import _replies
+from . import _replies, _serials
 from ._codec import Reader, sized
 
 _PLAIN_PUSH, _DELAYED_PUSH, _PUSH_FOR_IDS = 0x03, 0x08, 0x11
@@ -58,14 +58,43 @@ def in_batch(push: Push, batch: bytes) -> bytes:
     return bytes([_PLAIN_PUSH]) + target + bodies
 
 
+def needed_batch(step: Command[Any]) -> bytes:
+    """Returns the batch that must exist for this command, or nothing."""
+    reader = Reader(step.encoded, 1)
+    if step.encoded[0] in OPEN_BATCH:
+        _name, _queue, _follow_up, _within = reader.sized(1), reader.sized(1), reader.sized(4), reader.take(8)
+    elif step.encoded[0] != CLOSE_BATCH:
+        return push.tags.get(BATCH_TAG, b"") if (push := read_push(step.encoded)) else b""
+    return reader.sized(1)
+
+
+def _has_member(steps: Sequence[Command[Any]], batch: bytes) -> bool:
+    return any(each.encoded[0] in _TAGGED_PUSHES and needed_batch(each) == batch for each in steps)
+
+
+def _opened(step: Command[Any]) -> bytes:
+    return Reader(step.encoded, 1).sized(1) if step.encoded[0] in OPEN_BATCH else b""
+
+
+def closes_early(step: Command[Any], unsent: Sequence[Command[Any]]) -> bool:
+    """Tells whether the command closes a batch to which the unsent ones add members."""
+    return step.encoded[0] == CLOSE_BATCH and _has_member(unsent, needed_batch(step))
+
+
+def with_their_opens(steps: Sequence[Command[Any]], unsent: Sequence[Command[Any]]) -> Sequence[Command[Any]]:
+    """Returns the steps after copies of the unsent commands that open their batches. An equal open changes nothing."""
+    for each in reversed(unsent):
+        if (batch := _opened(each)) and batch in map(needed_batch, steps):
+            steps = [each, *steps]
+    return steps
+
+
 def overtaken_batch(sent: Sequence[Command[Any]], unsent: Sequence[Command[Any]]) -> str | None:
     """Returns a batch that the sent commands fill before the unsent ones open it, or close before those fill it."""
-    for opcodes, changes, pushes in ((OPEN_BATCH, unsent, sent), ((CLOSE_BATCH,), sent, unsent)):
-        names = {Reader(each.encoded, 1).sized(1) for each in changes if each.encoded[0] in opcodes}
-        for each in pushes if names else ():
-            if (push := read_push(each.encoded)) and push.tags.get(BATCH_TAG) in names:
-                return push.tags[BATCH_TAG].decode()
-    return None
+    for batch in filter(None, map(_opened, unsent)):
+        if _has_member(sent, batch) and batch not in map(_opened, sent):
+            return batch.decode()
+    return next((needed_batch(each).decode() for each in sent if closes_early(each, unsent)), None)
 
 
 def merged(steps: Sequence[Command[Any]], most: int) -> Sequence[Command[Any]]:
@@ -73,7 +102,8 @@ def merged(steps: Sequence[Command[Any]], most: int) -> Sequence[Command[Any]]:
     if len(steps) <= most:
         return steps
     fewer: list[Command[Any]] = []
-    parsed = [(step, read_push(step.encoded)) for step in steps]
+    # A guard counts its steps, so they stay as they are.
+    parsed = [(step, None if len(each) > 1 else read_push(step.encoded)) for each in _serials.groups(steps) for step in each]
     for prefix, group in groupby(parsed, lambda each: each[1].prefix if each[1] and not each[1].has_key else None):
         alike = list(group)
         fewer += _joined([push for _, push in alike if push]) if prefix else [step for step, _ in alike]

@@ -7,8 +7,7 @@ from typing import Any
 from .. import commands
 from ..commands import Command
 from ._pushes import merged
-
-_MOST_STEPS = 1000
+from ._serials import MOST_STEPS
 
 
 @dataclass(repr=False)
@@ -32,16 +31,16 @@ def traced(of_item: Mapping[str, str], build: Callable[..., Command[Any]], /, *a
 def transaction(steps: Sequence[Command[Any]]) -> Command[list[Any]]:
     """As `commands.transaction`; with merged pushes and without inherited trace contexts if it is too large otherwise."""
     try:
-        return commands.transaction(merged(steps, _MOST_STEPS))
+        return commands.transaction(merged(steps, MOST_STEPS))
     except ValueError:
-        return commands.transaction(merged(_untraced(steps), _MOST_STEPS))
+        return commands.transaction(merged(_untraced(steps), MOST_STEPS))
 
 
 def fitting(earlier: Sequence[Command[Any]], steps: Sequence[Command[Any]]) -> Sequence[Command[Any]]:
     """Returns the steps as `transaction` can send them after the earlier ones, or raises like it."""
-    most = _MOST_STEPS - len(earlier)
+    most = MOST_STEPS - len(earlier)
     try:
-        commands.transaction(merged([*earlier, *steps], _MOST_STEPS))
+        commands.transaction(merged([*earlier, *steps], MOST_STEPS))
     except ValueError:
         transaction([*earlier, *(steps := _untraced(steps))])
     return merged(steps, most)

@@ -8,26 +8,32 @@ from concurrent.futures import Future
 from functools import partial
 
 from ..errors import WorkerFaultError
+from . import _sqlalchemy_writes
 from ._exits import ExitIsSuccess
+from ._once import known
+from ._run import run_of
 from ._work_item import WorkItem, handled
 
 
 def call(handler: Callable[[WorkItem], object], item: WorkItem) -> BaseException | None:
     """Runs a blocking handler, and returns its failure or None."""
-    token, exit_is_success, returned = handled.set(item), ExitIsSuccess(item), None
+    run = run_of(item)
+    token, exit_is_success, returned = handled.set(item), ExitIsSuccess(run), None
     try:
+        _sqlalchemy_writes.watch()
+        known.engines.adopt(run)
         with exit_is_success:
             returned = _waited(handler(item))
         for result in _parts(returned):
             with exit_is_success:
                 _require_done(item, _waited(result))
-        item._require_finished()
+        run.require_finished()
         require_no_interrupt(item)
     except BaseException as error:
-        item._wind_down()
+        run.wind_down()
         return blame(item, error)
     finally:
-        item._results.closed = True
+        run.close()
         handled.reset(token)
     return None
 
@@ -35,31 +41,33 @@ def call(handler: Callable[[WorkItem], object], item: WorkItem) -> BaseException
 async def await_handler(handler: Callable[[WorkItem], object], item: WorkItem) -> None:
     """Runs a handler in this task, and raises its failure. The caller deals with a pending interrupt."""
     handled.set(item)
-    exit_is_success, returned = ExitIsSuccess(item), None
+    run = run_of(item)
+    exit_is_success, returned = ExitIsSuccess(run), None
     try:
+        _sqlalchemy_writes.watch()
         with exit_is_success:
             returned = await _awaited(handler(item))
         for result in _parts(returned):
             with exit_is_success:
                 _require_done(item, await _awaited(result))
-        item._require_finished()
+        run.require_finished()
     except BaseException as raised:
         if not isinstance(raised, GeneratorExit):
-            await item._wind_down()
+            await run.wind_down()
         raise
     finally:
-        item._results.closed = True
+        run.close()
 
 
 def require_no_interrupt(item: WorkItem) -> None:
     """Raises InterruptedError if the handler, which has returned, knew of an interrupt and has not cleared it."""
-    if item._interrupt_pending:
+    if run_of(item).interrupt_pending:
         raise InterruptedError("the handler returned with its interrupt pending, so it may not be done")
 
 
 def blame(item: WorkItem, raised: BaseException) -> BaseException:
     """Returns a fault of the worker in place of an exception that ends a program or task, unless the worker has caused it."""
-    if isinstance(raised, (SystemExit, KeyboardInterrupt, asyncio.CancelledError)) and not item._interrupted:
+    if isinstance(raised, (SystemExit, KeyboardInterrupt, asyncio.CancelledError)) and not run_of(item).interrupted:
         return WorkerFaultError(f"the handler raised {raised!r}")
     return raised
 
@@ -105,7 +113,7 @@ def _require_done(item: WorkItem, result: object) -> None:
     if result is None:
         return
     if isinstance(result, (str, bytes)):
-        item._results.returned_text = True
+        run_of(item).returned_text = True
     if inspect.iscoroutine(result):
         result.close()
         raise WorkerFaultError("the handler returned a coroutine; await it, with the client of connect_async")

@@ -10,6 +10,7 @@ from contextvars import Context
 
 from .._connection._failures import DescribedError, portable
 from .._connection._tls import ACCESS_KEY
+from ._run import run_of
 from ._work_item import WorkItem
 
 #: Gets the item, the line and the exception. It may block.
@@ -31,7 +32,7 @@ def log_death(item: WorkItem, line: str, raised: BaseException, logger: logging.
 
 def report_here(reporter: Reporter, item: WorkItem, line: str, raised: BaseException) -> None:
     """Reports in this thread; a task's own exception with the context variables that the task had."""
-    error, context = item._run.failure or (raised, Context())
+    error, context = run_of(item).failure or (raised, Context())
     try:
         context.run(reporter, item, line, error)
     except Exception:
@@ -41,7 +42,7 @@ def report_here(reporter: Reporter, item: WorkItem, line: str, raised: BaseExcep
 
 async def report(reporter: Reporter, item: WorkItem, line: str, raised: BaseException) -> None:
     """Reports in the job's process, or else on a new thread, since the engine's thread must go on extending leases."""
-    if item._run.holder and await item._run.holder.report(line):
+    if (holder := run_of(item).holder) and await holder.report(line):
         return
     loop = asyncio.get_running_loop()
     done: asyncio.Future[None] = loop.create_future()

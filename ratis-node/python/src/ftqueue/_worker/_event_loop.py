@@ -17,8 +17,8 @@ from typing import Any, TypeVar
 from .._connection import _green
 from .._connection._link import ClientLoop
 from ._calls import is_uncancelled
-from ._run import CANCELLABLE
-from ._work_item import handled
+from ._messages import CANCELLABLE
+from ._run import current_run
 
 T = TypeVar("T")
 
@@ -53,28 +53,28 @@ def _run_forever(loop: asyncio.AbstractEventLoop) -> None:
 
 async def cancellable(work: Awaitable[T]) -> T:
     """Awaits the work, and cancels it when the worker interrupts the current job."""
-    item, task, loop = handled.get(), asyncio.current_task(), asyncio.get_running_loop()
-    if item is None or task is None:
+    job, task, loop = current_run(), asyncio.current_task(), asyncio.get_running_loop()
+    if job is None or task is None:
         return await work
     armed = True
 
     def cancel() -> None:
         nonlocal armed
-        if armed and item._notice_interrupt():
+        if armed and job.notice_interrupt():
             armed = False
             task.cancel()
 
-    item._run.cancel = partial(loop.call_soon_threadsafe, cancel)
-    if item._run.tell:
-        item._run.tell(CANCELLABLE)
-    if item._interrupted:
+    job.cancel = partial(loop.call_soon_threadsafe, cancel)
+    if job.tell:
+        job.tell(CANCELLABLE)
+    if job.interrupted:
         loop.call_soon(cancel)
     try:
         return await work
     finally:
         if not armed and is_uncancelled(task):
-            item._interrupt_pending = False
-        armed, item._run.cancel = False, None
+            job.interrupt_pending = False
+        armed, job.cancel = False, None
 
 
 class _Step:
@@ -140,6 +140,6 @@ class Entered:
         except asyncio.CancelledError as cancelled:  # By a timeout or a task group of the manager itself.
             await self._manager.__aexit__(type(cancelled), cancelled, cancelled.__traceback__)
             raise
-        leaving, item = self._manager.__aexit__(*self._error), handled.get()
+        leaving, job = self._manager.__aexit__(*self._error), current_run()
         # A job that was cancelled still cleans up.
-        return await (leaving if item and item._interrupted else cancellable(leaving))
+        return await (leaving if job and job.interrupted else cancellable(leaving))

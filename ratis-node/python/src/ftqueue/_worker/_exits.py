@@ -7,8 +7,7 @@ from itertools import pairwise
 from typing import Any
 
 from ..errors import PermanentFailureError
-from ._run import ROLLED_BACK, note_rollback
-from ._work_item import WorkItem
+from ._run import ROLLED_BACK, Run, note_rollback
 
 REMEDY = "return instead, or call a click command with standalone_mode=False"
 
@@ -16,8 +15,8 @@ REMEDY = "return instead, or call a click command with standalone_mode=False"
 class ExitIsSuccess:
     """Suppresses an exit with code 0 that the job has chosen itself, as a click command does when it has finished."""
 
-    def __init__(self, item: WorkItem) -> None:
-        self._item = item
+    def __init__(self, run: Run) -> None:
+        self._run = run
 
     def __enter__(self) -> None:
         if atomic := getattr(sys.modules.get("django.db.transaction"), "Atomic", None):
@@ -26,11 +25,11 @@ class ExitIsSuccess:
     def __exit__(self, kind: object, raised: BaseException | None, trace: object) -> bool:
         if not isinstance(raised, SystemExit) or raised.code not in (0, None):
             return False
-        if self._item._interrupted or _is_from_signal_handler(raised):
+        if self._run.interrupted or _is_from_signal_handler(raised):
             return False
         if effect := getattr(raised, ROLLED_BACK, ""):
             raise PermanentFailureError(f"an exit with code 0 {effect}; {REMEDY}") from raised
-        self._item._run.exited = True
+        self._run.exited = True
         return True
 
 

@@ -10,15 +10,15 @@ from contextlib import ExitStack, suppress
 from functools import partial
 from itertools import count
 
-from .._connection._failures import DescribedError, describe, portable
+from .._connection._failures import DescribedError, describe, is_worker_fault, portable
 from ..errors import JobInterrupted, WorkerFaultError
 from ..items import Lease
-from . import _deaths
+from . import _deaths, _presence
 from ._calls import call
 from ._handlers import stop_signals
+from ._messages import CANCELLABLE, Message, Reply
 from ._pipes import EXIT, REPORTED, Answer, BlockingPipe, Question, Report, Response, Started
-from ._results import Results
-from ._run import CANCELLABLE, Message, Reply
+from ._run import run_of
 from ._work_item import WorkItem
 from ._work_options import WorkOptions
 
@@ -86,17 +86,18 @@ class HandlerProcess:
         return ""
 
     def _handle(self, item: WorkItem) -> Answer:
-        self._item, self._failed, run = item, None, item._run
-        results = item._results = Results()
+        self._item, self._failed, run = item, None, run_of(item)
+        run.begin(item)
         run.tell, run.receive, run.cluster = self._tell, partial(self._ask, item.lease), self._options.cluster
-        raised = call(self._options.handler, item)
+        with _presence.working(self._options.application.by_command):
+            raised = call(self._options.handler, item)
         self._item = run.tell = None
         flush_output()
         # A fork lacks the threads of the program's log. A fault of the worker is settled only after other jobs have run.
-        reports = bool(run.failure and self._options.application.launch) and not isinstance(raised, WorkerFaultError | None)
+        reports = bool(run.failure and self._options.application.launch) and raised is not None and not is_worker_fault(raised)
         self._failed = item if reports else None
-        failure, steps = (None, list(results)) if raised is None else (portable(raised), [])
-        return Answer(failure, steps, results.value, results.returned_text, run.exited, run.task_failed, reports)
+        failure, steps = (None, run.output.commands()) if raised is None else (portable(raised), [])
+        return Answer(failure, steps, run.output.whole.value, run.returned_text, run.exited, run.task_failed, reports)
 
     def _report(self, item: WorkItem, line: str) -> None:
         _deaths.report_here(self._options.application.report_death, item, line, DescribedError(line))
@@ -126,8 +127,8 @@ class HandlerProcess:
                     self._replies.pop(message.number)(message.verdict)
                 # An interrupt can cross the answer.
                 elif (item := self._item) and item.lease == message.lease:
-                    item._run.withdrawn, item._interrupted = message.withdrawn, True
-                    if cancel := item._run.cancel:
+                    run_of(item).interrupt(message.withdrawn)
+                    if cancel := run_of(item).cancel:
                         cancel()
         self._orphaned = True
         self._refuse_questions()

@@ -16,6 +16,7 @@ from .._connection._engine import Engine, Mailbox
 from ..errors import WorkerFaultError
 from ..worker import Ended, WorkItem, WorkOptions
 from ._calls import await_handler, blame, call, is_uncancelled, require_no_interrupt
+from ._run import run_of
 
 
 class HandlerThreads:
@@ -43,7 +44,7 @@ class HandlerThreads:
         self._calls.put((item, ended))
 
     def interrupt(self, item: WorkItem) -> None:
-        if cancel := item._run.cancel:
+        if cancel := run_of(item).cancel:
             cancel()
 
     def blocker(self, paused: bool) -> object:
@@ -93,7 +94,7 @@ class HandlerTasks:
         self._tasks[id(item)] = self._mailbox.loop.create_task(self._run(item, ended)), item
 
     def _cancel(self, item: WorkItem) -> None:
-        if id(item) in self._tasks and item._notice_interrupt():
+        if id(item) in self._tasks and run_of(item).notice_interrupt():
             self._cancelled.add(id(item))
             self._tasks[id(item)][0].cancel()
 

@@ -6,8 +6,8 @@ from typing import TypeVar
 
 from .._connection._engine import Engine
 from ..commands import Command
-from ..errors import FtqError, OutcomeUnknownError, Reason, RejectedError, UnavailableError
-from ._work_item import WorkItem
+from ..errors import Cancelled, FtqError, OutcomeUnknownError, Reason, RejectedError, UnavailableError
+from ._run import Run
 
 T = TypeVar("T")
 
@@ -16,13 +16,13 @@ _RETRY_SECONDS = 0.1
 log = logging.getLogger("ftqueue")
 
 
-async def insist(engine: Engine, command: Command[T], *settled: WorkItem, repeatable: bool = True) -> T:
+async def insist(engine: Engine, command: Command[T], *settled: Run, repeatable: bool = True) -> T:
     """Executes a command however long the cluster is away. Raises its final rejection.
 
     A command that is not `repeatable` raises OutcomeUnknownError where its session can no longer tell its outcome.
     """
     request_id, dispatcher = None, engine.dispatcher
-    lease_from = min((item._run.lease_from for item in settled), default=None)
+    lease_from = min((run.lease_from for run in settled), default=None)
     while True:
         replacements = dispatcher.replacements
         try:
@@ -42,6 +42,14 @@ async def insist(engine: Engine, command: Command[T], *settled: WorkItem, repeat
         await asyncio.sleep(_RETRY_SECONDS)
         if dispatcher.replacements != replacements:
             request_id = None
+
+
+def is_lost(error: object) -> bool:
+    return isinstance(error, RejectedError) and error.reason is Reason.LEASE_LOST
+
+
+def is_cancelled(error: object) -> bool:
+    return isinstance(error, RejectedError) and isinstance(error.detail, Cancelled)
 
 
 def _is_passing(error: RejectedError) -> bool:

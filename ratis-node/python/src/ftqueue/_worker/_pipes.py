@@ -3,7 +3,7 @@
     worker                 handler process
                       <-   Started
     WorkItem          ->
-                      <-   any number of messages about the run: Limits, CANCELLABLE, Question
+                      <-   any number of messages about the run: Limits, CANCELLABLE, Committed, Question
                       <-   Answer
     Report            ->   only if the answer `holds_failure`
                       <-   REPORTED
@@ -22,7 +22,7 @@ from typing import Any, NamedTuple
 from .._wire._codec import sized
 from ..commands import Command
 from ..items import Lease
-from ._run import Message, Verdict
+from ._messages import Message, Verdict
 
 EXIT, REPORTED = "exit", "reported"
 _READ_BYTES = 1 << 16
@@ -35,7 +35,7 @@ class Started(NamedTuple):
 
 
 class Answer(NamedTuple):
-    """How a handler has ended: with a failure, or with the parts of its `Results`."""
+    """How a handler has ended: with a failure, or with its output."""
 
     raised: BaseException | None
     steps: Sequence[Command[Any]]

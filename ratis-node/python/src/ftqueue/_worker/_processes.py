@@ -26,9 +26,11 @@ from .._connection._failures import DescribedError
 from ..errors import WorkerFaultError
 from ..worker import GRACE_SECONDS, Ended, WorkItem, WorkOptions
 from ._deaths import REPORT_SECONDS
+from ._limits import Limits
+from ._messages import CANCELLABLE, Verdict, refuse_late
+from ._output import Committed, Entry
 from ._pipes import EXIT, REPORTED, Answer, Interrupt, LoopPipe, Question, Report, Response, Started
-from ._run import CANCELLABLE, Limits, Verdict
-from ._saves import refuse_late
+from ._run import run_of
 from ._supervisor import Supervisor, kill
 
 #: How long a cancelled coroutine may clean up. The kill must come before the worker gives up on the handler.
@@ -87,7 +89,7 @@ class _Process:
     def interrupt(self, item: WorkItem) -> None:
         if self._cancellable:
             self._kill_after(_CANCEL_SECONDS)
-            self._side_pipe.send(Interrupt(item.lease, item._run.withdrawn))
+            self._side_pipe.send(Interrupt(item.lease, run_of(item).withdrawn))
         else:
             self.kill()
 
@@ -126,9 +128,11 @@ class _Process:
         if isinstance(message, Answer) and self.job:
             self._answered(self.job, message)
         elif isinstance(message, Limits) and self.job:
-            self.job.item._run.limit(message)
+            run_of(self.job.item).limit(message)
+        elif isinstance(message, Committed) and self.job and message.serial:
+            run_of(self.job.item).unsent[message.serial] = message
         elif isinstance(message, Question):
-            receive = self.job.item._run.receive if self.job and self.job.item.lease == message.lease else None
+            receive = run_of(self.job.item).receive if self.job and self.job.item.lease == message.lease else None
             (receive or refuse_late)(message.message, partial(self._respond, message.number))
         elif message == CANCELLABLE:
             self._cancellable = True
@@ -144,13 +148,13 @@ class _Process:
         self._side_pipe.send(Response(number, verdict))
 
     def _answered(self, job: _Job, answer: Answer) -> None:
-        self.job, item = None, job.item
+        self.job, run = None, run_of(job.item)
         self._kill_after(None)
-        item._results.extend(answer.steps)
-        item._results.value, item._results.returned_text = answer.value, answer.returned_text
-        item._run.exited, item._run.task_failed = answer.exited, answer.task_failed
+        run.output.entries = [Entry(answer.steps, run.output.whole)] if answer.steps else []
+        run.output.whole.value, run.returned_text = answer.value, answer.returned_text
+        run.exited, run.task_failed = answer.exited, answer.task_failed
         if answer.holds_failure and self.state is _State.RUNNING:
-            self.state, item._run.holder = _State.SETTLING, self
+            self.state, run.holder = _State.SETTLING, self
         else:
             self._go_on()
         job.ended(answer.raised)
@@ -281,7 +285,7 @@ class HandlerProcesses:
         self._waiting.append(_Job(item, ended))
         self._assign()
         if self._waiting and self._imports:
-            item._run.restart_timeout(max(self._options.timeout, _IMPORT_SECONDS))
+            run_of(item).restart_timeout(max(self._options.timeout, _IMPORT_SECONDS))
 
     def interrupt(self, item: WorkItem) -> None:
         for process in self._processes.values():
@@ -304,8 +308,8 @@ class HandlerProcesses:
             if not self._waiting:
                 return
             if process.state is _State.IDLE and process.run(self._waiting[0]):
-                run = self._waiting.popleft().item._run
-                if run.deadline:
+                run = run_of(self._waiting.popleft().item)
+                if self._imports:
                     run.restart_timeout(self._options.timeout)
         for keeper in self._keepers:
             if keeper not in self._processes and len(self._waiting) > len(self._starting()):

@@ -5,7 +5,8 @@ import threading
 from typing import Any
 
 from ..records import Progress
-from ._run import Run, Verdict
+from ._messages import Verdict
+from ._run import Run
 
 log = logging.getLogger("ftqueue")
 

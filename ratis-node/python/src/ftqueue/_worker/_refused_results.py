@@ -6,8 +6,8 @@ from typing import Any
 from .._wire._details import blames_a_group
 from ..commands import Command
 from ..errors import GroupFull, QueueFull, Reason, RejectedError
+from ..items import Item
 from ._excuses import uncounted_deliveries
-from ._work_item import WorkItem
 
 #: The first and the longest delay in seconds. Oversized results fail in the same way until a limit is raised.
 OVERSIZED_DELAYS, FULL_GROUP_DELAYS = (60, 86_400), (5, 600)
@@ -67,7 +67,7 @@ class FullGroups:
         return True
 
 
-def doubled(item: WorkItem, delays: tuple[int, int]) -> int:
+def doubled(item: Item, delays: tuple[int, int]) -> int:
     """A redelivered item keeps its place. With delays shorter than their runs, two items would take turns for ever."""
     first, longest = delays
     return min(first << min(uncounted_deliveries(item), 32), longest)

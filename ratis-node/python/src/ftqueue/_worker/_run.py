@@ -1,71 +1,59 @@
-"""What a handler and its worker tell each other about one run of a job, apart from its results."""
+"""One delivery of a job, from its take until it is settled. `Run` owns all of its state; the `WorkItem` is only its public face.
 
-from collections.abc import Awaitable, Callable, Sequence
+    RUNNING -> ENDING -> RETURNED -> SETTLING -> SETTLED
+
+A run only moves to the right, and may skip states. Its handler and its worker share it. A handler process has a second one, and
+messages keep the two in step. These must stay true:
+
+- What a handler adds is stored, or the job is not acknowledged. After RETURNED, adding raises.
+- From ENDING on, `ending` decides the settlement, whatever the handler returns or catches.
+- `unsent` has the commands of each committed effect until the cluster has them, so any end of the run can send them.
+"""
+
+import asyncio
+import logging
+import math
+import os
+import weakref
+from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from concurrent.futures import Future
-from contextvars import Context
-from typing import Any, NamedTuple, Protocol, TypeVar
+from contextlib import contextmanager
+from contextvars import Context, ContextVar
+from enum import IntEnum, auto
+from typing import Any, NamedTuple, NoReturn, Protocol, TypeVar
 
 from .. import commands
-from .._wire import _checkpoints
-from ..commands import Command, Duration
-from ..errors import FtqError, JobInterrupted, PermanentFailureError
-from ..records import Progress
+from .._connection._failures import MisuseError
+from .._wire import _task_bodies
+from ..commands import Command
+from ..errors import FtqError, JobInterrupted
+from ..items import Item
 from . import _clock
-from ._results import Committed
+from ._effects import Effects
+from ._limits import Limits
+from ._messages import Message, Reply, RunEnds, Save, TimedOut, Verdict, refuse_late
+from ._output import Added, Committed, PendingOutput, Scope, handled
 
 T = TypeVar("T")
 
 #: The attribute that `note_rollback` sets.
 ROLLED_BACK = "_ftqueue_rolled_back"
-#: Tells the worker that the job of a handler process is a coroutine, so that it need not be killed.
-CANCELLABLE = "cancellable"
+#: True during a call of `once`, including the commit hooks of its database.
+inside_once = ContextVar("ftqueue inside once", default=False)
+
+log = logging.getLogger("ftqueue")
 
 
-def note_rollback(raised: BaseException | None, effect: str = "has rolled back a database transaction") -> None:
-    """Notes that this exception has undone work. If it is an exit with code 0, its job becomes a dead letter."""
-    if isinstance(raised, SystemExit) and not hasattr(raised, ROLLED_BACK):
-        setattr(raised, ROLLED_BACK, effect)
-
-
-def timeout_seconds(timeout: Duration) -> float:
-    """Raises TypeError or ValueError for a wrong timeout."""
-    return commands._within("timeout in milliseconds", commands._millis("timeout", timeout), 1, 2**40) / 1000
-
-
-def backoff_seconds(backoff: tuple[Duration, Duration]) -> tuple[float, float]:
-    """Raises TypeError or ValueError for a wrong backoff."""
-    form = "backoff is the first and the longest delay, such as (1, 600)"
-    try:
-        first, longest = backoff
-    except (TypeError, ValueError) as error:
-        raise type(error)(form) from None
-    delays = commands._millis("backoff", first) / 1000, commands._millis("backoff", longest) / 1000
-    if delays[0] > delays[1]:
-        raise ValueError(form)
-    return delays
-
-
-class Limits(NamedTuple):
-    """The options of one task, in seconds. None leaves one to the queue or the worker."""
-
-    max_deliveries: int | None = None
-    timeout: float | None = None
-    backoff: tuple[float, float] | None = None
-
-    @staticmethod
-    def of(max_deliveries: int | None, timeout: Duration | None, backoff: tuple[Duration, Duration] | None) -> "Limits":
-        """Raises TypeError or ValueError for a wrong option."""
-        return Limits(
-            None if max_deliveries is None else commands._within("max_deliveries", max_deliveries, 1, 2**31 - 1),
-            None if timeout is None else timeout_seconds(timeout),
-            None if backoff is None else backoff_seconds(backoff),
-        )
-
-    def used_up(self, deliveries: int) -> PermanentFailureError | None:
-        """Returns why a job that has failed in so many deliveries is dead; None if it gets another."""
-        if self.max_deliveries and deliveries >= self.max_deliveries:
-            return PermanentFailureError(f"the task has used its {self.max_deliveries} deliveries")
-        return None
+class State(IntEnum):
+    #: The handler decides.
+    RUNNING = auto()
+    #: A stop, a refusal or a lost lease has decided, and the handler has not ended yet.
+    ENDING = auto()
+    #: The handler has returned or raised.
+    RETURNED = auto()
+    #: The worker no longer waits for the handler, and acknowledges the item or gives it back.
+    SETTLING = auto()
+    SETTLED = auto()
 
 
 class Cluster(Protocol):
@@ -85,78 +73,170 @@ class FailureHolder(Protocol):
     def release(self) -> None: ...
 
 
-class Save(NamedTuple):
-    """A checkpoint with the results that it stores. `serials` are of the calls of `once` among them."""
+class StepsOfRun(Protocol):
+    """What the end of a handler needs of its `Steps`."""
 
-    name: str
-    value: bytes
-    results: Sequence[Command[Any]]
-    serials: Sequence[int]
+    def finish(self) -> None: ...
 
-    def values(self, saved: _checkpoints.Saved) -> dict[str, bytes]:
-        """Returns the checkpoints that it sets on an item which has these."""
-        of_once = {_checkpoints.ONCE: _checkpoints.with_serials(saved, self.serials)} if self.serials else {}
-        return {self.name: self.value, **of_once}
+    def wind_down(self) -> Any: ...
 
 
-class StepBegins:
-    """Asks whether the run may go on."""
+class Unstarted(NamedTuple):
+    """A call that has returned a coroutine, and where it was made."""
 
-
-class RunEnds(NamedTuple):
-    """The cause decides how the item is settled, whatever the handler still does."""
-
-    cause: BaseException
-
-
-class TimedOut(JobInterrupted):
-    """The one interrupt that is a failure of the job."""
-
-
-Message = Save | StepBegins | RunEnds | Progress | Committed
-#: Whether the worker stops; or what the handler must raise, since its run is over.
-Verdict = bool | BaseException
-#: Is called once for each message, on any thread, and does not block. For a Progress, that is when the next may follow.
-Reply = Callable[[Verdict], None]
+    call: str
+    scope: Scope
+    task: object
 
 
 class Run:
-    """A handler process and its worker each have one for a job. On threads and tasks, both share it."""
+    """Times are those of `_clock.now`."""
 
+    state = State.RUNNING
+
+    # ---- Set before the handler starts.
+    item: Item
+    id = ""
     limits = Limits()
+    same_group = False
     #: The cluster of the worker; None in a test. A handler process connects at its first use.
     cluster: Cluster | None = None
-    #: When the run times out, by `_clock.now`, if its timeout has restarted since the take.
-    deadline: float | None = None
-    #: What a task has raised, and its context variables at that moment. An error tracker reads both.
-    failure: tuple[BaseException, Context] | None = None
-    #: In the worker: how often its cluster had been replaced at the take.
+    #: How often the worker's cluster had been replaced at the take.
     lease_from = 0
-    #: The handler has ended with `sys.exit(0)`.
-    exited = False
-    #: The framework of the task has been told of its failure.
-    task_failed = False
-    #: Cancels the coroutine that the handler waits for. Any thread may call it.
-    cancel: Callable[[], object] | None = None
-    #: In a handler process: sends a message to the worker.
-    tell: Callable[[object], None] | None = None
-    #: In the worker: the handler process that has `failure`.
-    holder: FailureHolder | None = None
-    #: The `Steps` of the handler, from its first checkpoint, step or progress on.
-    steps: Any = None
+    #: The number of the take that delivered it.
+    take = 1
+    #: False in a test that runs the job only once. There `once` needs no table.
+    may_repeat = True
+    #: The task of a test that calls a blocking handler.
+    blocking_task: object = None
     #: Takes the messages of checkpoints, steps and progress: the worker, the pipe to it, or a test.
     receive: Callable[[Message, Reply], None] | None = None
     #: Runs an action on the thread of `receive`, if that needs a certain one. Raises FtqError if that thread has ended.
     post: Callable[[Callable[[], object]], None] | None = None
+    #: In a handler process: sends the worker a message that has no answer.
+    tell: Callable[[object], None] | None = None
+
+    # ---- The interrupt.
+    interrupted = False
+    #: The handler knows of the interrupt, and has not cleared it.
+    interrupt_pending = False
     #: A stop, a cancellation or a lost lease has interrupted the handler, so what it raises is no failure of the job.
     withdrawn = False
+    #: Cancels the coroutine that the handler waits for. Any thread may call it.
+    cancel: Callable[[], object] | None = None
+
+    # ---- Written by the handler's threads.
+    #: From the first checkpoint, step or progress on.
+    steps: StepsOfRun | None = None
     #: A hook has opened a transaction of Django around the task, which an async task cannot see from its thread.
     in_transaction = False
-    #: The task of a test that calls a blocking handler.
-    blocking_task: object = None
+    #: What each further checkpoint, step and effect raises.
+    raising: BaseException | None = None
+    #: The job will not be done by this run, so what the handler adds too late is no loss.
+    abandoned = False
+    #: What a task has raised, and its context variables at that moment. An error tracker reads both.
+    failure: tuple[BaseException, Context] | None = None
+    #: The handler has ended with `sys.exit(0)`.
+    exited = False
+    #: The handler has returned a str or bytes, which is no result.
+    returned_text = False
+    #: The framework of the task has been told of its failure.
+    task_failed = False
+    _effects: Effects | None = None
+    _pid: int | None = None
+
+    # ---- Written by the engine's thread.
+    deadline = extend_at = ending_at = math.inf
+    #: Since when its work is not stored.
+    started_at = 0.0
+    overdue = lost = has_saved = drops_progress = False
+    ending: BaseException | None = None
+    #: The results of the checkpoint whose rejection is `ending`.
+    refused: Sequence[Command[Any]] = ()
+    #: Its newest checkpoint that the cluster has not answered. Each waits for the one before.
+    saving: "asyncio.Task[None] | None" = None
+    #: The handler process that has `failure`.
+    holder: FailureHolder | None = None
+
+    def __init__(self) -> None:
+        self.output = PendingOutput()
+        #: By their serials, in the order of their commits.
+        self.unsent: dict[int, Committed] = {}
+        #: By a token of each call, which removes it when it starts.
+        self.unstarted: dict[object, Unstarted] = {}
+        #: The transactions of SQLAlchemy that the job has used, and in which scopes.
+        self.transactions: dict[Any, set[Scope]] = {}
+        #: The batches that the handler's pushes name.
+        self.batches: set[object] = set()
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return Run, ()
+        """A copy refuses all results until it has `begin`."""
+        return Run, (), {name: getattr(self, name) for name in ("id", "same_group", "lease_from", "interrupted")}
+
+    def __str__(self) -> str:
+        """Returns what follows the word 'item' in a log line."""
+        task = _task_bodies.task_of(self.item.body)
+        return f"{self.id} of queue {self.item.queue!r}" + (f" (task {task[:200]!r})" if task else "")
+
+    @property
+    def saved(self) -> dict[str, bytes]:
+        """The JSON text of each stored checkpoint, also of reserved ones."""
+        return self.item._saved
+
+    @property
+    def taken_millis(self) -> int:
+        """By the cluster's clock; 0 below level 3 and in a sequencer group, where the idempotency key is not reliable."""
+        return self.item._taken_millis
+
+    @property
+    def effects(self) -> Effects:
+        with self.output.lock:
+            self._effects = self._effects or Effects()
+            return self._effects
+
+    # ---- The states.
+
+    def begin(self, item: Item) -> None:
+        """Makes it the run of this item in this process."""
+        self.item, self.id, self._pid = item, item.id, os.getpid()
+
+    def end(self, cause: BaseException) -> None:
+        """The first cause counts."""
+        self.ending, self.ending_at = self.ending or cause, min(self.ending_at, _clock.now())
+        self._advance(State.ENDING)
+
+    def close(self) -> None:
+        """Notes that the handler has returned or raised."""
+        self._advance(State.RETURNED)
+        if self._effects and (skipped := self._effects.skipped):
+            log.info("item %s has skipped %d of its calls of once, whose effects had committed before", self.id, skipped)
+
+    def leave_handler(self) -> None:
+        self.abandoned, self.receive = self.abandoned or self.ending is not None, refuse_late
+        self._advance(State.SETTLING)
+
+    def settled(self) -> None:
+        """Drops what refers back to the item, so that its body is freed without the garbage collector."""
+        if self.holder:
+            self.holder.release()
+        self.failure = self.holder = None
+        self.item = weakref.proxy(self.item)
+        self._advance(State.SETTLED)
+
+    def _advance(self, state: State) -> None:
+        with self.output.lock:
+            self.state = max(self.state, state)
+
+    @property
+    def awaits_handler(self) -> bool:
+        return self.state < State.SETTLING
+
+    @property
+    def is_live(self) -> bool:
+        """Whether it accepts results."""
+        return self.state < State.RETURNED and self._pid == os.getpid()
+
+    # ---- Time and interrupts.
 
     def limit(self, limits: Limits) -> None:
         """Applies the options of the job's task. Its timeout begins now."""
@@ -165,6 +245,106 @@ class Run:
             self.restart_timeout(limits.timeout)
         if self.tell and any(limits):
             self.tell(limits)
+
+    def restart_timeout(self, seconds: float) -> None:
+        with self.output.lock:
+            self.deadline = self.deadline if self.overdue else _clock.now() + seconds
+
+    def postpone_timeout(self, seconds: float) -> None:
+        with self.output.lock:
+            self.deadline += 0 if self.overdue else seconds
+
+    def interrupt(self, withdrawn: bool) -> None:
+        self.withdrawn, self.interrupted = self.withdrawn or withdrawn, True
+
+    def notice_interrupt(self) -> bool:
+        interrupted = self.interrupt_pending = self.interrupted
+        return interrupted
+
+    # ---- What the handler adds.
+
+    def inherited(self, options: Mapping[str, Any]) -> dict[str, Any]:
+        """Returns what a push with these options gets from the job."""
+        group = self.item.group if self.same_group and self._pid and options.get("group") is None else None
+        return {"group": group} if group else {}
+
+    def add(self, command: Command[Any]) -> Added:
+        """Raises like `require_live`."""
+        # Checked afterwards, so that a result is never both accepted and too late.
+        if self.is_live:
+            self.output.add(command)
+        return self.require_live()
+
+    def set_result(self, value: bytes) -> Added:
+        """Raises like `require_live`, and RuntimeError inside a step."""
+        if self.is_live:
+            self.output.set_value(value)
+        return self.require_live()
+
+    def add_committed(self, committed: Committed, adopted: bool = False) -> None:
+        """Raises like `require_live`."""
+        if self.is_live:
+            with self.output.lock:
+                self.output.add_committed(committed, adopted)
+                if self.tell:
+                    self.tell(committed)
+                elif committed.serial:
+                    self.unsent[committed.serial] = committed
+        self.require_live()
+
+    def note_stored(self, save: Save) -> None:
+        with self.output.lock:
+            self.saved.update(save.values(self.saved))
+            for serial in (*save.serials, *save.owed):
+                self.unsent.pop(serial, None)
+
+    def acknowledgement(self) -> Command[bool | None]:
+        return commands.ack(self.item.lease, result=self.output.whole.value)
+
+    @contextmanager
+    def scope(self, step: str | None = None) -> Iterator[Scope]:
+        """As `PendingOutput.scope`. The code in it can tell its job, also on a thread of a pool."""
+        with self.output.scope(step) as scope:
+            token = handled.set(self.item if self.receive else handled.get())
+            try:
+                yield scope
+            finally:
+                handled.reset(token)
+
+    def expect_start(self, token: object, call: str) -> None:
+        """Notes a call that does nothing unless it is awaited."""
+        self.unstarted[token] = Unstarted(call, self.output.by_context(), current_task())
+
+    def require_live(self) -> Added:
+        """Raises MisuseError in a copy, in another process, and after the handler's end."""
+        if self._pid != os.getpid():
+            why = "this is a copy of the item, as in a process pool; push in the handler itself, or use work(processes=N)"
+        elif self.state < State.RETURNED:
+            return Added()
+        elif self.abandoned:
+            raise JobInterrupted("the run is over")
+        else:
+            why = "its handler has ended; a handler must wait for its threads and tasks"
+        error = MisuseError(f"a result of item {self.id} is refused: {why}")
+        # The future of a pool is rarely read.
+        log.error("%s", error)
+        raise error
+
+    def require_finished(self) -> None:
+        """Raises if the handler, which has returned, has left a checkpoint, a step or a call of `once` undone."""
+        self.raise_if_over()
+        unawaited = self.unstarted and any(each.call == "once" for each in self.unstarted.copy().values())
+        if unawaited or (self._effects and self._effects.are_running):
+            raise MisuseError("the handler returned before its call of once had ended; with an async connection, await it")
+        if self.steps:
+            self.steps.finish()
+
+    def wind_down(self) -> Any:
+        """Is called for a handler that has raised. In a task, await it."""
+        self.abandoned |= bool(self.steps or self._effects)
+        return self.steps.wind_down() if self.steps and self.is_live else Added()
+
+    # ---- What the handler asks of its worker.
 
     def send(self, message: Message, reply: Reply = lambda verdict: None) -> None:
         """Any thread of the handler may call it. Without a receiver, nothing is stored."""
@@ -178,11 +358,72 @@ class Run:
             except FtqError as error:
                 reply(JobInterrupted(str(error)))
 
-    def restart_timeout(self, seconds: float) -> None:
-        self.deadline = _clock.now() + seconds
+    def ask(self, message: Message) -> Future[Verdict]:
+        """Raises like `require_going_on`. The results of a save are then stored, or else the run is over."""
+        self.require_going_on()
+        answer: Future[Verdict] = Future()
+        answer.set_running_or_notify_cancel()
 
-    def settled(self) -> None:
-        """Drops the failure, whose frames refer to the item."""
-        if self.holder:
-            self.holder.release()
-        self.failure = self.holder = None
+        def reply(verdict: Verdict) -> None:
+            if isinstance(verdict, BaseException):
+                self.raising = self.raising or verdict
+            elif isinstance(message, Save):
+                self.note_stored(message)
+            answer.set_result(verdict)
+
+        self.send(message, reply)
+        return answer
+
+    async def verdict(self, answer: Future[Verdict], suspends: bool) -> bool:
+        """Returns whether the worker stops. It blocks unless it `suspends`."""
+        if answer.done() and suspends:
+            # Other tasks and a cancellation get their turn, however fast the answer is.
+            await asyncio.sleep(0)
+        verdict = await asyncio.wrap_future(answer) if suspends else answer.result()
+        self.raise_if_over()
+        return verdict is True
+
+    def require_going_on(self) -> None:
+        """Raises unless a checkpoint, a step or an effect may begin."""
+        self.raise_if_over()
+        self.require_live()
+        if self.interrupted:
+            why = "the handler was interrupted before its checkpoint, step or once"
+            self.end_here(InterruptedError(why), (JobInterrupted if self.withdrawn else TimedOut)(why))
+
+    def end_here(self, cause: BaseException, raised: BaseException | None = None) -> NoReturn:
+        """Ends the run from a thread of the handler."""
+        self.raise_if_over()
+        self.send(RunEnds(cause))
+        self.raising = raised or cause
+        self.withdrawn |= type(self.raising) is JobInterrupted
+        raise self.raising
+
+    def raise_if_over(self) -> None:
+        """Raises what the run has ended with, which the handler may have caught or wrapped."""
+        if self.raising:
+            self.withdrawn |= type(self.raising) is JobInterrupted
+            raise self.raising
+
+
+def run_of(item: Any) -> Run:
+    """Returns the run of a WorkItem."""
+    run: Run = item._run
+    return run
+
+
+def current_run() -> Run | None:
+    """Returns the run whose handler has this thread or task."""
+    item = handled.get()
+    return None if item is None else run_of(item)
+
+
+def current_task() -> object:
+    """Returns None outside a task."""
+    return asyncio.current_task() if asyncio._get_running_loop() else None
+
+
+def note_rollback(raised: BaseException | None, effect: str = "has rolled back a database transaction") -> None:
+    """Notes that this exception has undone work. If it is an exit with code 0, its job becomes a dead letter."""
+    if isinstance(raised, SystemExit) and not hasattr(raised, ROLLED_BACK):
+        setattr(raised, ROLLED_BACK, effect)

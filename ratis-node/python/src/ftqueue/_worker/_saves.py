@@ -2,23 +2,22 @@
 
 import asyncio
 import logging
-from collections.abc import Coroutine
+from collections.abc import Coroutine, Sequence
 from functools import partial
 from typing import Any, Protocol
 
 from .. import commands
 from .._connection._engine import Engine
-from .._wire import _checkpoints, _tracing
+from .._wire import _checkpoints, _serials, _tracing
 from ..commands import Command
-from ..errors import FtqError, JobInterrupted, OutcomeUnknownError, PermanentFailureError, Reason, RejectedError
+from ..errors import FtqError, JobInterrupted, PermanentFailureError, Reason, RejectedError
 from ..items import Item
 from ..records import Progress
 from . import _clock
 from ._excuses import stops
-from ._held import Held, is_cancelled, is_lost, name_of
-from ._insisting import insist
-from ._results import Committed
-from ._run import Message, Reply, RunEnds, Save, TimedOut, Verdict
+from ._insisting import is_cancelled, is_lost
+from ._messages import MayGoOn, Message, Reply, RunEnds, Save, TimedOut, Verdict, refuse_late
+from ._run import Run
 
 _PROGRESS_SECONDS = 1.0
 _BELOW_THE_LEVEL = (Reason.NOT_YET, Reason.MALFORMED)
@@ -35,11 +34,11 @@ class Owner(Protocol):
 
     def _spawn(self, coroutine: Coroutine[Any, Any, None]) -> "asyncio.Task[None]": ...
 
-    def _timeout(self, held: Held) -> float: ...
+    def _timeout(self, run: Run) -> float: ...
 
-    def _lose(self, held: Held, error: BaseException) -> None: ...
+    def _lose(self, run: Run, error: BaseException) -> None: ...
 
-    async def _store(self, held: Held, command: Command[Any], save: Save | None = None) -> Any: ...
+    async def _store(self, run: Run, command: Command[Any], save: Save | None = None) -> Any: ...
 
 
 class Saves:
@@ -49,95 +48,94 @@ class Saves:
         self._engine, self._worker, self._now = engine, worker, _clock.now
         self._told_level = False
 
-    def receive(self, held: Held, message: Message, reply: Reply) -> None:
-        if not held.running:
+    def receive(self, run: Run, message: Message, reply: Reply) -> None:
+        if not run.awaits_handler:
             refuse_late(message, reply)
         elif isinstance(message, Progress):
-            self._report(held, message, reply)
-        elif isinstance(message, Committed):
-            held.committed = [*held.committed, message]
-            reply(False)
-        elif isinstance(message, Save) and not held.overdue:
-            held.saving = self._worker._spawn(self._save_after(held.saving, held, message))
-            held.saving.add_done_callback(partial(self._answer, held, reply))
+            self._report(run, message, reply)
+        elif isinstance(message, Save) and not run.overdue:
+            run.saving = self._worker._spawn(self._save_after(run.saving, run, message))
+            run.saving.add_done_callback(partial(self._answer, run, reply))
         else:
             if isinstance(message, RunEnds):
-                held.end(message.cause, self._now())
-            elif held.overdue:
-                held.end(InterruptedError("its next checkpoint or step came too late"), self._now())
-            reply(self._verdict(held))
+                run.end(message.cause)
+            elif run.overdue:
+                run.end(InterruptedError("its next checkpoint or step came too late"))
+            elif isinstance(message, MayGoOn) and message.restarts_timeout:
+                run.restart_timeout(self._worker._timeout(run))
+            reply(self._verdict(run))
 
-    async def push_committed(self, held: Held) -> None:
-        """For a cancelled job: the writes of its calls of `once` stay, and no later run will make their pushes."""
-        for each in held.committed:
-            # Another thread's checkpoint can overtake the message, and one with an unknown outcome may have these pushes.
-            if not _checkpoints.has_serial(held.item._saved, each.serial):
-                try:
-                    if isinstance(held.ending, OutcomeUnknownError):
-                        raise held.ending
-                    await insist(self._engine, _tracing.transaction(each.commands), held.item, repeatable=False)
-                except FtqError as error:
-                    line = "once %r of the cancelled item %s has committed, but its pushes may be missing: %s"
-                    log.error(line, each.identity[1], name_of(held.item), error)
+    async def request(self, run: Run, head: Sequence[Command[Any]], results: Sequence[Command[Any]]) -> Command[Any]:
+        """Returns one command for both, after it has sent the owed results that do not fit. Raises like a checkpoint."""
+        while len(head) + len(results) > 1:
+            try:
+                return _tracing.transaction([*head, *results])
+            except ValueError:
+                groups = list(_serials.groups(results))
+                owed = [each for each in groups if len(each) > 1]
+                if not (first := owed[: _serials.count_fitting(owed)]):
+                    raise
+            # The checkpoint gives them the rights of a running job.
+            save = Save(_checkpoints.ONCE, b"", [command for each in first for command in each])
+            await self._worker._store(run, _tracing.transaction([*_checkpoints_of(run, save), *save.results]), save)
+            sent = set(map(id, first))
+            results = [command for each in groups if id(each) not in sent for command in each]
+        return head[0]
 
-    async def _save_after(self, earlier: "asyncio.Task[None] | None", held: Held, save: Save) -> None:
+    async def _save_after(self, earlier: "asyncio.Task[None] | None", run: Run, save: Save) -> None:
         if earlier:
             await asyncio.wait([earlier])
-        if held.ending:
+        if run.ending:
             return
-        item, values = held.item, save.values(held.item._saved)
-        steps = [*(commands._checkpoint(item, *each) for each in values.items()), *save.results]
         try:
-            await self._worker._store(held, _tracing.transaction(steps) if len(steps) > 1 else steps[0], save)
+            await self._worker._store(run, await self.request(run, _checkpoints_of(run, save), save.results), save)
         except Exception as error:
-            held.refused, held.lost = save.results, held.lost or is_lost(error)
-            held.end(_explained(error), self._now())
+            run.refused, run.lost = save.results, run.lost or is_lost(error)
+            run.end(_explained(error))
         else:
-            item._saved.update(values)
-            held.committed = [each for each in held.committed if each.serial not in save.serials]
-            item._run.restart_timeout(self._worker._timeout(held))
-            held.has_saved, held.started_at = True, self._now()
+            run.note_stored(save)
+            run.restart_timeout(self._worker._timeout(run))
+            run.has_saved, run.started_at = True, self._now()
 
-    def _answer(self, held: Held, reply: Reply, saving: "asyncio.Task[None]") -> None:
-        if held.saving is saving:
-            held.saving = None
+    def _answer(self, run: Run, reply: Reply, saving: "asyncio.Task[None]") -> None:
+        if run.saving is saving:
+            run.saving = None
         if saving.cancelled():
-            held.end(JobInterrupted("the worker has ended"), self._now())
-        reply(self._verdict(held))
+            run.end(JobInterrupted("the worker has ended"))
+        reply(self._verdict(run))
 
-    def _verdict(self, held: Held) -> Verdict:
-        ending = held.ending
+    def _verdict(self, run: Run) -> Verdict:
+        ending = run.ending
         if ending is None:
             return self._worker._stopped
         if is_cancelled(ending):
             return JobInterrupted("the job was cancelled")
-        if held.overdue:
+        if run.overdue:
             return TimedOut("the job has timed out")
         if is_lost(ending) or (isinstance(ending, FtqError) and not isinstance(ending, RejectedError)):
             return JobInterrupted(str(ending))
         return ending
 
-    def _report(self, held: Held, progress: Progress, reply: Reply) -> None:
+    def _report(self, run: Run, progress: Progress, reply: Reply) -> None:
         def answered(answer: "asyncio.Future[None]") -> None:
             if (error := answer.exception()) and is_lost(error):
-                self._worker._lose(held, error)
+                self._worker._lose(run, error)
             elif isinstance(error, RejectedError) and error.reason in _BELOW_THE_LEVEL:
-                held.drops_progress = True
+                run.drops_progress = True
                 if not self._told_level:
                     self._told_level = True
                     log.warning("progress is dropped: progress and %s. This is logged once", _UPGRADE)
             self._engine.loop.call_later(sent_at + _PROGRESS_SECONDS - self._now(), reply, False)
 
-        sent_at, command = self._now(), commands.progress(held.item, progress.done, progress.total, progress.text)
-        if held.lost or held.drops_progress:
+        sent_at, command = self._now(), commands.progress(run.item, progress.done, progress.total, progress.text)
+        if run.lost or run.drops_progress:
             self._engine.loop.call_later(_PROGRESS_SECONDS, reply, False)
         else:
-            self._engine.execute(command, lease_from=held.item._run.lease_from).add_done_callback(answered)
+            self._engine.execute(command, lease_from=run.lease_from).add_done_callback(answered)
 
 
-def refuse_late(message: Message, reply: Reply) -> None:
-    """Takes the messages of a handler that the worker no longer waits for."""
-    reply(JobInterrupted("the worker has given the item back"))
+def _checkpoints_of(run: Run, save: Save) -> list[Command[Any]]:
+    return [commands._checkpoint(run.item, *each) for each in save.values(run.saved).items()]
 
 
 def handover(item: Item) -> Command[Any]:

@@ -16,8 +16,9 @@ from ..commands import Command
 from ..errors import JobInterrupted, PermanentFailureError
 from ..items import Lease
 from ..records import Progress
-from ._results import Added, Committed
-from ._run import Message, Reply, RunEnds, Save, Verdict
+from ._messages import Message, Reply, RunEnds, Save, Verdict
+from ._output import Added, Committed
+from ._run import Run, run_of
 from ._work_item import WorkItem
 
 #: The names of checkpoints and steps, or True for all.
@@ -87,7 +88,9 @@ class SimulatedJob:
         self._saved = {_checkpoints.checked_name(name): _checkpoints.encode(name, value) for name, value in given.items()}
         self._options: dict[bytes, Mapping[str, Any]] = {}
         self._interrupted_at: set[object] = set()
-        self._committed: dict[int, Committed] = {}
+        #: The committed effects of this run and of the one before, by their serials.
+        self._unsent: dict[int, Committed] = {}
+        self._unreplayed: dict[int, Committed] = {}
         self._stopping = self._stopped = False
 
     def runs(self) -> Iterator[WorkItem]:
@@ -95,20 +98,23 @@ class SimulatedJob:
         pushed_at, lost_acknowledgements, faults = _new_push_time(), 0, self._faults
         for self.output.runs in range(1, _MOST_RUNS + 1):
             item = _Recorded(self._body, Lease(1, 0, self.output.runs), "1-0", "test", 1, {}, pushed_at, None)
-            item = replace(item, _saved=dict(self._saved), **self._fields)
+            item = replace(item, _run=Run(), _saved=dict(self._saved), **self._fields)
             item.deliveries += lost_acknowledgements
-            item._options, item._may_repeat = self._options, faults.twice or faults.after_each or bool(faults.names)
-            item._run.receive, self._stopping, self._stopped = self._receive, False, False
+            run, item._options = run_of(item), self._options
+            run.may_repeat = faults.twice or faults.after_each or bool(faults.names)
+            run.receive, self._stopping, self._stopped = self._receive, False, False
+            self._unreplayed, self._unsent = self._unsent, run.unsent
             yield item
+            if self._is_cancelled() or self._stopped:
+                self._push_committed()
             if self._is_cancelled():
-                for serial, each in self._committed.items():
-                    self._push(() if _checkpoints.has_serial(self._saved, serial) else each.commands)
                 return
             if self._stopped:
                 continue
             if lost_acknowledgements or not faults.twice:
-                self._push(item._results)
-                self.output.result, self.output.checkpoints = item._results.value, _checkpoints.values(self._saved)
+                self._push_committed(replayed=run.unsent)
+                self._push(run.output.commands())
+                self.output.result, self.output.checkpoints = run.output.whole.value, _checkpoints.values(self._saved)
                 return
             lost_acknowledgements += 1
         raise AssertionError(f"the job is not done after {_MOST_RUNS:,} interrupts; it must go on from item.checkpoints")
@@ -120,13 +126,19 @@ class SimulatedJob:
             yield
         except BaseException as raised:
             if isinstance(raised, (AssertionError, KeyboardInterrupt)) or not (self._stopped or self._is_cancelled()):
+                self._push_committed()
                 raise
+
+    def _push_committed(self, replayed: Collection[int] = ()) -> None:
+        """A committed effect owes its pushes, however its run ends."""
+        for serial, each in (self._unreplayed | self._unsent).items():
+            if serial not in replayed and not _checkpoints.has_serial(self._saved, serial):
+                self._push(each.commands)
+                self._saved[_checkpoints.ONCE] = _checkpoints.with_serials(self._saved, [serial])
 
     def _receive(self, message: Message, reply: Reply) -> None:
         if isinstance(message, Progress):
             self.output.progress = message
-        elif isinstance(message, Committed):
-            self._committed[message.serial] = message
         elif isinstance(message, RunEnds):
             self._stopped = isinstance(message.cause, JobInterrupted)
         if self._is_cancelled():

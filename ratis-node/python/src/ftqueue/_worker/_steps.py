@@ -9,52 +9,47 @@ import json
 import time
 from collections.abc import Callable, Coroutine, Iterable, Sequence
 from concurrent.futures import Future
-from typing import Any, NoReturn, Protocol
+from typing import Any
 
 from .. import commands
 from .._wire import _checkpoints, _task_bodies, _tracing
 from .._wire._pushes import overtaken_batch
 from ..errors import JobInterrupted, PermanentFailureError
-from ..items import Lease
-from . import _django_transactions
+from . import _django_transactions, _sqlalchemy_writes
+from ._deferred import DeferredSaves
+from ._messages import MayGoOn, Save, Verdict
 from ._once.database import resolved
+from ._output import Added, Scope, commands_of
 from ._progress import ProgressReports
-from ._results import Added, Block, Results, current_task, inside_once
-from ._run import Message, Run, RunEnds, Save, StepBegins, TimedOut, Verdict, note_rollback
+from ._run import Run, current_task, inside_once, note_rollback
 
 #: Bounds the wait of a stop or a failure for other steps, which may in turn wait for the handler.
 _LONGEST_PAUSE_SECONDS = 10
 _POLL_SECONDS = 0.02
 
 
-class Job(Protocol):
-    """The part of a WorkItem that its steps use."""
-
-    id: str
-    lease: Lease
-    _saved: dict[str, bytes]
-    _interrupted: bool
-    _results: Results
-    _run: Run
-
-
 class Steps:
     """The checkpoints, steps and progress of one run. Thread-safe."""
 
-    def __init__(self, item: Job) -> None:
-        self._item, self._results, self._run = item, item._results, item._run
-        self.progress = ProgressReports(item._run)
+    def __init__(self, run: Run) -> None:
+        self._run, self._output = run, run.output
+        self.progress = ProgressReports(run)
         #: Whether each name of this run is that of a step.
         self._names: dict[str, bool] = {}
         #: The steps that the worker is storing. A task that is cancelled meanwhile may call its step again.
         self._storing: dict[str, Future[Verdict]] = {}
-        #: What each further call raises, since the run is over.
-        self._ending: BaseException | None = None
+        self.deferred = DeferredSaves(run, self._save, lambda name: self._names.pop(name, None))
+
+    @staticmethod
+    def of(run: Run) -> "Steps":
+        with run.output.lock:
+            steps = run.steps = run.steps if isinstance(run.steps, Steps) else Steps(run)
+            return steps
 
     def checkpoint(self, name: str, value: object) -> Any:
         name = self._checked(name)
         call, encoded = f"checkpoint {name!r}", _checkpoints.encode(name, value)
-        _refuse_unfinished(each.call for each in self._results.unstarted.copy().values() if each.call == call)
+        _refuse_unfinished(each.call for each in self._run.unstarted.copy().values() if each.call == call)
         self._claim(name, is_step=False)
         return self._start(call, lambda: self._checkpoint(name, encoded))
 
@@ -66,37 +61,30 @@ class Steps:
         self._claim(name, is_step=True)
         return self._start(f"step {name!r}", lambda: self._step(name, function))
 
-    def raise_if_over(self) -> None:
-        if self._ending:
-            self._run.withdrawn |= type(self._ending) is JobInterrupted
-            raise self._ending
-
     def finish(self) -> None:
         """For a handler that has returned: raises unless it is done."""
-        self.raise_if_over()
         self._require_complete()
-        self._require_finished_within(self._results)
+        self._require_finished_within(self._output.whole)
 
     def wind_down(self) -> Any:
         """For a handler that has raised: lets running steps finish, as those that `gather` leaves behind. In a task, await it."""
 
         async def work() -> None:
-            await self._pause_until(lambda: not self._results.open)
+            await self._pause_until(lambda: not self._output.open)
+            self.deferred.release()
             self.progress.flush()
 
-        self._results.abandoned = True
         return self._run_here(work())
 
     def _require_complete(self) -> None:
-        if self._results.incomplete:
-            raise RuntimeError(
-                "another thread has pushed during a step that has failed, so the job must run again;"
-                " to catch the failure of a step, push only from its own thread"
-            )
+        self.deferred.release()
+        self._run.raise_if_over()
+        if self._output.incomplete:
+            raise RuntimeError(self._output.incomplete)
 
     def _checked(self, name: str) -> str:
-        self.raise_if_over()
-        self._results._accepted(self._item.id)
+        self._run.raise_if_over()
+        self._run.require_live()
         self._require_complete()
         name = _checkpoints.checked_name(name)
         # A stand-in stores nothing, so nothing can be ahead of a transaction.
@@ -105,9 +93,10 @@ class Steps:
         return name
 
     def _claim(self, name: str, is_step: bool) -> None:
-        with self._results.lock:
+        with self._output.lock:
             if name in self._names and (is_step or self._names[name]):
-                raise RuntimeError(f"the name of step {name!r} was used twice in one run; in a loop, add the row's id to it")
+                remedy = "in a loop, use a checkpoint, or a step with its own name for each page of rows"
+                raise RuntimeError(f"the name of step {name!r} was used twice in one run; {remedy}")
             self._names[name] = is_step
 
     def _is_async(self) -> bool:
@@ -115,10 +104,10 @@ class Steps:
 
     def _start(self, call: str, work: Callable[[], Coroutine[Any, Any, Any]]) -> Any:
         async def checkpoint_or_step() -> Any:
-            del self._results.unstarted[work]
+            del self._run.unstarted[work]
             return await work()
 
-        self._results.expect_start(work, call)
+        self._run.expect_start(work, call)
         return self._run_here(checkpoint_or_step())
 
     def _run_here(self, work: Coroutine[Any, Any, Any]) -> Any:
@@ -131,38 +120,41 @@ class Steps:
         raise AssertionError("a blocking call has suspended")
 
     async def _checkpoint(self, name: str, value: bytes) -> None:
-        if self._results.unstarted and self._is_async():
+        if self._run.unstarted and self._is_async():
             # Calls that were given to tasks start now. Any other is work that this checkpoint would skip for good.
             await asyncio.sleep(0)
-            _refuse_unfinished(each.call for each in self._results.unstarted.copy().values() if each.task is current_task())
-        block = self._results.current()
-        if not all(each.step for each in block.chain()[1:]):
+            _refuse_unfinished(each.call for each in self._run.unstarted.copy().values() if each.task is current_task())
+        scope = self._output.current()
+        if not all(each.step for each in scope.chain()[1:]):
             raise _in_transaction(name)
-        await self._stop_if(await self._await(self._save(name, value, block.chain())), block)
+        answer, may_stop = self._save_or_defer(name, value, scope.chain())
+        await self._stop_if(await self._await(answer) and may_stop, scope)
 
     async def _step(self, name: str, function: Callable[[], object]) -> Any:
         try:
             if name in self._storing:
                 await self._await(self._storing[name])
-            if name not in self._item._saved:
-                await self._run_step(name, function)
+            value = self._run.saved.get(name) or self.deferred.values().get(name) or await self._run_step(name, function)
         except BaseException:
-            del self._names[name]
+            self._names.pop(name, None)
             raise
-        return json.loads(self._item._saved[name])
+        return json.loads(value)
 
-    async def _run_step(self, name: str, function: Callable[[], object]) -> None:
-        with self._results.diverted(name) as block:
-            if self._results.abandoned and block.outer is self._results:
+    async def _run_step(self, name: str, function: Callable[[], object]) -> bytes:
+        with self._run.scope(name) as scope:
+            if self._run.abandoned and scope.outer is self._output.whole:
                 raise JobInterrupted("the handler has failed")
-            await self._stop_if(await self._await(self._ask(StepBegins())), block)
+            await self._stop_if(await self._await(self._run.ask(MayGoOn())) and not self._uncommitted(scope), scope)
             value = await self._call(name, function)
-            self._require_finished_within(block)
-            self._storing[name] = self._save(self._checked(name), _value_of_step(name, value), [block])
-            block.sent = True
+            self._require_finished_within(scope)
+            self._checked(name)
+            encoded = _value_of_step(name, value)
+            self._storing[name], may_stop = self._save_or_defer(name, encoded, [scope])
+            scope.sent = True
             stops = await self._await(self._storing[name])
             del self._storing[name]
-            await self._stop_if(stops, block)
+            await self._stop_if(stops and may_stop, scope)
+        return encoded
 
     async def _call(self, name: str, function: Callable[[], object]) -> object:
         try:
@@ -180,88 +172,63 @@ class Steps:
             raise TypeError(f"the function of step {name!r} has only returned a {type(value).__name__}; {remedy}")
         return value
 
-    def _require_finished_within(self, block: Block) -> None:
-        _refuse_unfinished(each.call for each in self._results.unstarted.copy().values() if each.block.is_within(block))
-        inner = [each for each in self._results.open if each is not block and each.is_within(block)]
+    def _require_finished_within(self, scope: Scope) -> None:
+        _refuse_unfinished(each.call for each in self._run.unstarted.copy().values() if scope in each.scope.chain())
+        inner = [each for each in self._output.open if each is not scope and scope in each.chain()]
         _refuse_unfinished(f"step {each.step!r}" if each.step else "once" for each in inner)
 
-    def _save(self, name: str, value: bytes, blocks: Sequence[Block]) -> Future[Verdict]:
-        """Hands the results of the blocks to the worker. From then on they are stored, or else the run is over."""
+    def _save_or_defer(self, name: str, value: bytes, owners: Sequence[Scope]) -> tuple[Future[Verdict], bool]:
+        """Also returns whether a stop may end the run here. It may not if it would only roll back all of the run's work."""
+        self._run.require_going_on()
         if excess := _checkpoints.excess({name: value}):
-            self._end(PermanentFailureError(excess))
-        with self._results.lock:
-            others = [each for each in (self._results, *self._results.open) if not any(each is block for block in blocks)]
-            orphans = [(block, each) for block in others for each in block.committed if each.orphaned]
-            results = [command for each in (*(each.commands for _, each in orphans), *blocks) for command in each]
-            committed = [*(each for _, each in orphans), *(each for block in blocks for each in block.committed)]
-            sent = set(map(id, results))
-            if results and (
-                batch := overtaken_batch(results, [each for block in others for each in block if id(each) not in sent])
-            ):
+            self._run.end_here(PermanentFailureError(excess))
+        if self.deferred.hold(name, value, owners, self._uncommitted(owners[-1])):
+            return self._run.ask(MayGoOn(restarts_timeout=True)), self.deferred.has_advanced
+        return self._save(name, value, owners), True
+
+    def _uncommitted(self, scope: Scope) -> frozenset[_sqlalchemy_writes.Transaction]:
+        return _sqlalchemy_writes.uncommitted(self._run, scope) if self._run.receive else frozenset()
+
+    def _save(self, name: str, value: bytes, owners: Sequence[Scope]) -> Future[Verdict]:
+        """Hands the results of the scopes to the worker. From then on they are stored, or else the run is over."""
+        with self._output.lock:
+            entries = self._output.going_with(owners)
+            results, committed = commands_of(entries), [each.committed for each in entries if each.committed]
+            if results and (batch := overtaken_batch(results, commands_of(set(self._output.entries) - set(entries)))):
                 remedy = "open, fill and close a batch either all in steps, or all outside them"
                 raise PermanentFailureError(f"{name!r} would be stored before earlier calls for batch {batch!r}; {remedy}")
-            save = Save(name, value, results, [each.serial for each in committed if each.serial and each.commands])
-            checkpoints = [commands._checkpoint(self._item.lease, *each) for each in save.values(self._item._saved).items()]
+            serials, owed = (
+                [each.serial for each in committed if each.serial and each.is_owed is kind] for kind in (False, True)
+            )
+            save = Save(name, value, results, serials, owed)
+            checkpoints = [commands._checkpoint(self._run.item, *each) for each in save.values(self._run.saved).items()]
             try:
-                save = save._replace(results=_tracing.fitting(checkpoints, results))
+                # The worker sends owed ones ahead if they do not fit. In a test, all that have committed stand for those.
+                own = [each for each in entries if not (each.is_owed if self._run.cluster else each.committed)]
+                _tracing.fitting(checkpoints, commands_of(own))
             except ValueError as error:
                 raise ValueError(f"{name!r} has too many pushes: {error}; save more often") from None
-            stored = self._ask(save)
-            for block, orphan in orphans:
-                block.remove_committed(orphan)
-            for block in blocks:
-                block.clear()
-                block.committed, block.guessed = [], False
+            stored = self._run.ask(save)
+            self._output.remove(entries)
             return stored
-
-    def _ask(self, message: Message) -> Future[Verdict]:
-        self.raise_if_over()
-        self._results._accepted(self._item.id)
-        if self._item._interrupted:
-            why = "the handler was interrupted before its checkpoint or step"
-            self._end(InterruptedError(why), (JobInterrupted if self._run.withdrawn else TimedOut)(why))
-        answer: Future[Verdict] = Future()
-        answer.set_running_or_notify_cancel()
-
-        def reply(verdict: Verdict) -> None:
-            if isinstance(verdict, BaseException):
-                self._ending = self._ending or verdict
-            elif isinstance(message, Save):
-                self._item._saved.update(message.values(self._item._saved))
-            answer.set_result(verdict)
-
-        self._run.send(message, reply)
-        return answer
 
     async def _await(self, answer: Future[Verdict]) -> bool:
         """Returns whether the worker stops."""
-        if answer.done() and self._is_async():
-            # Other tasks and a cancellation get their turn, however fast the answer is.
-            await asyncio.sleep(0)
-        verdict = await asyncio.wrap_future(answer) if self._is_async() else answer.result()
-        self.raise_if_over()
-        return verdict is True
+        return await self._run.verdict(answer, self._is_async())
 
-    async def _stop_if(self, stops: bool, own: Block) -> None:
+    async def _stop_if(self, stops: bool, own: Scope) -> None:
         """Nothing is stored after a stop, so it waits until the steps of other threads and tasks have come here too."""
         if not stops:
             return
-        for block in own.chain():
-            block.paused = True
-        await self._pause_until(lambda: all(each.paused for each in self._results.open))
-        self._end(JobInterrupted("the worker stops"))
+        for scope in own.chain():
+            scope.paused = True
+        await self._pause_until(lambda: all(each.paused for each in self._output.open))
+        self._run.end_here(JobInterrupted("the worker stops"))
 
     async def _pause_until(self, condition: Callable[[], bool]) -> None:
         deadline = time.monotonic() + _LONGEST_PAUSE_SECONDS
-        while not (self._ending or self._item._interrupted or condition()) and time.monotonic() < deadline:
+        while not (self._run.raising or self._run.interrupted or condition()) and time.monotonic() < deadline:
             await resolved((asyncio.sleep if self._is_async() else time.sleep)(_POLL_SECONDS))
-
-    def _end(self, cause: BaseException, raised: BaseException | None = None) -> NoReturn:
-        self.raise_if_over()
-        self._run.send(RunEnds(cause))
-        self._ending = raised or cause
-        self._run.withdrawn |= type(self._ending) is JobInterrupted
-        raise self._ending
 
 
 def _value_of_step(name: str, value: object) -> bytes:

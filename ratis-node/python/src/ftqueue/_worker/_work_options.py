@@ -10,8 +10,9 @@ from typing import Protocol
 from .. import commands
 from ..commands import Duration, Queues
 from ._deaths import Reporter, log_death
+from ._limits import backoff_seconds, timeout_seconds
 from ._relaunch import Launch
-from ._run import Cluster, backoff_seconds, timeout_seconds
+from ._run import Cluster
 from ._work_item import WorkItem
 
 #: The module's own generator belongs to the program, which may have seeded it.
@@ -32,6 +33,8 @@ class Application:
     report_death: Reporter = log_death
     #: How a handler process imports the application itself. Without it, that process is a fork.
     launch: Launch | None = None
+    #: Our worker command has started the process, so it does nothing but run jobs.
+    by_command: bool = False
 
 
 def _limit(what: str, most: int | None) -> float:

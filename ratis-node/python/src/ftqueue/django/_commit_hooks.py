@@ -9,6 +9,7 @@ from types import FunctionType
 
 from django.tasks import Task
 
+from .._worker._presence import warn_once
 from ._options import Options
 
 #: Instructions that can stand before the first name of a function's body, and after its last call.
@@ -19,7 +20,7 @@ _EPILOGUE = ("POP_TOP", "LOAD_CONST")
 def only_enqueues(hook: object) -> bool:
     """Recognises `partial(task.enqueue, ...)`, and a lambda or function whose whole body is such a call, for a task of ours.
 
-    Raises RuntimeError for a function that names such a call beside other work.
+    Warns of a function that names such a call beside other work, also with the backend of a test.
     """
     function = hook.func if isinstance(hook, partial) else hook
     if _is_ours(getattr(function, "__self__", None)):
@@ -29,12 +30,13 @@ def only_enqueues(hook: object) -> bool:
         return False
     instructions = list(dis.get_instructions(function))
     places = _places_of_tasks(instructions, _variables(function))
-    if places and not _is_one_call(instructions, places[0]):
-        raise RuntimeError(
-            f"once is rolled back, since a crash could lose the task that the on_commit hook {function.__qualname__} enqueues;"
+    if places and not _is_one_call(instructions, min(places)):
+        warn_once(
+            f"a crash after the commit of once can lose the task that the on_commit hook {function.__qualname__} enqueues;"
             " call enqueue without on_commit, and it waits for the commit by itself"
         )
-    return bool(places)
+        return False
+    return bool(places) and _is_ours(places[min(places)])
 
 
 def _is_one_call(instructions: list[dis.Instruction], start: int) -> bool:
@@ -64,15 +66,16 @@ def _variables(function: FunctionType) -> dict[str, object]:
     return values
 
 
-def _places_of_tasks(instructions: list[dis.Instruction], variables: dict[str, object]) -> list[int]:
-    """Returns the index at which each name of a task begins, also a dotted one."""
-    places, start, value = [], 0, None
+def _places_of_tasks(instructions: list[dis.Instruction], variables: dict[str, object]) -> dict[int, object]:
+    """Returns each task by the index at which its name begins, also a dotted one."""
+    places: dict[int, object] = {}
+    start, value = 0, None
     for index, each in enumerate(instructions):
         if each.opname == "LOAD_ATTR":
             value = inspect.getattr_static(value, each.argval, None)
         else:
             is_variable = each.opname.startswith(("LOAD_GLOBAL", "LOAD_DEREF", "LOAD_FAST"))
             start, value = index, variables.get(each.argval) if is_variable else None
-        if _is_ours(value):
-            places.append(start)
+        if issubclass(type(value), Task):
+            places[start] = value
     return places

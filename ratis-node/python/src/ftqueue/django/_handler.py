@@ -22,9 +22,10 @@ from .._tasks._hooks import Hooks
 from .._wire import _task_bodies
 from .._wire._task_bodies import Call, UnknownTaskError
 from .._worker import _deaths, _event_loop
+from .._worker._run import run_of
 from .._worker._work_item import WorkItem
 from ..errors import PermanentFailureError, WorkerFaultError
-from . import _errors, _registry, _results, _values
+from . import _errors, _once, _registry, _results, _values
 from ._backend import Backend
 from ._limits import limits_of
 
@@ -48,6 +49,7 @@ class Handler:
             raise UnknownTaskError(call.task)
         _registry.require_fit(task, call)
         with self._as_in_a_request():
+            _once.databases.adopt(run_of(item))
             try:
                 self._run(self._result_of(task, call, item), call, item)
             except (PermanentFailureError, WorkerFaultError):
@@ -59,7 +61,7 @@ class Handler:
         """Logs a dead job. Also sends `task_finished` if its last attempt could not: it was killed, or never began."""
         try:
             _deaths.log_death(item, line, raised, DEATH_LOG)
-            if not item._run.task_failed:
+            if not run_of(item).task_failed:
                 with suppress(PermanentFailureError):  # The body is no call.
                     call = _values.call_of(item.body)
                     task = _registry.find(call.task) or _registry.stand_in(call.task, self._backend.alias, str(item.queue))
@@ -106,8 +108,8 @@ class Handler:
             self._store(self._hooks.run(call, limits_of(result.task), item, partial(_invoke, result)), result, item)
         except BaseException as error:
             # Receivers may pair the two signals, so only a long job, for which a stop is routine, leaves this one out.
-            if not (item._run.withdrawn and item._run.steps):
-                item._run.task_failed = True
+            if not (run_of(item).withdrawn and run_of(item).steps):
+                run_of(item).task_failed = True
                 self._finish(result, error)
             raise
         self._finish(result, None)

@@ -5,7 +5,7 @@ from typing import TypeVar
 
 from django.tasks import Task
 
-from .._worker._run import Limits
+from .._worker._limits import Limits
 from ..commands import Duration
 
 T = TypeVar("T")

@@ -4,18 +4,22 @@ import logging
 from collections.abc import Callable, Mapping
 from contextlib import ExitStack
 from contextvars import ContextVar
-from functools import partial
+from functools import cache, partial
 from typing import Any
 
 from django.conf import settings
 from django.db import DEFAULT_DB_ALIAS, connections, transaction
 
+from .._worker import _presence
 from .._worker._once import call, dialects
 from .._worker._once.database import Answer, Database, with_marks
+from .._worker._once.known import KnownDatabases
+from .._worker._run import run_of
 from .._worker._work_item import WorkItem, handled
 from ..client import Client
 from ..commands import Duration
 from ._commit_hooks import only_enqueues
+from ._current_item import stand_in
 from ._options import Options
 
 log = logging.getLogger("ftqueue")
@@ -28,20 +32,24 @@ def once(
     using: str | None = None,
     *,
     keep: Duration | None = None,
+    push_once: bool = False,
 ) -> Any:
     """Calls the function in a transaction that commits once for this job and name, and returns its value as read from JSON.
 
     A later run does not call it, but gets the stored value. Call it outside `atomic()`. `using` is the alias of the database.
-    `key` and `keep` (default: the setting FTQUEUE_ONCE_KEEP, or 7 days) are as in `WorkItem.once`. Outside a worker, it only
-    calls the function in `atomic()`.
+    `key`, `push_once` and `keep` (default: the setting FTQUEUE_ONCE_KEEP, or 7 days) are as in `WorkItem.once`. Outside a worker,
+    it only calls the function in `atomic()`. In `ftqueue_worker`, a thread that cannot tell its job needs a key.
     """
-    item = handled.get()
-    database = _Django(connections[using or DEFAULT_DB_ALIAS], item)
+    item, alias = handled.get(), using or DEFAULT_DB_ALIAS
+    job = item or (stand_in() if key is not None and _presence.has_worker() else None)
+    if not job:
+        _presence.report_unknown_job("once without a key")
+    database = _Django(connections[alias], item)
+    databases.add(_source(alias))
     token = _running.set(database)
     try:
-        return call.once(
-            item, database, name, function, key, getattr(settings, "FTQUEUE_ONCE_KEEP", call.KEEP) if keep is None else keep
-        )
+        keep = getattr(settings, "FTQUEUE_ONCE_KEEP", call.KEEP) if keep is None else keep
+        return call.once(run_of(job) if job else None, database, name, function, key, keep, push_once)
     finally:
         _running.reset(token)
 
@@ -49,14 +57,20 @@ def once(
 def records(backend: Options, queue: str, body: bytes, options: Mapping[str, Any]) -> bool:
     """Inside `once`, stores a task with its row and returns True. A push after the commit would be lost if the worker died."""
     database = _running.get()
-    if not database or not database.item:
+    if not database:
         return False
-    if database.has_run:
+    if database.has_run and database.item:
         log.warning("a task is enqueued after the commit of once, so a crash can lose it; call enqueue without on_commit")
         return False
     if backend.outbox == database.connection.alias:
         return False
-    if isinstance(worker := database.item._run.cluster, Client):
+    if not database.item:
+        if _presence.has_worker():
+            _presence.warn_once(
+                "once cannot tell its job on this thread, so a crash can lose its tasks; call it inside item.step"
+            )
+        return False
+    if isinstance(worker := run_of(database.item).cluster, Client):
         if set(worker._settings.addresses).isdisjoint(backend.cluster.client._settings.addresses):
             raise RuntimeError("a task for another cluster cannot be stored by once; enqueue it after once, or use the outbox")
         if queue not in database.queues:
@@ -111,7 +125,7 @@ class _Django(Database):
     async def flush(self) -> None:
         self.connection.validate_no_broken_transaction()
         for entry in self.connection.run_on_commit[self._earlier_hooks :]:
-            if self.item and only_enqueues(entry[1]):
+            if only_enqueues(entry[1]) and self.item:
                 self.connection.run_on_commit.remove(entry)
                 entry[1]()
         self.has_run = True
@@ -133,4 +147,12 @@ class _Django(Database):
         self._block.__exit__(RuntimeError, RuntimeError(), None)
 
 
+@cache
+def _source(alias: str) -> Callable[[], _Django]:
+    return lambda: _Django(connections[alias], None)
+
+
+#: The default database, and those that `once` has used.
+databases = KnownDatabases()
+databases.add(_source(DEFAULT_DB_ALIAS))
 _running: ContextVar[_Django | None] = ContextVar("ftqueue once", default=None)

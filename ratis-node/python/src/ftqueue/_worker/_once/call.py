@@ -6,19 +6,21 @@ import json
 import logging
 import time
 import uuid
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from datetime import timedelta
-from typing import Any, Protocol
+from typing import Any
 from urllib.parse import quote_plus
 
 from ... import commands
-from ..._wire import _checkpoints, _tracing
-from ...commands import Duration
+from ..._connection._failures import MisuseError
+from ..._wire import _checkpoints, _pushes, _serials, _tracing
+from ...commands import Command, Duration
 from ...errors import PermanentFailureError, WorkerFaultError
-from ...items import Lease
-from .._results import Committed, Results, inside_once
-from .._run import Run, note_rollback
-from . import dialects, drivers, outcome
+from .._output import Committed, commands_of
+from .._presence import warn_once
+from .._run import Run, inside_once, note_rollback
+from .._sqlalchemy_writes import requiring_flush
+from . import dialects, drivers, known, outcome, owed
 from .cleanup import Cleanup
 from .database import Database, resolved
 from .guard import guarded
@@ -29,42 +31,35 @@ Key = str | int | uuid.UUID
 KEEP = timedelta(days=7)
 
 _RETRY_SECONDS = 0.05
+_UPGRADE = "run 'ftq cluster upgrade' for level 7"
 
 log = logging.getLogger("ftqueue")
 cleanup = Cleanup()
 
 
-class Job(Protocol):
-    """The part of a WorkItem that a call uses."""
-
-    id: str
-    lease: Lease
-    queue: str | int
-    batch: str | None
-    _taken_millis: int
-    _interrupted: bool
-    _interrupt_pending: bool
-    _may_repeat: bool
-    _saved: dict[str, bytes]
-    _results: Results
-    _run: Run
-
-    @property
-    def idempotency_key(self) -> str: ...
-
-
-def once(item: Job | None, source: Any, name: str, function: Callable[..., object], key: Key | None, keep: Duration) -> Any:
-    """Returns the value, or a coroutine for it if the connection is async. Without an item, `source` must be a Database."""
-    call = _Call(name, function, key, keep)
+def once(
+    run: Run | None, source: Any, name: str, function: Callable[..., object], key: Key | None, keep: Duration, push_once: bool
+) -> Any:
+    """Returns the value, or a coroutine for it if the connection is async. Without a run, `source` must be a Database."""
+    call = _Call(name, function, key, keep, push_once)
     if drivers.is_engine(source) and not call.takes_connection:
         raise TypeError("with an engine, the function must take the connection of the transaction as its argument")
-    if item:
-        item._results.expect_start(call, "once")
-    return drivers.finish(source, call.run(item, source) if item else call.without_row(source))
+    if run:
+        run.expect_start(call, "once")
+        known.note_engine(source)
+    return drivers.finish(source, call.in_turn(run, source) if run else call.without_row(source))
 
 
 class _Call:
-    def __init__(self, name: str, function: Callable[..., object], key: Key | None, keep: Duration) -> None:
+    #: None if the cluster cannot remember owed pushes.
+    _report: _serials.SentReport | None = None
+    _owed: Committed | None = None
+    #: An earlier run of this job has committed the effect.
+    _of_earlier_run = False
+
+    def __init__(self, name: str, function: Callable[..., object], key: Key | None, keep: Duration, push_once: bool) -> None:
+        #: Each job with the key gets the pushes.
+        self._shared = key is not None and not push_once
         self._name, self._function = _checked("name", name), function
         self._key = None if key is None else _checked("key", str(key) if type(key) is int or isinstance(key, uuid.UUID) else key)
         self._keep_millis = commands._millis("keep", keep, 3650)
@@ -77,82 +72,105 @@ class _Call:
         #: The function has returned outside the transaction in which it began.
         self._row_lost = False
 
-    async def run(self, item: Job, source: Any) -> Any:
-        results, identity = item._results, (self._key or item.idempotency_key, self._name)
-        del results.unstarted[self]
-        results._accepted(item.id)
-        if self._key is None and item._run.cluster and not item._taken_millis:
+    async def in_turn(self, run: Run, source: Any) -> Any:
+        del run.unstarted[self]
+        run.require_going_on()
+        if self._key is None and run.cluster and not run.taken_millis:
             raise WorkerFaultError("once needs a Raft cluster at level 3 or above, or a key of your own")
-        if not results.once_running.acquire(blocking=False):
-            raise RuntimeError(f"once {self._name!r} was called inside or beside another; call them one after the other")
+        effects = run.effects
+        if inside_once.get() and effects.are_running:
+            raise RuntimeError(f"once {self._name!r} was called inside another; call them one after the other")
+        if not run.output.note_own_effects():
+            problem = "was taken for a part of another thread's once, so it can be lost or repeated"
+            log.warning("a push of item %s %s; on several threads, push inside once or inside a step", run.id, problem)
         token = inside_once.set(True)
         try:
-            if not results.once_committed.get(identity, True) and self._key is None:
-                raise RuntimeError(f"once {self._name!r} was called twice in one run; give each effect a name of its own")
-            async with drivers.opened(source) as database:
-                found = await self._commit(item, database, identity[0])
+            await effects.await_turn(self, drivers.is_async(source), run.require_going_on)
+            return await self._run(run, source)
         finally:
-            results.once_running.release()
+            effects.leave(self)
             inside_once.reset(token)
-        is_new, results.once_committed[identity] = identity not in results.once_committed, False
-        unsent = found.steps if is_new and not _checkpoints.has_serial(item._saved, found.serial) else ()
-        results.add_committed(item.id, committed := Committed(identity, found.serial, unsent))
-        if unsent and found.serial:
-            item._run.send(committed)
-        if is_new and found.result is not None:
-            results.set_value(item.id, found.result)
+
+    async def _run(self, run: Run, source: Any) -> Any:
+        effects, identity, scope = run.effects, (self._key or run.item.idempotency_key, self._name), run.output.current()
+        earlier = effects.returned.get(identity)
+        if earlier and self._key is None and not any(each.failed for each in earlier.chain()):
+            raise RuntimeError(f"once {self._name!r} was called twice in one run; give each effect a name of its own")
+        async with drivers.opened(source) as database:
+            found = await self._commit(run, database, identity[0])
+            if self._of_earlier_run and not earlier and run.cluster and run.taken_millis:
+                # That run may have committed while this one waited.
+                await owed.adopt(run, database, again=True)
+        effects.returned[identity] = scope
+        effects.skipped += not self._called
+        if self._owed:
+            await owed.add(run, self._owed, database.is_async)
+        replays = not found.for_other_jobs if self._called or self._of_earlier_run else self._shared
+        if not earlier and replays and found.steps and not _checkpoints.has_serial(run.saved, found.serial):
+            run.add_committed(Committed(found.serial, found.steps))
+        if not earlier and found.result is not None:
+            run.set_result(found.result)
+        run.require_live()
         return json.loads(found.value)
 
     async def without_row(self, database: Database) -> Any:
+        # Released versions accept this, and a view with ATOMIC_REQUESTS may call a task directly.
+        if await database.is_in_transaction():
+            warn_once("once was called inside a transaction; in a worker that fails the job, so call it outside atomic()")
         async with database.transaction():
             return json.loads(await self._call(database))
 
-    async def _commit(self, item: Job, database: Database, key: str) -> Outcome:
-        cluster = item._run.cluster
+    async def _commit(self, run: Run, database: Database, key: str) -> Outcome:
+        cluster, item = run.cluster, run.item
         if await database.is_in_transaction() or (cluster and database.commits_later()):
-            raise WorkerFaultError(
+            raise MisuseError(
                 f"once {self._name!r} needs a transaction of its own, but the connection has one open, perhaps from a read;"
                 " end that first, or move its statements into the function"
             )
+        self._report = await owed.recent_report(run, database.is_async)
+        if self._report and owed.may_be_repeat(run, self._report):
+            await owed.adopt(run, database)
         if cluster:
             await cleanup.run_if_due(database, cluster, self._keep_millis)
-        job = f"{item.idempotency_key} {quote_plus(item.queue) if isinstance(item.queue, str) else ''}"
+        job = f"{item.idempotency_key} {quote_plus(item.queue) if isinstance(item.queue, str) else ''}" if item.queue else ""
         try:
-            return await self._with_row(item, database, Row(database, key, self._name, job, self._keep_millis))
+            return await self._with_row(run, database, Row(database, key, self._name, job, self._keep_millis))
         except MissingTableError:
-            if item._may_repeat:
+            if run.may_repeat:
                 raise
         async with database.transaction():
-            return await self._record(item, database)
+            return self._split(run, await self._record(run, database))[0]
 
-    async def _with_row(self, item: Job, database: Database, row: Row) -> Outcome:
+    async def _with_row(self, run: Run, database: Database, row: Row) -> Outcome:
         """Outlasts the database's lock timeout while another run has the row."""
         waits = False
         while True:
             try:
                 async with database.transaction():
-                    return await (self._first_run(item, database, row) if await row.insert() else self._later_run(item, row))
+                    return await (self._first_run(run, database, row) if await row.insert() else self._later_run(run, row))
             except Exception as error:
                 if self._row_lost:
                     await row.mark_incomplete()
-                if self._called or item._interrupted or not (isinstance(error, RowGoneError) or dialects.is_contention(error)):
+                if self._called or run.interrupted or not (isinstance(error, RowGoneError) or dialects.is_contention(error)):
                     raise
             if not waits:
                 waits = True
-                log.warning("once %r of item %s waits for another transaction", self._name, item.id)
+                log.warning("once %r of item %s waits for another transaction", self._name, run.id)
             await resolved((asyncio.sleep if database.is_async else time.sleep)(_RETRY_SECONDS))
 
-    async def _first_run(self, item: Job, database: Database, row: Row) -> Outcome:
+    async def _first_run(self, run: Run, database: Database, row: Row) -> Outcome:
         try:
-            made = await self._record(item, database)
+            made, steps = self._split(run, await self._record(run, database))
         except Exception as error:
             # At a deadlock, it is the database that has rolled back.
-            if not dialects.is_contention(error) and not database.has_rolled_back() and await row.is_lost():
+            if not dialects.is_caused_by_contention(error) and not database.has_rolled_back() and await row.is_lost():
                 raise self._rolled_back() from error
             raise
-        if not await row.store(made.encode(item.batch)):
+        if not await row.store(made.encode(run.item.batch)):
             self._row_lost = True
             raise self._rolled_back()
+        if steps and self._report:
+            self._owed = await owed.insert(run, self._report, row, steps)
         return made
 
     def _rolled_back(self) -> PermanentFailureError:
@@ -162,34 +180,52 @@ class _Call:
             " you retry the job, undo any writes that the function has committed by itself"
         )
 
-    async def _later_run(self, item: Job, row: Row) -> Outcome:
-        stored = await row.reuse()
+    async def _later_run(self, run: Run, row: Row) -> Outcome:
+        stored, self._of_earlier_run = await row.reuse()
         if stored is None:
             raise RuntimeError(
                 f"once {self._name!r} is incomplete: an earlier run has ended its transaction in the middle; undo any writes"
-                f" that it has committed, then delete the row of ftq_once with the job_key {self._key or item.idempotency_key!r}"
+                f" that it has committed, then delete the row of ftq_once with the job_key "
+                f"{self._key or run.item.idempotency_key!r}"
             )
-        if not (found := outcome.decode(stored, item.batch)):
+        if not (found := outcome.decode(stored, run.item.batch)):
             raise RuntimeError(f"the outcome of once {self._name!r} is damaged or of a later version; upgrade this worker")
         return found
 
-    async def _record(self, item: Job, database: Database) -> Outcome:
+    async def _record(self, run: Run, database: Database) -> Outcome:
         """Calls the function, and holds back what it adds to the item, since the transaction can still fail."""
-        with item._results.diverted() as added:
+        with run.scope() as scope:
             value = await self._call(database)
+            steps = commands_of(run.output.plain_of([scope]))
         # A coroutine hears of an interrupt by its cancellation, which it may have swallowed.
-        if item._interrupt_pending or (database.is_async and item._interrupted):
+        if run.interrupt_pending or (database.is_async and run.interrupted):
             raise InterruptedError(f"once {self._name!r} is rolled back: its function was interrupted, so it may not be done")
-        ack = commands.ack(item.lease, result=item._results.value if added.value is None else added.value)
-        serials = commands._checkpoint(item.lease, _checkpoints.ONCE, b"[]")
-        # Raises if no acknowledgement or checkpoint could ever carry these steps.
-        steps = _tracing.fitting([ack, serials, *item._results.current()], list(added))
-        return Outcome(value, added.value, steps, item._results.next_serial() if steps else 0)
+        return Outcome(value, scope.value, steps)
+
+    def _split(self, run: Run, made: Outcome) -> tuple[Outcome, Sequence[Command[Any]]]:
+        """Returns what a later call replays, and the steps that are owed. Raises ValueError if no request can carry them."""
+        if not made.steps:
+            return made, ()
+        ack = commands.ack(run.item.lease, result=run.output.whole.value if made.result is None else made.result)
+        head = [ack, commands._checkpoint(run.item.lease, _checkpoints.ONCE, b"[]")]
+        steps = _tracing.fitting(head, made.steps)
+        staying = commands_of(each for each in run.output.entries if not each.is_owed) if run.cluster else []
+        # Such a close must wait for members that only a run can send.
+        waiting = [each for each in steps if _pushes.closes_early(each, staying)]
+        free = _pushes.with_their_opens([each for each in steps if each not in waiting], staying)
+        if not self._report or (self._shared and waiting) or not _serials.count_fitting([_serials.guarded(1, free)]):
+            if run.cluster and free:
+                remedy = "push less in one call, and close batches outside it" if self._report else _UPGRADE
+                warn_once(f"after a crash, the pushes of a once arrive only if the next run calls it again; {remedy}")
+            return made._replace(steps=_tracing.fitting([*head, *staying], steps), serial=run.effects.next_serial()), ()
+        replayed = steps if self._shared else waiting
+        serial = run.effects.next_serial() if replayed else 0
+        return made._replace(steps=replayed, serial=serial, for_other_jobs=self._shared), free
 
     async def _call(self, database: Database) -> bytes:
         self._called = True
         try:
-            with guarded(database.connection):
+            with guarded(database.connection), requiring_flush(database.connection):
                 value = self._function(database.connection) if self.takes_connection else self._function()
                 if database.is_async:
                     value = await resolved(value)

@@ -1,14 +1,12 @@
-"""Deletes the rows of jobs that ended long ago. Only a call of `once` has a connection, so such calls do the rounds."""
+"""Sweeps, and deletes the rows of jobs that ended long ago. Only a call of `once` has a connection, so such calls do that."""
 
-import asyncio
 import logging
 import math
 import random
 import time
-from collections import defaultdict, deque
-from collections.abc import Iterable, Sequence
+from collections import deque
+from collections.abc import Iterable
 from concurrent.futures import Future
-from typing import Any
 from urllib.parse import unquote_plus
 
 from ... import commands
@@ -18,7 +16,9 @@ from ...records import QueuedItem
 from .._run import Cluster
 from .database import Database
 from .dialects import MYSQL
-from .row import CHECKS_PER_KEEP, lines_of
+from .owed import blocking
+from .row import CHECKS_PER_KEEP, Change, change_rows, lines_of
+from .sweep import Sweep
 
 _ROUND_ROWS = 500
 #: A row needs two rounds, so this keeps up on each of several databases. The timer alone could favour one of them.
@@ -39,7 +39,7 @@ class Cleanup:
 
     def __init__(self) -> None:
         self._ran_at = self._warned_at = -math.inf
-        self._random = random.Random()
+        self._random, self.sweep = random.Random(), Sweep()
 
     async def run_if_due(self, database: Database, cluster: Cluster, keep_millis: int) -> None:
         """Logs a failure, and does not raise it."""
@@ -48,7 +48,7 @@ class Cleanup:
             return
         self._ran_at = time.monotonic()
         try:
-            if await self.run(database, cluster):
+            if await self.sweep.run(database, cluster, int(pause * 500)) | await self.run(database, cluster):
                 self._ran_at = -math.inf
         except Exception as error:
             self._warn(describe(error))
@@ -62,9 +62,9 @@ class Cleanup:
         if not rows:
             return False
         jobs = dict.fromkeys(line for row in rows for line in lines_of(row[2]))
-        over = await asyncio.to_thread(self._ask, cluster, jobs) if database.is_async else self._ask(cluster, jobs)
+        over = await blocking(database.is_async, self._ask, cluster, jobs)
         now = int(rows[0][4])
-        keys: defaultdict[tuple[str, Any], list[Any]] = defaultdict(list)
+        changes = []
         for key, name, lines, ended, _ in rows:
             verdicts = {over.get(line) for line in lines_of(lines)}
             if False in verdicts:
@@ -75,13 +75,8 @@ class Cleanup:
                 change = f"UPDATE {table} SET ended = TRUE, check_at_ms = {clock} + keep_ms"
             else:
                 change = f"DELETE ftq_once FROM {table}" if database.dialect is MYSQL else "DELETE FROM ftq_once"
-            keys[change, name].append(key)
-        async with database.transaction():
-            if database.dialect is MYSQL:
-                # REPEATABLE READ would lock the gap of a row that another worker has deleted.
-                for sql in ("ROLLBACK", "SET TRANSACTION ISOLATION LEVEL READ COMMITTED", "BEGIN"):
-                    await database.execute(sql)
-            changed = sum([await _apply(database, change, name, each, now) for (change, name), each in keys.items()])
+            changes.append(Change(change, key, name))
+        changed = await change_rows(database, changes, -(2**62), now)
         return len(rows) == _ROUND_ROWS and changed >= _ROUND_ROWS / 2
 
     def _ask(self, cluster: Cluster, jobs: Iterable[str]) -> dict[str, bool]:
@@ -127,15 +122,3 @@ def _status(cluster: Cluster, job: str) -> Future[QueuedItem]:
     # The client would log each rejection that an abandoned round has not read.
     answer.add_done_callback(lambda done: done.exception())
     return answer
-
-
-async def _apply(database: Database, change: str, name: object, keys: Sequence[object], now: int) -> int:
-    """Changes those of the rows that are still due. It skips locked ones, so that a frozen worker holds up no other."""
-
-    def among() -> str:
-        return f"WHERE name = ? AND check_at_ms <= ? AND job_key IN ({', '.join('?' * len(keys))})"
-
-    if database.dialect.skip_locked:
-        lock = f"SELECT job_key FROM {database.dialect.by_key} {among()}{database.dialect.skip_locked}"
-        keys = [row[0] for row in (await database.execute(lock, name, now, *keys)).rows]
-    return (await database.execute(f"{change} {among()}", name, now, *keys)).changed if keys else 0

@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator, Iterator, Sequence
 from contextlib import asynccontextmanager, contextmanager
 from typing import Any, NamedTuple
 
-from ...errors import WorkerFaultError
+from ..._connection._failures import MisuseError
 from .dialects import POSTGRESQL, Dialect
 
 log = logging.getLogger("ftqueue")
@@ -98,7 +98,7 @@ def _listening(driver: Any, warnings: list[str]) -> Iterator[None]:
                 getattr(driver, f"remove_{listener}")(hear)
             return
     if not hasattr(driver, "notices"):
-        raise WorkerFaultError("this driver hides PostgreSQL's warnings, which once needs; use psycopg, psycopg2 or asyncpg")
+        raise MisuseError("this driver hides PostgreSQL's warnings, which once needs; use psycopg, psycopg2 or asyncpg")
     earlier = {id(notice): notice for notice in driver.notices}
     yield
     for notice in list(driver.notices):

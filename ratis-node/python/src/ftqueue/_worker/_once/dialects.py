@@ -2,7 +2,9 @@
 
 from dataclasses import dataclass
 
-from ...errors import WorkerFaultError
+from ..._connection._failures import MisuseError
+
+_MOST_CAUSES = 20
 
 
 @dataclass(frozen=True)
@@ -13,38 +15,50 @@ class Dialect:
     now: str
     #: The end of an INSERT of the values `{}`. It waits for a transaction with the same key, and counts 1 only for a new row.
     insert: str
+    #: A query whose first row tells this database from others.
+    identity: str
+    #: A true condition that makes the commit of its transaction synchronous, and lets its warnings reach the client.
+    durably: str = "TRUE"
     #: The table, for a statement that must lock only the rows that it names.
     by_key: str = "ftq_once"
     skip_locked: str = " FOR UPDATE SKIP LOCKED"
 
 
+_DURABLY = (
+    "set_config('client_min_messages', 'warning', true) <> '' AND CASE current_setting('synchronous_commit')"
+    " WHEN 'off' THEN set_config('synchronous_commit', 'on', true) = 'on' ELSE TRUE END"
+)
 POSTGRESQL = Dialect(
     "CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000 AS BIGINT)",
-    # The condition is true. It lets warnings reach the client, marks the transaction, and makes its commit synchronous.
-    "SELECT {} WHERE set_config('client_min_messages', 'warning', true) <> '' AND set_config('ftq.once', 'on', true) <> ''"
-    " AND CASE current_setting('synchronous_commit')"
-    " WHEN 'off' THEN set_config('synchronous_commit', 'on', true) = 'on' ELSE TRUE END"
+    # The condition is true, and marks the transaction.
+    f"SELECT {{}} WHERE {_DURABLY} AND set_config('ftq.once', 'on', true) <> ''"
     # Without a lock timeout, a wait would notice no interrupt. The odd value marks ours, which the function must not inherit.
     " AND CASE current_setting('lock_timeout') WHEN '0' THEN set_config('lock_timeout', '3001ms', true) <> '' ELSE TRUE END"
     " ON CONFLICT DO NOTHING"
     " RETURNING CASE current_setting('lock_timeout') WHEN '3001ms' THEN set_config('lock_timeout', '0', true) END",
+    "SELECT current_database(), current_schema(), pg_postmaster_start_time()",
+    _DURABLY,
 )
 MYSQL = Dialect(
     "(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6)) DIV 1000)",
     # With the shared locks of INSERT IGNORE, two later runs would deadlock.
     "VALUES ({}) ON DUPLICATE KEY UPDATE check_at_ms = check_at_ms + 1",
+    "SELECT DATABASE(), @@hostname, @@port",
     by_key="ftq_once FORCE INDEX (PRIMARY)",
 )
 SQLITE = Dialect(
-    "CAST((julianday('now') - 2440587.5) * 86400000 AS INTEGER)", "VALUES ({}) ON CONFLICT DO NOTHING", skip_locked=""
+    "CAST((julianday('now') - 2440587.5) * 86400000 AS INTEGER)",
+    "VALUES ({}) ON CONFLICT DO NOTHING",
+    "PRAGMA database_list",
+    skip_locked="",
 )
 
 
 def named(vendor: str) -> Dialect:
-    """Takes the name that Django or SQLAlchemy has for a database. Raises WorkerFaultError for one that is not supported."""
+    """Takes the name that Django or SQLAlchemy has for a database. Raises MisuseError for one that is not supported."""
     if dialect := {"postgresql": POSTGRESQL, "mysql": MYSQL, "mariadb": MYSQL, "sqlite": SQLITE}.get(vendor):
         return dialect
-    raise WorkerFaultError(f"once needs PostgreSQL, MySQL, MariaDB or SQLite, not {vendor}")
+    raise MisuseError(f"once needs PostgreSQL, MySQL, MariaDB or SQLite, not {vendor}")
 
 
 def is_missing_table(error: BaseException) -> bool:
@@ -64,6 +78,15 @@ def is_aborted(error: BaseException) -> bool:
 def is_in_transaction(error: BaseException) -> bool:
     """Tells whether MySQL refuses a SET TRANSACTION because a transaction is open."""
     return _has_code(error, 1568)
+
+
+def is_caused_by_contention(error: BaseException) -> bool:
+    """Also sees one that was being handled. InnoDB drops all savepoints at a deadlock, so the rollback to one fails too."""
+    for _ in range(_MOST_CAUSES):
+        if is_contention(error) or not error.__context__:
+            break
+        error = error.__context__
+    return is_contention(error)
 
 
 def _has_code(error: BaseException, *codes: object) -> bool:

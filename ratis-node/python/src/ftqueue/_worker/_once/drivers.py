@@ -6,7 +6,7 @@ from contextlib import asynccontextmanager, suppress
 from functools import lru_cache, partial
 from typing import Any
 
-from ...errors import WorkerFaultError
+from ..._connection._failures import MisuseError
 from . import dialects
 from .database import Answer, Database, resolved, unprepared, with_marks
 from .dialects import MYSQL, POSTGRESQL, SQLITE
@@ -59,7 +59,7 @@ def finish(source: Any, work: Coroutine[Any, Any, Any]) -> Any:
 
 @asynccontextmanager
 async def opened(source: Any) -> AsyncIterator[Database]:
-    """Yields the connection or session, or one of an engine. Raises WorkerFaultError if it cannot hold this transaction."""
+    """Yields the connection or session, or one of an engine. Raises MisuseError if it cannot hold this transaction."""
     if is_engine(source):
         connection = await resolved(source.connect())
         try:
@@ -69,7 +69,7 @@ async def opened(source: Any) -> AsyncIterator[Database]:
         return
     database = _adapted(source() if _is(source, "sqlalchemy.scoped_session", "sqlalchemy.async_scoped_session") else source)
     if _users.setdefault(id(database.connection), database) is not database:
-        raise WorkerFaultError("another job has its transaction on this connection; give each job a connection of its own")
+        raise MisuseError("another job has its transaction on this connection; give each job a connection of its own")
     try:
         yield database
     finally:
@@ -89,7 +89,7 @@ def _adapted(connection: Any) -> Database:
     for kind, dialect in _DB_API.items():
         if _is(connection, kind):
             return _DbApi(connection, dialect, awaited)
-    raise WorkerFaultError(
+    raise MisuseError(
         f"once cannot hold a transaction on a {type(connection).__module__}.{type(connection).__name__}; give it a connection of"
         " psycopg, psycopg2, asyncpg, mysqlclient, PyMySQL, sqlite3 or aiosqlite, or an engine, connection or session of"
         " SQLAlchemy. In Django, call ftqueue.django.once"
@@ -150,7 +150,7 @@ class _DbApi(Database):
             return switch if connection.autocommit else None
         if self.is_async:
             if connection.isolation_level is None:
-                raise WorkerFaultError("aiosqlite with isolation_level=None cannot hold the transaction of once; leave that out")
+                raise MisuseError("aiosqlite with isolation_level=None cannot hold the transaction of once; leave that out")
         elif getattr(connection, "autocommit", None) is True:
             return partial(setattr, connection, "autocommit")
         elif connection.isolation_level is None and not self._is_always_open():
@@ -171,7 +171,7 @@ class _DbApi(Database):
         await resolved(self.connection.commit())
         if self.dialect is SQLITE and self.connection.in_transaction and not self._is_always_open():
             # aiosqlite hides autocommit=True, with which its commit does nothing.
-            raise WorkerFaultError("aiosqlite with the argument autocommit cannot hold the transaction of once; leave that out")
+            raise MisuseError("aiosqlite with the argument autocommit cannot hold the transaction of once; leave that out")
 
     async def _roll_back(self) -> None:
         await resolved(self.connection.rollback())
@@ -229,9 +229,7 @@ class _SqlAlchemy(Database):
             # An event handler of the application may have sent BEGIN.
             autocommit = (autocommit or driver.isolation_level is None) and not driver.in_transaction
         if autocommit or (hasattr(driver, "get_autocommit") and driver.get_autocommit()):
-            raise WorkerFaultError(
-                "a connection with AUTOCOMMIT cannot hold the transaction of once; set another isolation_level"
-            )
+            raise MisuseError("a connection with AUTOCOMMIT cannot hold the transaction of once; set another isolation_level")
 
     async def _commit(self) -> None:
         await resolved(self.connection.commit())

@@ -9,7 +9,8 @@ from ..._wire._codec import MALFORMED, Reader, sized
 from ..._wire._pushes import BATCH_TAG, CLOSE_BATCH, OPEN_BATCH, in_batch, read_push
 from ...commands import Command
 
-_FORMAT = 1
+#: Both have one layout. A worker of 0.6.0 refuses the second, and so does not push twice.
+_FORMAT, _FORMAT_FOR_OTHER_JOBS = 1, 2
 _MOST_VALUE_BYTES = 1 << 20
 
 _encode = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":")).encode
@@ -21,12 +22,18 @@ class Outcome(NamedTuple):
     value: bytes
     result: bytes | None
     steps: Sequence[Command[Any]]
-    #: The number under which a checkpoint records that it has stored the steps; 0 without steps.
+    #: The number by which the item or the cluster remembers that the steps are stored; 0 without steps.
     serial: int = 0
+    #: The job that ran the function owes these steps in a row of its own, and must not replay them.
+    for_other_jobs: bool = False
 
     def encode(self, batch: str | None) -> bytes:
         """`batch` is that of the item."""
-        head = bytes([_FORMAT]) + sized(4, self.value) + sized(1, (batch or "").encode())
+        head = (
+            bytes([_FORMAT_FOR_OTHER_JOBS if self.for_other_jobs else _FORMAT])
+            + sized(4, self.value)
+            + sized(1, (batch or "").encode())
+        )
         result = b"\x00" if self.result is None else b"\x01" + sized(4, self.result)
         steps = len(self.steps).to_bytes(2, "big") + b"".join(sized(4, step.encoded) for step in self.steps)
         return head + result + steps + (self.serial.to_bytes(8, "big") if self.serial else b"")
@@ -49,7 +56,7 @@ def decode(stored: bytes, batch: str | None) -> Outcome | None:
     """Returns None for other bytes. Steps for the item's batch at that time, which may have ended, now go to `batch`."""
     reader = Reader(stored)
     try:
-        if reader.number(1) != _FORMAT:
+        if reader.number(1) not in (_FORMAT, _FORMAT_FOR_OTHER_JOBS):
             return None
         value, former = reader.sized(4), reader.sized(1)
         json.loads(value)
@@ -58,7 +65,7 @@ def decode(stored: bytes, batch: str | None) -> Outcome | None:
         serial = reader.number(8) if reader.has_more() else 0
     except MALFORMED:
         return None
-    return None if reader.has_more() else Outcome(value, result, steps, serial)
+    return None if reader.has_more() else Outcome(value, result, steps, serial, stored[0] == _FORMAT_FOR_OTHER_JOBS)
 
 
 def _step(encoded: bytes, former: bytes, batch: bytes) -> Command[Any]:

@@ -1,6 +1,9 @@
-"""The statements of one call on its row of `ftq_once`."""
+"""The statements on the rows of `ftq_once`."""
 
 import logging
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from typing import Any, NamedTuple
 
 from ..._connection._failures import describe
 from ...errors import WorkerFaultError
@@ -11,7 +14,7 @@ from .dialects import MYSQL, POSTGRESQL
 #: A row whose job has not ended is checked so many times within its `keep_ms`.
 CHECKS_PER_KEEP = 24
 
-_MOST_JOBS = 100
+_MOST_JOBS = _CHANGED_AT_ONCE = 100
 _BY_KEY = "WHERE job_key = ? AND name = ?"
 #: At SERIALIZABLE an UPDATE would lock the index page on which other jobs insert, and make them fail.
 #: This does nothing unless the transaction has the mark of our INSERT, so it never adds a row.
@@ -32,7 +35,7 @@ class RowGoneError(Exception):
 
 
 class Row:
-    """`job` is the line of the column `jobs` that names the running job."""
+    """`job` is the line of the column `jobs` that names the running job; empty if that is unknown."""
 
     def __init__(self, database: Database, key: str, name: str, job: str, keep_millis: int) -> None:
         self._database, self._job, self._keep_millis = database, job, keep_millis
@@ -44,21 +47,24 @@ class Row:
         """Returns whether this is the first run. Waits while another run has the row."""
         values = self._database.dialect.insert.format(f"?, ?, ?, {self._keep_millis}, {self._check_at}")
         sql = f"INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) {values}"
-        try:
+        with explaining_missing_table():
             answer = await self._database.execute(sql, *self._key, self._job)
-            return answer.changed == 1 or bool(answer.rows)
-        except Exception as error:
-            if dialects.is_missing_table(error):
-                raise MissingTableError(
-                    "the database lacks the table ftq_once; create it with 'ftq outbox create-tables',"
-                    " ftqueue.create_once_table(connection), or Django's 'manage.py migrate'"
-                ) from None
-            raise
+        return answer.changed == 1 or bool(answer.rows)
+
+    async def insert_beside(self, key: str, name: str, outcome: bytes, check_after_millis: int) -> None:
+        """Adds a complete row for the same job. Its key and name are ASCII."""
+        mark, value = self._binary(outcome)
+        values = f"?, ?, ?, {mark}, {self._keep_millis}, {check_after_millis} + {self._database.dialect.now}"
+        sql = f"INSERT INTO ftq_once (job_key, name, jobs, outcome, keep_ms, check_at_ms) VALUES ({values})"
+        await self._database.execute(sql, key, name, self._job, value)
+
+    def _binary(self, data: bytes) -> tuple[str, object]:
+        return ("UNHEX(?)", data.hex()) if self._database.dialect is MYSQL else ("?", data)
 
     async def store(self, outcome: bytes) -> bool:
         """Returns False if the transaction that inserted the row has rolled back. Raises RuntimeError if it has failed."""
         execute, dialect = self._database.execute, self._database.dialect
-        mark, value = ("UNHEX(?)", outcome.hex()) if dialect is MYSQL else ("?", outcome)
+        mark, value = self._binary(outcome)
         sql = f"UPDATE ftq_once SET outcome = {mark} {_BY_KEY} AND outcome IS NULL"
         try:
             if dialect is POSTGRESQL and (await execute(_STORE_BY_UPSERT, *self._key, outcome)).changed == 1:
@@ -86,20 +92,73 @@ class Row:
         except Exception as error:
             log.warning("once could not mark its row as incomplete: %s", describe(error))
 
-    async def reuse(self) -> bytes | None:
-        """Returns the stored outcome. Its write makes our commit wait until the first run's is on disk and on the standby."""
+    async def reuse(self) -> tuple[bytes | None, bool]:
+        """Returns the stored outcome, and whether the running job has committed it.
+
+        Its write makes our commit wait until the first run's is on disk and on the standby.
+        """
         execute = self._database.execute
         changes = f"runs = runs + 1, ended = FALSE, keep_ms = {self._keep_millis}, check_at_ms = {self._check_at}"
         if not (await execute(f"UPDATE ftq_once SET {changes} {_BY_KEY}", *self._key)).changed:
             raise RowGoneError
         outcome, jobs = (await execute(f"SELECT outcome, jobs FROM ftq_once {_BY_KEY}", *self._key)).rows[0]
-        if self._job not in (lines := lines_of(jobs)):
+        if self._job not in (lines := lines_of(jobs)) and self._job:
             if len(lines) >= _MOST_JOBS:
                 del lines[1]
             await execute(f"UPDATE ftq_once SET jobs = ? {_BY_KEY}", "\n".join([*lines, self._job]), *self._key)
-        return None if outcome is None else bytes(outcome)
+        return None if outcome is None else bytes(outcome), text_of(jobs).startswith(self._job.partition(" ")[0] + " ")
 
 
 def lines_of(jobs: str | bytes) -> list[str]:
     """Splits the column `jobs`. Each line has an idempotency key, a space and the URL-encoded name of a queue."""
-    return (jobs if isinstance(jobs, str) else jobs.decode(errors="replace")).splitlines()
+    return text_of(jobs).splitlines()
+
+
+def text_of(column: str | bytes) -> str:
+    return column if isinstance(column, str) else column.decode(errors="replace")
+
+
+@contextmanager
+def explaining_missing_table() -> Iterator[None]:
+    try:
+        yield
+    except Exception as error:
+        if dialects.is_missing_table(error):
+            raise MissingTableError(
+                "the database lacks the table ftq_once; create it with 'ftq outbox create-tables',"
+                " ftqueue.create_once_table(connection), or Django's 'manage.py migrate'"
+            ) from None
+        raise
+
+
+class Change(NamedTuple):
+    """An UPDATE or DELETE without its condition, and its row."""
+
+    statement: str
+    key: object
+    name: object
+
+
+async def change_rows(database: Database, changes: Sequence[Change], due_from: int, due_until: int) -> int:
+    """Changes those rows that are still due, and commits. It skips locked ones, so that a frozen worker holds up no other."""
+
+    async def execute(sql: str, rows: Sequence[Sequence[Any]], end: str = "") -> Any:
+        # The sum keeps the planner from the index of that column, where all due rows would be read.
+        keys = " OR ".join(["job_key = ? AND name = ?"] * len(rows))
+        sql += f" WHERE check_at_ms + 0 BETWEEN {due_from} AND {due_until} AND ({keys}){end}"
+        return await database.execute(sql, *(part for row in rows for part in row))
+
+    changed, dialect = 0, database.dialect
+    async with database.transaction():
+        if dialect is MYSQL:
+            # REPEATABLE READ would lock the gap of a row that another worker has deleted.
+            for sql in ("ROLLBACK", "SET TRANSACTION ISOLATION LEVEL READ COMMITTED", "BEGIN"):
+                await database.execute(sql)
+        for statement in {each.statement for each in changes}:
+            alike = [each[1:] for each in changes if each.statement == statement]
+            for at in range(0, len(alike), _CHANGED_AT_ONCE):
+                rows = alike[at : at + _CHANGED_AT_ONCE]
+                if dialect.skip_locked:
+                    rows = (await execute(f"SELECT job_key, name FROM {dialect.by_key}", rows, dialect.skip_locked)).rows
+                changed += (await execute(statement, rows)).changed if rows else 0
+    return changed

@@ -3,7 +3,7 @@
 from contextlib import suppress
 from typing import Any
 
-from . import drivers
+from . import drivers, known
 from .database import Database
 from .dialects import MYSQL, POSTGRESQL, SQLITE, Dialect
 
@@ -64,6 +64,7 @@ def create_once_table(connection: Any) -> Any:
 
     It takes the same connections as `item.once`. Several processes may call it at once.
     """
+    known.note_engine(connection)
     return drivers.finish(connection, _create(connection))
 
 

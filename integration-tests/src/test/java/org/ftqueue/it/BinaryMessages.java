@@ -29,6 +29,7 @@ import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.JobCommand.RetryFromStart;
+import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LoginId;
@@ -124,6 +125,7 @@ final class BinaryMessages {
                 new QueueCommand.OpenBatch(
                         new BatchDefinition(Label.of("b"), Label.of("no such queue"), new byte[1]).inBatch(NO_BATCH)),
                 new QueueCommand.CloseBatch(NO_BATCH),
+                new SendOnce(7, 1, false),
                 new QueueCommand.RemoveBatch(NO_BATCH),
                 new QueueCommand.SetGroup(
                         NO_QUEUE,
@@ -209,6 +211,7 @@ final class BinaryMessages {
                 new QueueCommand.Query.ListSchedules("s"),
                 new QueueCommand.Query.Status(NO_QUEUE, ItemId.parse("9-3")),
                 new QueueCommand.Query.ShowBatch(NO_BATCH),
+                new QueueCommand.Query.Sent(List.of(7L)),
                 new QueueCommand.Query.ListGroups(NO_QUEUE, 7, Optional.empty()),
                 new QueueCommand.Query.ListBatches(Optional.of(NO_BATCH)),
                 new SqsCommands.SqsDescribe(Label.of("no such queue")),

@@ -39,6 +39,7 @@ public record SpaceOwner(Optional<Label> queue, List<Part> parts, List<GroupShar
         SCHEDULES("schedules", "'ftq schedule remove' removes them"),
         TIMERS("the timers of queues", "destroy unused queues"),
         TOKENS("remembered SQS requests", "wait until they expire"),
+        SERIALS("the serials of once", "they take at most 3 MiB"),
         SESSIONS("sessions", "'ftq session list' shows them"),
         CHAT("chat accounts and messages", "receive the messages, or delete accounts"),
         ACCESS("grants and access keys", "revoke unused ones");

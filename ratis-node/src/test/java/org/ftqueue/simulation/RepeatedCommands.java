@@ -34,6 +34,7 @@ import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.JobCommand.RetryFromStart;
+import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Outcome;
@@ -113,6 +114,10 @@ final class RepeatedCommands {
             full.succeeds(new QueueCommand.CloseBatch(Label.of(round)));
         });
         plain(round -> new QueueCommand.RemoveBatch(Label.of(round)));
+        ROUNDS.put(
+                SendOnce.class,
+                (full, round) -> full.succeeds(new QueueCommand.Transaction(
+                        List.of(new SendOnce(2L * round + 1, 1, true), new QueueCommand.CloseBatch(Label.of(round))))));
         ROUNDS.put(QueueCommand.SetGroup.class, RepeatedCommands::addGroups);
         plain(round -> new QueueCommand.UnsetGroup(OTHER, longName(round)));
         onNewGroups(group -> new PauseGroup(OTHER, group));

@@ -30,6 +30,7 @@ import org.ftqueue.wire.queue.PushOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.ScheduleOps;
 import org.ftqueue.wire.queue.SqsOps;
+import org.ftqueue.wire.queue.TransactionOps;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -44,6 +45,10 @@ class SentCommandsIT {
             new Excuse(
                     "No client sends it. A leader that is short of space puts it in the place of an acknowledgement.",
                     JobOps.ACK_UNKEPT),
+            new Excuse(
+                    "It needs a database. The bookings and imports of the package once send it through kills.",
+                    TransactionOps.SEND_ONCE,
+                    TransactionOps.SENT),
             new Excuse("The checks of work rely on a key that lasts for the whole history.", PushOps.FORGET_KEY),
             new Excuse(
                     "It only lists state that the clients read singly, and that the digests compare.",

@@ -73,6 +73,11 @@ public record BatchDefinition(
         return new BatchDefinition(name, queue, item, withinMillis, Optional.of(other), group);
     }
 
+    /** Returns it with a follow-up that is a member of no batch. */
+    public BatchDefinition withoutParent() {
+        return new BatchDefinition(name, queue, item, withinMillis, Optional.empty(), group);
+    }
+
     /** Returns it with its follow-up in a group. */
     public BatchDefinition inGroup(Label key) {
         return new BatchDefinition(name, queue, item, withinMillis, parent, Optional.of(key));

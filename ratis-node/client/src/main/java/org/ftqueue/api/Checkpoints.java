@@ -28,6 +28,9 @@ public record Checkpoints(Map<String, String> all) {
     /** The reserved name of the {@link Progress}. */
     public static final String PROGRESS = "ftq.progress";
 
+    /** The reserved name under which workers note the replayed pushes of once that are stored. */
+    public static final String ONCE = "ftq.once";
+
     private static final String RESERVED = "ftq.";
 
     /** A value exceeds {@link #MAX_BYTES} by itself. A worker treats it as {@link Reason#TOO_LARGE}. */

@@ -54,6 +54,7 @@ final class CommandBounds {
                     || operation instanceof Take
                     || operation instanceof OpenBatch
                     || operation instanceof CloseBatch
+                    || (operation instanceof JobCommand.SendOnce guard && guard.steps() > 0)
                     || operation instanceof Settlement)) {
                 // Sessions remember this text, so it must equal that of earlier versions.
                 throw new IllegalArgumentException(

@@ -138,4 +138,20 @@ public sealed interface JobCommand extends QueueCommand.OnJob {
             return jobs.stream().map(job -> job.seen().id()).toList();
         }
     }
+
+    /**
+     * In a transaction, lets the pushes and batch commands that follow it run only once for this serial. They are skipped if an earlier
+     * transaction had it, and each then answers {@link QueueCommand#STORED_BEFORE}. Answer: 1 if they have run, else 0. From level 7 on.
+     *
+     * @param serial positive. The cluster remembers ranges, so count up from a random number
+     * @param steps how many operations it guards. With 0 it stands alone, and proposes the serial as {@link SentReport#setId}
+     * @param late whether an operation whose batch refuses it runs without that batch
+     */
+    record SendOnce(long serial, int steps, boolean late) implements JobCommand {
+        public SendOnce {
+            if (serial < 1 || serial == Long.MAX_VALUE || steps < 0 || steps >= Transaction.MAX_OPERATIONS) {
+                throw new IllegalArgumentException("send-once has a positive serial, and guards 0 to 999 operations");
+            }
+        }
+    }
 }

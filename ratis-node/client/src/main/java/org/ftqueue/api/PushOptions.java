@@ -148,6 +148,12 @@ public record PushOptions(
                 delayMillis, key, keyMillis, attributes, dueAt, ttlMillis, group, unique, replace, Optional.of(name));
     }
 
+    /** Returns these options for items that are members of no batch. */
+    public PushOptions withoutBatch() {
+        return new PushOptions(
+                delayMillis, key, keyMillis, attributes, dueAt, ttlMillis, group, unique, replace, Optional.empty());
+    }
+
     /** Returns whether a cluster needs level 3 or more for them. */
     public boolean needsLevel3() {
         return !attributes.isEmpty()

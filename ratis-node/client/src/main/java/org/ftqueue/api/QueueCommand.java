@@ -501,6 +501,17 @@ public sealed interface QueueCommand {
         /** Answer: a {@link BatchInfo}, or {@link Reason#NO_SUCH_BATCH}. From level 4 on. */
         record ShowBatch(Label name) implements Query {}
 
+        /** Asks for up to {@link #MAX_PAGE} serials of {@link JobCommand.SendOnce}. Answer: {@link SentReport}. From level 7 on. */
+        record Sent(List<Long> serials) implements Query {
+            public Sent {
+                serials = List.copyOf(serials);
+                if (serials.size() > MAX_PAGE) {
+                    throw new IllegalArgumentException(
+                            "one query names at most " + MAX_PAGE + " serials, not " + serials.size());
+                }
+            }
+        }
+
         /**
          * Answer: a {@link BatchInfo.Page}. From level 4 on.
          *

@@ -1,8 +1,10 @@
 package org.ftqueue.client;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.QueueCommand;
 
 /** One call of a handler. It can be interrupted, and nothing that its thread does afterwards. */
@@ -43,9 +45,9 @@ final class HandlerCall implements Runnable {
             try {
                 handler.handle(item);
             } finally {
-                item.output().close();
+                item.run().close();
             }
-            item.steps().requireFinished();
+            item.run().steps().requireFinished();
             acknowledgement = acknowledgement();
         } catch (Exception | Error thrown) {
             failure = thrown;
@@ -63,7 +65,14 @@ final class HandlerCall implements Runnable {
 
     private QueueCommand acknowledgement() {
         try {
-            return item.acknowledgement();
+            return item.run().steps().makingSpace(() -> {
+                List<QueueCommand> commands = item.run().output().commands();
+                QueueCommand request = item.acknowledgement(commands);
+                if (commands.size() > 1 && commands.stream().anyMatch(SendOnce.class::isInstance)) {
+                    MergedPushes.requireSendable(request);
+                }
+                return request;
+            });
         } catch (IllegalArgumentException tooLarge) {
             throw FailureText.withoutFrames(tooLarge);
         }
@@ -72,7 +81,7 @@ final class HandlerCall implements Runnable {
     private synchronized void begin() {
         thread = Thread.currentThread();
         HANDLED.set(item);
-        item.output().begin();
+        item.run().output().begin();
         if (interrupted) {
             thread.interrupt();
         }
@@ -96,7 +105,7 @@ final class HandlerCall implements Runnable {
 
     synchronized void interrupt() {
         interrupted = true;
-        item.interrupted();
+        item.run().interrupt();
         if (thread != null) {
             thread.interrupt();
         }

@@ -4,6 +4,7 @@ import static org.ftqueue.client.Answers.isRefused;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -75,6 +76,7 @@ final class HeldItem {
     private boolean handled;
     private boolean overdue;
     private boolean cancelled;
+    private boolean done;
     private boolean resultRefused;
 
     /** Why the lease cannot be extended: the worker has lost its right. */
@@ -110,7 +112,7 @@ final class HeldItem {
         if (loop.options().sameGroup()) {
             item.passGroupOn();
         }
-        item.steps().heldBy(saves);
+        item.run().steps().heldBy(saves);
         extendLater();
         restartTimeout();
         call.ended().whenCompleteAsync(this::handled, thread);
@@ -256,8 +258,15 @@ final class HeldItem {
         saves.end();
         if (state == State.ENDING) {
             pendingGiveBack.run();
-        } else if (cancelled) {
-            loop.endAfter(saves.pushCommitted());
+        } else if (state == State.TOLD) {
+            pushWithoutLease();
+        }
+    }
+
+    private void pushWithoutLease() {
+        CompletableFuture<Void> sent = saves.pushCommitted(cancelled ? LastPushes.Job.CANCELLED : LastPushes.Job.LEFT);
+        if (!sent.isDone()) {
+            loop.endAfter(sent);
         }
     }
 
@@ -363,7 +372,10 @@ final class HeldItem {
         boolean stopped = why.equals(STOP);
         boolean handsOver =
                 saves.hasAdvanced() && (stopped || loop.isStopped()) && back.equals(WorkRequests.untouched(lease()));
-        (handsOver ? loop.requests().handOver(item, cluster) : loop.requests().giveBack(back, cluster))
+        saves.pushCommitted(LastPushes.Job.HELD)
+                .thenCompose(sent -> handsOver
+                        ? loop.requests().handOver(item, cluster)
+                        : loop.requests().giveBack(back, cluster))
                 .thenAccept(returned -> returned.how()
                         .ifPresentOrElse(
                                 how -> tell(listener -> {
@@ -398,6 +410,7 @@ final class HeldItem {
             loop.excuses().succeeded(item, take);
             loop.fullGroups().succeeded(item.group());
             loop.worked();
+            done = true;
             tell(listener -> listener.done(item));
         } else {
             refused(acknowledgement, outcome);
@@ -530,8 +543,8 @@ final class HeldItem {
         extension.cancel();
         loop.tell(end);
         if (handled) {
-            if (cancelled) {
-                loop.endAfter(saves.pushCommitted());
+            if (!done) {
+                pushWithoutLease();
             }
             loop.settled(this);
         }

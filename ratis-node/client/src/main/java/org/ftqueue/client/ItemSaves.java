@@ -4,7 +4,6 @@ import static org.ftqueue.client.Answers.isRefused;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Progress;
@@ -24,7 +23,7 @@ final class ItemSaves implements JobSteps.Holder {
     /** The handler waits for it unless it is done. */
     private CompletableFuture<Void> waiting = CompletableFuture.completedFuture(null);
 
-    /** The entries of the saves that are certainly not stored, once {@link #inFlight} is done. */
+    /** The entries of the saves that are owed or certainly not stored, once {@link #inFlight} is done. */
     private final List<PendingOutput.Entry> notSaved = new ArrayList<>();
 
     /** So many of them, from the first, are in the last request. */
@@ -33,6 +32,9 @@ final class ItemSaves implements JobSteps.Holder {
     private CompletableFuture<Void> inFlight = CompletableFuture.completedFuture(null);
     private String name = "";
     private boolean advanced;
+    /** The handler has heard of each save that the cluster may have stored. */
+    private boolean knowsSerials = true;
+
     private boolean ended;
 
     ItemSaves(WorkLoop loop, HeldItem held, int cluster) {
@@ -117,7 +119,7 @@ final class ItemSaves implements JobSteps.Holder {
     /** Makes the checkpoint that waits, and all later ones, throw this unchecked exception or error. */
     void end(Throwable why) {
         ended = true;
-        held.item().steps().end(why);
+        held.item().run().end(why);
         waiting.complete(null);
     }
 
@@ -136,26 +138,29 @@ final class ItemSaves implements JobSteps.Holder {
         }
     }
 
-    /** Sends the pushes of the effects that a cancelled job has committed, since no later run will. After the handler's end. */
-    CompletableFuture<Void> pushCommitted() {
-        return inFlight.thenCompose(answered ->
-                CompletableFuture.allOf(held.item().output().committed(notSaved).stream()
-                        .map(commands -> TraceContext.passOn(
-                                held.item().attributes(), new QueueCommand.Transaction(MergedPushes.of(commands))))
-                        .map(request -> loop.requests()
-                                .sendAtMostOnce(request, cluster)
-                                .thenAccept(outcome -> {
-                                    if (!(outcome instanceof Outcome.Applied)) {
-                                        loop.tell(listener -> LoggedWork.notPushed(
-                                                held.item(), Answers.failure(new Answer(Optional.empty(), outcome))));
-                                    }
-                                }))
-                        .toArray(CompletableFuture<?>[]::new)));
+    /** Sends the pushes of the effects that the run has committed, since a later run may not reach them. After the run's end. */
+    CompletableFuture<Void> pushCommitted(LastPushes.Job job) {
+        PendingOutput output = held.item().run().output();
+        if (notSaved.stream().noneMatch(PendingOutput.Entry::isCommitted)
+                && output.entries(PendingOutput.Entry::isCommitted).isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        inFlight = inFlight.thenCompose(answered -> {
+            synchronized (output) {
+                notSaved.addAll(output.entries(PendingOutput.Entry::isCommitted));
+                output.remove(PendingOutput.Entry::isCommitted);
+            }
+            notSaved.removeIf(entry -> !entry.isCommitted());
+            return new LastPushes(loop, held.item(), cluster, job, notSaved).send(knowsSerials);
+        });
+        return inFlight;
     }
 
     private void answered(QueueCommand request, Outcome outcome) {
         if (!(outcome instanceof Outcome.Rejected)) {
-            notSaved.subList(0, inRequest).clear();
+            boolean applied = outcome instanceof Outcome.Applied;
+            notSaved.subList(0, inRequest).removeIf(entry -> applied || !entry.isOwed());
+            knowsSerials &= applied && !ended;
         }
         if (ended) {
             return;

@@ -1,43 +1,89 @@
 package org.ftqueue.client;
 
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ftqueue.api.Checkpoints;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.JobCommand.SendOnce;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.SentReport;
 import org.ftqueue.env.Randomness;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a handler, for code that stores a part of its output and replays it in a later run. For FTQueue's own libraries, not for
- * applications. Thread-safe.
+ * The handler's side of one delivery. It owns the output that the cluster does not have yet, the steps, the effects of once, and whether
+ * the run may go on; {@code HeldItem} has the states of its lease. For FTQueue's own libraries, not for applications. Thread-safe.
  */
 public final class JobRun {
     /** Serials stay exact in the JSON of every language. */
     private static final int SERIAL_BITS = 52;
 
+    private static final ClientLog LOG = new ClientLog(Worker.class);
+    private static final long POLL_MILLIS = 20;
+    private static volatile Consumer<WorkItem> atStart = item -> {};
+
     private final WorkItem item;
     private final JobStates states;
+    private final PendingOutput output = new PendingOutput();
+    private final JobSteps steps;
+    /** Held while a part is open. */
+    private final ReentrantLock effects = new ReentrantLock(true);
+
     private final Map<Object, PendingOutput.Scope> keptParts = new HashMap<>();
+    /** What each part owes in a test kit. A second call of the handler has these pushes in the same order as the first. */
+    private final Map<Object, List<QueueCommand>> owedInKit = new HashMap<>();
+
+    private final Map<Object, String> adoptedThrough = new ConcurrentHashMap<>();
+    /** What each further checkpoint, step and effect throws. */
+    private final AtomicReference<@Nullable Throwable> ending = new AtomicReference<>();
+
+    private volatile boolean interrupted;
     private volatile Optional<String> testKit = Optional.empty();
     private volatile @Nullable Part open;
     private volatile BooleanSupplier inFrameworkTransaction = () -> false;
-
     /** 0 until the run needs one. */
     private long lastSerial;
+
+    private int skipped;
 
     /**
      * What a handler adds to its acknowledgement: pushes and the commands of batches, in their order, and a result.
      *
-     * @param serial by which the item remembers that a checkpoint has stored these commands; 0 without commands
+     * @param serial by which the item or the cluster remembers that these commands are stored; 0 without commands
      */
-    public record Output(List<QueueCommand> commands, Optional<byte[]> result, long serial) {}
+    public record Output(List<QueueCommand> commands, Optional<byte[]> result, long serial) {
+        /** Returns the commands after their {@link SendOnce}. */
+        public List<QueueCommand> guarded(boolean late) {
+            return Stream.concat(Stream.of(new SendOnce(serial, commands.size(), late)), commands.stream())
+                    .toList();
+        }
+    }
 
-    JobRun(WorkItem item, Requests client) {
+    /**
+     * The output of an effect, in two parts.
+     *
+     * @param replayed for a later call of the same effect
+     * @param owed must reach the cluster whether or not there is such a call
+     */
+    public record Split(Output replayed, Optional<Output> owed) {}
+
+    JobRun(WorkItem item, Requests client, Checkpoints delivered) {
         this.item = item;
         this.states = new JobStates(client);
+        this.steps = new JobSteps(item, output, delivered);
     }
 
     /** Returns the run that has this item. */
@@ -45,9 +91,29 @@ public final class JobRun {
         return item.run();
     }
 
+    /** Sets what all workers outside a test kit call before each handler, on its thread. */
+    public static void beginEachWith(Consumer<WorkItem> action) {
+        atStart = action;
+    }
+
+    static WorkHandler afterItsBeginning(WorkHandler handler) {
+        return item -> {
+            atStart.accept(item);
+            handler.handle(item);
+        };
+    }
+
     /** Returns a reader that outlasts this run. */
     public JobStates states() {
         return states;
+    }
+
+    PendingOutput output() {
+        return output;
+    }
+
+    JobSteps steps() {
+        return steps;
     }
 
     /** Returns false below level 3, where a move changes the idempotency key, and in a sequencer group, where keys repeat. */
@@ -55,18 +121,67 @@ public final class JobRun {
         return item.takenAt().isPresent();
     }
 
+    /** Returns when this run began, in milliseconds since 1970 by the cluster's clock; 0 without a {@link #hasReliableKey reliable key}. */
+    public long takenMillis() {
+        return item.takenAt().map(Instant::toEpochMilli).orElse(0L);
+    }
+
+    /** Returns false if it is certain that the job has not run before, also not before a restore of this cluster. */
+    public boolean mayBeRepeat(SentReport cluster) {
+        Lease lease = item.lease();
+        return lease.delivery() > 1 || !item.id().equals(new ItemId(lease.queueId(), lease.item(), cluster.era()));
+    }
+
     /** Returns a random name of the test kit that runs the job; empty on a real cluster. */
     public Optional<String> testKit() {
         return testKit;
     }
 
-    /** Forgets all output, so that a test kit can call the handler again. */
+    /** Forgets the output that a crash would lose, so that a test kit can call the handler again. */
     synchronized void beginIn(String kit, Predicate<String> interruptsAfter) {
         testKit = Optional.of(kit);
         keptParts.clear();
-        item.output().begin();
-        item.steps().beginInKit(interruptsAfter);
+        adoptedThrough.clear();
+        output.begin();
+        steps.beginInKit(interruptsAfter);
     }
+
+    // ---- its end
+
+    void interrupt() {
+        interrupted = true;
+    }
+
+    boolean wasInterrupted() {
+        return interrupted;
+    }
+
+    /** Makes each further checkpoint, step and effect throw this unchecked exception or error, unless the run has ended before. */
+    void end(Throwable why) {
+        ending.compareAndSet(null, why);
+    }
+
+    void throwIfEnded() {
+        Throwable why = ending.get();
+        if (why instanceof Error error) {
+            throw error;
+        } else if (why != null) {
+            throw (RuntimeException) why;
+        }
+    }
+
+    /** Notes that the handler has returned or thrown. */
+    synchronized void close() {
+        output.close();
+        if (skipped > 0) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "item " + item.id() + " has skipped " + skipped
+                            + " of its calls of once, whose effects had committed before");
+        }
+    }
+
+    // ---- effects
 
     /** Makes checkpoints and steps throw while this test finds a database transaction on the caller's thread. */
     public void refuseCheckpointsWhile(BooleanSupplier inTransaction) {
@@ -75,6 +190,21 @@ public final class JobRun {
 
     boolean isInTransaction() {
         return inFrameworkTransaction.getAsBoolean();
+    }
+
+    boolean hasEffectRunning() {
+        return effects.isLocked();
+    }
+
+    /** Returns, for each database, how far this run has read the owed pushes of its job. The caller updates it. */
+    public Map<Object, String> adoptedThrough() {
+        return adoptedThrough;
+    }
+
+    /** Adds what an earlier run owes. Blocks while the owed commands fill more than one request, and throws as a checkpoint. */
+    public void adopt(Output owed) {
+        output.adopt(owed.guarded(true));
+        steps.boundOwed(owed.guarded(true));
     }
 
     /** Runs may overlap, and jobs may share an output, so each run begins at a random number. */
@@ -86,36 +216,74 @@ public final class JobRun {
     }
 
     /**
-     * Begins to record what any thread adds to the item, except in other steps. Returns empty if another part is open.
+     * Begins to record what this thread and its helpers add to the item. Waits for the part of another thread. Returns empty inside a part.
      *
      * @param identity equal for parts that do the same work
      * @param gated whether the gate of {@link WorkItem#passResultsThrough} still applies
+     * @throws JobInterruptedError if the worker has interrupted the handler, or the run has ended
      */
-    public synchronized Optional<Part> record(Object identity, boolean gated) {
-        if (open != null) {
+    public Optional<Part> record(Object identity, boolean gated) {
+        if (effects.isHeldByCurrentThread()) {
             return Optional.empty();
         }
-        Part part =
-                new Part(identity, gated, keptParts.get(identity), item.output().mark());
-        open = part;
-        return Optional.of(part);
+        if (!output.noteOwnEffects()) {
+            ClientLog.warn("a push of item " + item.id()
+                    + " was taken for a part of another thread's once, so it can be lost or repeated;"
+                    + " on several threads, push inside once or inside a step");
+        }
+        awaitTurn();
+        try {
+            synchronized (this) {
+                Part part = new Part(identity, gated, keptParts.get(identity), output.mark());
+                open = part;
+                return Optional.of(part);
+            }
+        } catch (IllegalStateException besideSeveralSteps) {
+            effects.unlock();
+            throw besideSeveralSteps;
+        }
+    }
+
+    /** The worker interrupts only the handler's own thread, so the others poll. */
+    private void awaitTurn() {
+        boolean flagged = false;
+        try {
+            while (true) {
+                throwIfEnded();
+                steps.failIfInterrupted();
+                try {
+                    if (effects.tryLock(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+                        if (!interrupted && ending.get() == null) {
+                            return;
+                        }
+                        effects.unlock();
+                    }
+                } catch (InterruptedException e) {
+                    flagged = true;
+                }
+            }
+        } finally {
+            if (flagged) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     boolean bypassesGate() {
         Part part = open;
-        return part != null
-                && !part.gated
-                && item.output().isRecording(item.output().scope());
+        return part != null && !part.gated && output.isRecording(output.scope());
     }
 
-    /** A recording. Closing it drops its output, unless {@link #keep} was called. */
+    /** A recording. Closing it drops its output, unless {@link #keep} was called. Confined to the thread that has begun it. */
     public final class Part implements AutoCloseable {
         private final Object identity;
         private final boolean gated;
         private final PendingOutput.@Nullable Scope keptIn;
         private final PendingOutput.Mark before;
-        private volatile long serial;
-        private boolean ended;
+        private Output replayed = new Output(List.of(), Optional.empty(), 0);
+        private List<QueueCommand> owed = List.of();
+        private boolean called;
+        private boolean kept;
 
         private Part(Object identity, boolean gated, PendingOutput.@Nullable Scope keptIn, PendingOutput.Mark before) {
             this.identity = identity;
@@ -134,44 +302,86 @@ public final class JobRun {
             return keptIn != null && keptIn.hasFailed();
         }
 
-        /** Returns what was added so far. Throws {@link IllegalArgumentException} if no acknowledgement can carry it. */
+        /** Returns what was added, for a replay. Throws {@link IllegalArgumentException} if no acknowledgement can carry it. */
         public Output output() {
-            MergedPushes.forCheckpoint(item.output().commands());
-            MergedPushes.requireSendable(item.acknowledgement());
-            List<QueueCommand> commands = MergedPushes.of(item.output().commandsSince(before));
-            serial = commands.isEmpty() ? 0 : nextSerial();
-            return new Output(commands, item.output().resultSince(before), serial);
+            return split(false, false).replayed();
+        }
+
+        /**
+         * Returns what was added; once for each part. Throws {@link IllegalArgumentException} if no request can carry it.
+         *
+         * @param owes whether the cluster knows {@link SendOnce}
+         * @param shared whether other jobs replay the commands too
+         */
+        public Split split(boolean owes, boolean shared) {
+            called = true;
+            List<QueueCommand> recorded = MergedPushes.forCheckpoint(output.takeRecorded());
+            List<QueueCommand> staying = recorded.isEmpty() ? List.of() : output.commandsBesideRecording();
+            // Such a close must wait for members that only a run can send.
+            Map<Boolean, List<QueueCommand>> byWaiting = recorded.stream()
+                    .collect(Collectors.partitioningBy(command -> BatchOrder.closesEarly(command, staying)));
+            List<QueueCommand> waiting = byWaiting.getOrDefault(true, List.of());
+            List<QueueCommand> free = BatchOrder.withTheirOpens(byWaiting.getOrDefault(false, List.of()), staying);
+            if (!owes || free.isEmpty() || (shared && !waiting.isEmpty()) || !fitsWithGuard(free)) {
+                replayed = forReplay(recorded, staying);
+                return new Split(replayed, Optional.empty());
+            }
+            replayed = forReplay(waiting, List.of());
+            Output debt = new Output(free, Optional.empty(), states.nextSerial());
+            owed = debt.guarded(false);
+            return new Split(
+                    shared ? new Output(recorded, replayed.result(), nextSerial()) : replayed, Optional.of(debt));
+        }
+
+        private boolean fitsWithGuard(List<QueueCommand> commands) {
+            return commands.size() <= MergedPushes.MOST_COMMANDS
+                    && MergedPushes.countFitting(List.of(new Output(commands, Optional.empty(), 1).guarded(false)))
+                            == 1;
+        }
+
+        private Output forReplay(List<QueueCommand> commands, List<QueueCommand> earlier) {
+            MergedPushes.requireSendable(item.acknowledgement(MergedPushes.forCheckpoint(
+                    Stream.concat(earlier.stream(), commands.stream()).toList())));
+            return new Output(commands, output.resultSince(before), commands.isEmpty() ? 0 : nextSerial());
         }
 
         /** Adds the output of an earlier run, without the commands if a checkpoint has stored them. */
         public void replay(Output stored) {
-            serial = stored.serial();
-            item.addOutput(
-                    item.steps().sentSerials().contains(serial) ? List.of() : stored.commands(), stored.result());
-        }
-
-        /** Ends the recording, and leaves its output with the item. */
-        public void keep() {
-            synchronized (JobRun.this) {
-                keptParts.put(identity, before.scope());
-                item.output().bind(before, serial);
-                end();
+            stored.result().ifPresent(output::setResult);
+            if (!stored.commands().isEmpty() && !steps.sentSerials().contains(stored.serial())) {
+                replayed = stored;
             }
         }
 
+        /** Ends the recording, and leaves its output with the item. The listeners of its commit may begin another. */
+        public void keep() {
+            synchronized (JobRun.this) {
+                keptParts.put(identity, before.scope());
+                skipped += called ? 0 : 1;
+                if (testKit.isPresent() && !isRepeated()) {
+                    owed = owedInKit.computeIfAbsent(identity, first -> owed);
+                    output.remove(entry -> entry.commands().equals(owed));
+                }
+                output.bind(before, List.of(new Output(owed, Optional.empty(), 0), replayed));
+            }
+            kept = true;
+            end();
+        }
+
+        /** Blocks and throws as {@link #adopt}. */
         @Override
         public void close() {
-            synchronized (JobRun.this) {
-                if (!ended) {
-                    item.output().reset(before);
-                    end();
-                }
+            if (!kept) {
+                output.reset(before);
+                end();
+            } else if (!owed.isEmpty()) {
+                steps.boundOwed(owed);
             }
         }
 
         private void end() {
-            ended = true;
             open = null;
+            effects.unlock();
         }
     }
 }

@@ -1,17 +1,55 @@
 package org.ftqueue.client;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.SentReport;
+import org.ftqueue.env.Clock;
+import org.ftqueue.env.Randomness;
+import org.ftqueue.wire.queue.TransactionOps;
+import org.jspecify.annotations.Nullable;
 
-/** Reads the state of jobs through the client of a worker. For FTQueue's own libraries, not for applications. Thread-safe. */
+/**
+ * Asks the cluster about jobs and their owed pushes, and sends those. For FTQueue's own libraries, not for applications. Thread-safe.
+ */
 public final class JobStates {
+    private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private final Requests client;
+
+    /** What all workers of one client share. */
+    static final class Shared {
+        /** Consecutive serials take one range in the cluster. 0 until the first is needed. */
+        private long lastSerial;
+
+        private volatile @Nullable Seen seen;
+
+        /** Forgets the report of a cluster that another has replaced. */
+        void forget() {
+            seen = null;
+        }
+
+        private synchronized long nextSerial() {
+            lastSerial = lastSerial == 0 ? randomSerial() : lastSerial + 1;
+            return lastSerial;
+        }
+    }
+
+    private record Seen(Optional<SentReport> report, long atNanos) {}
 
     JobStates(Requests client) {
         this.client = client;
+    }
+
+    /** Returns those of a client without a worker. */
+    public static JobStates through(FtqClient client) {
+        return new JobStates(new Requests(client.dispatcher()));
     }
 
     /** Asks for an item's status. The future completes on the client's thread, and never exceptionally. */
@@ -22,5 +60,72 @@ public final class JobStates {
     /** Returns whether the application has closed the client. */
     public boolean isClosed() {
         return client.dispatcher().isClosed();
+    }
+
+    /** Asks which of up to 1,000 serials are sent. Blocks, and throws the client's exceptions. */
+    public SentReport sent(List<Long> serials) {
+        return report(client.read(new QueueCommand.Query.Sent(serials)).join());
+    }
+
+    /** Returns a recent report without serials; empty below level 7. Blocks and throws as {@link #sent} only if it has none. */
+    public Optional<SentReport> recentReport() {
+        Seen seen = shared().seen;
+        long nowNanos = Clock.system().monotonicNanos();
+        if (seen == null) {
+            return remember(askForReport().join());
+        } else if (nowNanos - seen.atNanos() > FRESH_NANOS) {
+            shared().seen = new Seen(seen.report(), nowNanos);
+            if (seen.report().filter(report -> report.setId() != 0).isEmpty()) {
+                return askForReport()
+                        .thenApply(this::remember)
+                        .exceptionally(away -> seen.report())
+                        .join();
+            }
+            var unused = askForReport().thenAccept(this::remember);
+        }
+        return seen.report();
+    }
+
+    /** As {@link #recentReport}, and gives the cluster's set an id if it has none. */
+    public Optional<SentReport> namedReport() {
+        Optional<SentReport> known = recentReport();
+        if (known.isEmpty() || known.get().setId() != 0) {
+            return known;
+        }
+        Answers.applied(client.submit(new SendOnce(randomSerial(), 0, false)).join());
+        return remember(askForReport().join());
+    }
+
+    /** Sends what a job that no longer runs owes. Blocks, and throws the client's exceptions. */
+    public void send(JobRun.Output owed) {
+        Answers.applied(
+                client.submit(new QueueCommand.Transaction(owed.guarded(true))).join());
+    }
+
+    long nextSerial() {
+        return shared().nextSerial();
+    }
+
+    private CompletableFuture<Answer> askForReport() {
+        return client.read(new QueueCommand.Query.Sent(List.of()));
+    }
+
+    private Optional<SentReport> remember(Answer answer) {
+        Optional<SentReport> report =
+                Fallback.isTooNew(answer.outcome()) ? Optional.empty() : Optional.of(report(answer));
+        shared().seen = new Seen(report, Clock.system().monotonicNanos());
+        return report;
+    }
+
+    private static SentReport report(Answer answer) {
+        return TransactionOps.SENT.decodeReply(Answers.applied(answer).reply());
+    }
+
+    private Shared shared() {
+        return client.dispatcher().session().ofJobs();
+    }
+
+    private static long randomSerial() {
+        return 1 + (Randomness.system().bits64() >>> 2);
     }
 }

@@ -10,20 +10,23 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.ftqueue.api.Checkpoints;
+import org.ftqueue.api.Envelope;
 import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Progress;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.client.PendingOutput.Entry;
 import org.ftqueue.client.PendingOutput.Scope;
+import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
 /** The checkpoints and steps of one run, on the threads of its handler. Thread-safe. */
 final class JobSteps {
-    /** The worker's side. Its methods are for any thread and do not block; its futures complete also if the run has {@link #end ended}. */
+    /** The worker's side. Its methods are for any thread and do not block; its futures complete also if the run has {@link JobRun#end ended}. */
     interface Holder {
         /** Sends a checkpoint until it is stored or the run ends. One at a time. */
         CompletableFuture<Void> save(Save save);
@@ -54,7 +57,12 @@ final class JobSteps {
     private final Set<String> stepNames = ConcurrentHashMap.newKeySet();
     private final Set<String> checkpointNames = ConcurrentHashMap.newKeySet();
     private final ReentrantLock saving = new ReentrantLock();
-    private final AtomicReference<@Nullable Throwable> end = new AtomicReference<>();
+
+    /** At least the size of the owed entries. Guarded by {@link #saving}. */
+    private long owedBytes;
+
+    private int owedOperations;
+
     private volatile @Nullable Holder holder;
     private volatile Predicate<String> stopsAfter = name -> false;
 
@@ -78,11 +86,6 @@ final class JobSteps {
         stepNames.clear();
         checkpointNames.clear();
         stopsAfter = interruptsAfter;
-    }
-
-    /** Makes each further checkpoint and step throw this unchecked exception or error, unless the run has ended before. */
-    void end(Throwable why) {
-        end.compareAndSet(null, why);
     }
 
     Checkpoints stored() {
@@ -141,6 +144,10 @@ final class JobSteps {
     /** Throws {@link IllegalStateException} if an acknowledgement would overtake a step or a checkpoint. On the handler's thread. */
     void requireFinished() {
         output.requireComplete();
+        if (item.run().hasEffectRunning()) {
+            throw new IllegalStateException(
+                    "the handler returned before its call of once had ended; a handler must wait for its tasks");
+        }
         if (saving.isLocked() || output.hasStepOnAnotherThread()) {
             throw new IllegalStateException(
                     "the handler returned before its steps and checkpoints; a handler must wait for its tasks");
@@ -152,7 +159,7 @@ final class JobSteps {
             throw new IllegalStateException("checkpoint '" + name
                     + "' is not stored, since its handler has ended; a handler must wait for its tasks");
         }
-        throwIfEnded();
+        item.run().throwIfEnded();
         Checkpoints.requireUserName(name);
         output.requireComplete();
         if (output.isRecording(scope) || item.run().isInTransaction()) {
@@ -169,12 +176,17 @@ final class JobSteps {
 
     /** Returns the value when it is stored with the commands of these owners. */
     private String save(Checkpoint checkpoint, Predicate<Scope> owners) {
-        List<Checkpoint> values = new ArrayList<>(List.of(checkpoint));
+
         saving.lock();
         try {
-            await(holder().save(takeRequest(values, entry -> output.goesWith(owners, entry))));
+            Save save = makingSpace(() -> takeRequest(checkpoint, owners));
+            await(holder().save(save));
             synchronized (stored) {
-                values.forEach(value -> stored.put(value.name(), value.json()));
+                for (QueueCommand step : QueueOps.steps(save.request())) {
+                    if (step instanceof Checkpoint value) {
+                        stored.put(value.name(), value.json());
+                    }
+                }
             }
             return checkpoint.json();
         } finally {
@@ -182,14 +194,77 @@ final class JobSteps {
         }
     }
 
-    /** Removes the commands from the output, unless they do not fit. Adds their serials to {@code values}. */
-    private Save takeRequest(List<Checkpoint> values, Predicate<Entry> which) {
+    /** Builds a request. While that throws {@link IllegalArgumentException} for its size, sends owed entries ahead of it. */
+    <T> T makingSpace(Supplier<T> request) {
+        while (true) {
+            try {
+                return request.get();
+            } catch (IllegalArgumentException tooLarge) {
+                if (!sendOwed(true)) {
+                    throw tooLarge;
+                }
+            }
+        }
+    }
+
+    /** Notes new owed commands, and sends the oldest if they fill a request. So a run holds little more than one. */
+    void boundOwed(List<QueueCommand> added) {
+        saving.lock();
+        try {
+            count(added);
+            if (owedOperations >= QueueCommand.Transaction.MAX_OPERATIONS || owedBytes > Envelope.MAX_COMMAND_BYTES) {
+                sendOwed(false);
+                owedOperations = 0;
+                owedBytes = 0;
+                count(Entry.commandsOf(output.entries(Entry::isOwed)));
+            }
+        } finally {
+            saving.unlock();
+        }
+    }
+
+    private void count(List<QueueCommand> owed) {
+        owedOperations += owed.size();
+        owedBytes += MergedPushes.bytesOf(owed);
+    }
+
+    /** Sends one request of owed entries, and returns false if there was none to send. Its checkpoint gives it the rights of a running job. */
+    private boolean sendOwed(boolean alsoIfAllFit) {
+        saving.lock();
+        try {
+            List<Entry> owed = output.entries(Entry::isOwed);
+            List<Entry> first = owed.subList(
+                    0,
+                    MergedPushes.countFitting(owed.stream().map(Entry::commands).toList()));
+            if (first.isEmpty() || (!alsoIfAllFit && first.size() == owed.size())) {
+                return false;
+            }
+            List<QueueCommand> operations = new ArrayList<>(Entry.commandsOf(first));
+            operations.add(
+                    0,
+                    new Checkpoint(item.lease(), SentSerials.NAME, sentSerials().toJson()));
+            Set<Long> numbers = first.stream().map(Entry::number).collect(Collectors.toSet());
+            output.remove(entry -> numbers.contains(entry.number()));
+            await(holder().save(new Save(
+                    SentSerials.NAME,
+                    TraceContext.passOn(item.attributes(), new QueueCommand.Transaction(operations)),
+                    first)));
+            return true;
+        } finally {
+            saving.unlock();
+        }
+    }
+
+    /** Removes the commands of these owners from the output, unless they do not fit. */
+    private Save takeRequest(Checkpoint checkpoint, Predicate<Scope> owners) {
+        List<Checkpoint> values = new ArrayList<>(List.of(checkpoint));
         synchronized (output) {
+            Predicate<Entry> which = output.goingWith(owners);
             List<Entry> entries = output.entries(which);
             if (entries.isEmpty()) {
                 return new Save(values.get(0).name(), values.get(0), entries);
             }
-            BatchOrder.require(entries, output.entries(which.negate()));
+            BatchOrder.require(Entry.commandsOf(entries), Entry.commandsOf(output.entries(which.negate())));
             List<Long> serials = entries.stream()
                     .map(Entry::serial)
                     .filter(serial -> serial != 0)
@@ -200,8 +275,7 @@ final class JobSteps {
                 values.add(new Checkpoint(item.lease(), SentSerials.NAME, sent.toJson()));
             }
             List<QueueCommand> operations = new ArrayList<>(values);
-            operations.addAll(MergedPushes.forCheckpoint(
-                    entries.stream().map(Entry::command).toList()));
+            operations.addAll(MergedPushes.forCheckpoint(Entry.commandsOf(entries)));
             QueueCommand request = TraceContext.passOn(item.attributes(), new QueueCommand.Transaction(operations));
             MergedPushes.requireSendable(request);
             output.remove(which);
@@ -229,7 +303,8 @@ final class JobSteps {
         }
     }
 
-    private void failIfInterrupted() {
+    /** Ends the run, and throws, if the worker has interrupted the handler. */
+    void failIfInterrupted() {
         if (item.wasInterrupted()) {
             await(holder().fail(new JobInterruptedError("the handler was interrupted")));
         }
@@ -250,15 +325,6 @@ final class JobSteps {
     /** Ignores interrupts: whenever the worker interrupts a handler that waits here, it also ends the run. */
     private void await(CompletableFuture<Void> answer) {
         answer.join();
-        throwIfEnded();
-    }
-
-    private void throwIfEnded() {
-        Throwable why = end.get();
-        if (why instanceof Error error) {
-            throw error;
-        } else if (why != null) {
-            throw (RuntimeException) why;
-        }
+        item.run().throwIfEnded();
     }
 }

@@ -109,10 +109,13 @@ final class LoggedWork implements WorkListener {
                         + (stuck < parallel ? "" : ", so the worker takes no items; restart the process"));
     }
 
-    static void notPushed(WorkItem item, Throwable why) {
+    static void notPushed(WorkItem item, boolean lost, Throwable why) {
         LOG.log(
-                Level.ERROR,
-                name(item) + " was cancelled after a once had committed, and its pushes have failed: "
+                lost ? Level.ERROR : Level.WARNING,
+                name(item)
+                        + (lost
+                                ? " was cancelled after a once had committed, and its pushes have failed: "
+                                : " has committed a once whose pushes wait in ftq_once: ")
                         + why.getMessage());
     }
 

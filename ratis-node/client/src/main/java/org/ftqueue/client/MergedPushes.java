@@ -3,6 +3,7 @@ package org.ftqueue.client;
 import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.QueueCommand.Transaction;
@@ -13,7 +14,31 @@ final class MergedPushes {
     /** A checkpoint and its {@link SentSerials} take the other two operations. */
     static final int MOST_COMMANDS = Transaction.MAX_OPERATIONS - 2;
 
+    /** Leaves space for the checkpoint that goes with the commands. */
+    private static final int MOST_BYTES = Envelope.MAX_COMMAND_BYTES - (8 << 10);
+
     private MergedPushes() {}
+
+    /** Returns how many of these lists, from the first, fit into one transaction beside one checkpoint. */
+    static int countFitting(List<List<QueueCommand>> lists) {
+        int operations = 1;
+        long bytes = 0;
+        for (int i = 0; i < lists.size(); i++) {
+            operations += lists.get(i).size();
+            bytes += bytesOf(lists.get(i));
+            if (operations > Transaction.MAX_OPERATIONS || bytes > MOST_BYTES) {
+                return i;
+            }
+        }
+        return lists.size();
+    }
+
+    /** Returns the bytes that the commands take in a transaction. */
+    static long bytesOf(List<QueueCommand> commands) {
+        return commands.stream()
+                .mapToLong(command -> (long) Integer.BYTES + QueueOps.encode(command).length)
+                .sum();
+    }
 
     /** Returns the commands, with neighbouring pushes of the same queue and options merged if there are too many otherwise. */
     static List<QueueCommand> of(List<QueueCommand> commands) {
@@ -24,6 +49,12 @@ final class MergedPushes {
         int next = 0;
         while (next < commands.size()) {
             QueueCommand command = commands.get(next++);
+            if (command instanceof SendOnce guard) {
+                // The guard counts its operations, so they stay as they are.
+                merged.addAll(commands.subList(next - 1, next + guard.steps()));
+                next += guard.steps();
+                continue;
+            }
             if (command instanceof Push first
                     && first.options().key().isEmpty()
                     && first.options().unique().isEmpty()) {

@@ -1,16 +1,13 @@
 package org.ftqueue.client;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.QueueCommand;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +20,8 @@ final class PendingOutput {
     private final List<Scope> openSteps = new ArrayList<>();
 
     private final Set<Thread> pausedThreads = new HashSet<>();
+    private final Set<Thread> withOwnEffects = new HashSet<>();
+    private final Set<Thread> takenForHelpers = new HashSet<>();
     private final CountDownLatch allPaused = new CountDownLatch(1);
     private @Nullable Thread handlerThread;
     private @Nullable Mark recording;
@@ -54,19 +53,32 @@ final class PendingOutput {
         }
     }
 
-    /** @param serial of the {@link JobRun.Output} that has recorded it; 0 if none has */
-    record Entry(long number, QueueCommand command, Scope owner, Thread author, long serial) {}
+    /**
+     * One command of the handler, or all commands of a committed effect.
+     *
+     * @param serial that the item's {@link SentSerials} must get with these commands; 0 if none
+     */
+    record Entry(long number, List<QueueCommand> commands, Scope owner, Thread author, long serial) {
+        /** Returns whether the database has the commands too, and the cluster runs them once however often they are sent. */
+        boolean isOwed() {
+            return commands.get(0) instanceof SendOnce;
+        }
 
-    /** The beginning of a recording, which leaves out the steps that run beside it. */
-    record Mark(long added, Optional<byte[]> result, Scope scope, Thread thread) {
-        boolean covers(Entry entry) {
-            return entry.number >= added && entry.owner.equals(scope);
+        boolean isCommitted() {
+            return serial != 0 || isOwed();
+        }
+
+        static List<QueueCommand> commandsOf(List<Entry> entries) {
+            return entries.stream().flatMap(entry -> entry.commands.stream()).toList();
         }
     }
 
-    /** Forgets everything. The caller's thread runs the handler. */
+    /** The beginning of a recording, which leaves out the steps that run beside it. */
+    record Mark(long added, Optional<byte[]> result, Scope scope, Thread thread) {}
+
+    /** Forgets everything that is not owed. The caller's thread runs the handler. */
     synchronized void begin() {
-        entries.clear();
+        remove(entry -> !entry.isOwed());
         result = Optional.empty();
         handlerThread = Thread.currentThread();
     }
@@ -81,7 +93,7 @@ final class PendingOutput {
     }
 
     synchronized void add(QueueCommand command) {
-        entries.add(new Entry(added++, command, scope(), Thread.currentThread(), 0));
+        entries.add(new Entry(added++, List.of(command), scope(), Thread.currentThread(), 0));
     }
 
     synchronized void setResult(byte[] bytes) {
@@ -105,16 +117,18 @@ final class PendingOutput {
     }
 
     synchronized List<QueueCommand> commands() {
-        return entries.stream().map(Entry::command).toList();
+        return Entry.commandsOf(entries);
     }
 
-    /** Returns the commands of each committed effect that are left, also of a failed save. */
-    synchronized Collection<List<QueueCommand>> committed(List<Entry> notSaved) {
-        return Stream.concat(notSaved.stream(), entries.stream())
-                .filter(entry -> entry.serial != 0)
-                .collect(Collectors.groupingBy(
-                        Entry::serial, LinkedHashMap::new, Collectors.mapping(Entry::command, Collectors.toList())))
-                .values();
+    /** Adds what an earlier run owes, before the plain commands of this one, unless this run has it. */
+    synchronized void adopt(List<QueueCommand> guarded) {
+        long serial = ((SendOnce) guarded.get(0)).serial();
+        if (entries.stream()
+                .anyMatch(entry -> entry.commands.get(0) instanceof SendOnce guard && guard.serial() == serial)) {
+            return;
+        }
+        int place = (int) entries.stream().takeWhile(Entry::isOwed).count();
+        entries.add(place, new Entry(added++, guarded, wholeRun, Thread.currentThread(), 0));
     }
 
     synchronized void remove(Predicate<Entry> which) {
@@ -164,7 +178,8 @@ final class PendingOutput {
         step.failed = !stored;
         openSteps.remove(step);
         if (!stored) {
-            Predicate<Entry> dropped = entry -> entry.owner.equals(step) && entry.serial == 0 && !isUncommitted(entry);
+            Predicate<Entry> dropped =
+                    entry -> entry.owner.equals(step) && !entry.isCommitted() && !isUncommitted(entry);
             incomplete |= entries.stream().filter(dropped).anyMatch(entry -> !entry.author.equals(step.thread));
             remove(dropped);
         }
@@ -179,9 +194,29 @@ final class PendingOutput {
         }
     }
 
-    /** Returns whether a save for these owners takes the entry. Any save takes what a step has left behind. */
-    synchronized boolean goesWith(Predicate<Scope> owners, Entry entry) {
-        return (entry.owner.ended || owners.test(entry.owner)) && !isUncommitted(entry);
+    /**
+     * Returns which entries a save for these owners takes. Any save takes what a step has left behind, and owed entries that overtake
+     * nothing. Owed entries never overtake each other.
+     */
+    synchronized Predicate<Entry> goingWith(Predicate<Scope> owners) {
+        Set<Long> taken = new HashSet<>();
+        List<Long> owedBefore = new ArrayList<>();
+        boolean overtakes = false;
+        for (Entry entry : entries) {
+            boolean own = (entry.owner.ended || owners.test(entry.owner)) && !isUncommitted(entry);
+            if (entry.isOwed()) {
+                owedBefore.add(entry.number);
+                if (own || !overtakes) {
+                    taken.addAll(owedBefore);
+                    owedBefore.clear();
+                }
+            } else if (own) {
+                taken.add(entry.number);
+            } else {
+                overtakes = true;
+            }
+        }
+        return entry -> taken.contains(entry.number);
     }
 
     /** Notes that this thread is ready for the run to stop. The latch opens when all threads with running steps are. */
@@ -209,24 +244,56 @@ final class PendingOutput {
         return recording;
     }
 
+    /** Notes that this thread calls once itself, so it is no helper of another's effect. Returns false if it was taken for one. */
+    synchronized boolean noteOwnEffects() {
+        withOwnEffects.add(Thread.currentThread());
+        return !takenForHelpers.remove(Thread.currentThread());
+    }
+
     /** Returns whether this thread, which works for that scope, is inside a recording. */
     synchronized boolean isRecording(Scope scope) {
-        return recording != null && (recording.scope.equals(scope) || recording.thread.equals(Thread.currentThread()));
+        return isRecording(scope, Thread.currentThread());
+    }
+
+    private boolean isRecording(Scope scope, Thread thread) {
+        return recording != null
+                && (recording.thread.equals(thread)
+                        || (recording.scope.equals(scope)
+                                && !thread.equals(handlerThread)
+                                && !withOwnEffects.contains(thread)));
     }
 
     private boolean isUncommitted(Entry entry) {
-        return recording != null && recording.covers(entry);
+        return recording != null
+                && entry.number >= recording.added
+                && !entry.isCommitted()
+                && isRecording(entry.owner, entry.author);
     }
 
-    synchronized List<QueueCommand> commandsSince(Mark mark) {
-        return entries(mark::covers).stream().map(Entry::command).toList();
+    /** Returns the commands outside the recording that only this run has. */
+    synchronized List<QueueCommand> commandsBesideRecording() {
+        return Entry.commandsOf(entries(entry -> !entry.isOwed() && !isUncommitted(entry)));
     }
 
-    /** Gives the recorded commands their serial. */
-    synchronized void bind(Mark mark, long serial) {
-        entries.replaceAll(entry ->
-                mark.covers(entry) ? new Entry(entry.number, entry.command, entry.owner, entry.author, serial) : entry);
+    /** Removes and returns the recorded commands. */
+    synchronized List<QueueCommand> takeRecorded() {
+        List<Entry> recorded = entries(this::isUncommitted);
+        recorded.stream()
+                .map(Entry::author)
+                .filter(thread -> !withOwnEffects.contains(thread))
+                .forEach(takenForHelpers::add);
+        remove(this::isUncommitted);
+        return Entry.commandsOf(recorded);
+    }
+
+    /** Ends the recording, and adds the commands of its committed effect. */
+    synchronized void bind(Mark mark, List<JobRun.Output> committed) {
         recording = null;
+        for (JobRun.Output part : committed) {
+            if (!part.commands().isEmpty()) {
+                entries.add(new Entry(added++, part.commands(), mark.scope, mark.thread, part.serial()));
+            }
+        }
     }
 
     /** Returns the result that the recording has set. Inside a step it can set none. */
@@ -235,7 +302,7 @@ final class PendingOutput {
     }
 
     synchronized void reset(Mark mark) {
-        remove(mark::covers);
+        takeRecorded();
         result = resultSince(mark).isPresent() ? mark.result : result;
         recording = null;
     }

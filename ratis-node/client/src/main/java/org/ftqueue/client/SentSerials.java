@@ -5,6 +5,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.ftqueue.api.Checkpoints;
 
 /**
  * The serials of the recorded {@link JobRun.Output outputs} whose commands went with a checkpoint. A run numbers its outputs in a row, so
@@ -12,7 +13,7 @@ import java.util.stream.Collectors;
  */
 final class SentSerials {
     /** The reserved checkpoint, with the value {@code [first,count,first,count]}. */
-    static final String NAME = "ftq.once";
+    static final String NAME = Checkpoints.ONCE;
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
 

@@ -34,6 +34,8 @@ final class Session {
             Optional.of(Outcome.rejected(Reason.LEASE_LOST, "the cluster was restored or replaced since the take"));
 
     private int cluster;
+
+    private final JobStates.Shared ofJobs = new JobStates.Shared();
     private static final Outcome BEHIND = Outcome.rejected(
             Reason.BUSY, "this client has more commands than the cluster answers in time; this one was not sent");
 
@@ -137,7 +139,13 @@ final class Session {
         return cluster;
     }
 
+    /** Any thread may call it. */
+    JobStates.Shared ofJobs() {
+        return ofJobs;
+    }
+
     void clusterReplaced() {
+        ofJobs.forget();
         cluster++;
         leave();
     }

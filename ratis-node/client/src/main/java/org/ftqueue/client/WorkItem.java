@@ -33,29 +33,23 @@ public final class WorkItem {
     /** Empty below level 3. */
     private final Optional<QueuedItem> record;
 
-    private final PendingOutput output = new PendingOutput();
-    private final JobSteps steps;
-
     private volatile Executor resultGate = Runnable::run;
-    private volatile boolean interrupted;
 
     /** The group for results that name none. */
     private volatile Optional<Label> inherited = Optional.empty();
 
     WorkItem(LeasedItem leased, QueueRef queue, Requests client) {
-        this.run = new JobRun(this, client);
+        this.run = new JobRun(this, client, Checkpoints.NONE);
         this.leased = leased;
         this.queue = queue;
         this.record = Optional.empty();
-        this.steps = new JobSteps(this, output, Checkpoints.NONE);
     }
 
     WorkItem(TakenItem taken, Requests client) {
-        this.run = new JobRun(this, client);
+        this.run = new JobRun(this, client, taken.item().saved());
         this.leased = new LeasedItem(taken.lease(), taken.item().body());
         this.queue = QueueRef.of(taken.item().queue());
         this.record = Optional.of(taken.item());
-        this.steps = new JobSteps(this, output, taken.item().saved());
     }
 
     /**
@@ -160,7 +154,7 @@ public final class WorkItem {
                 .map(group -> new QueueCommand.Push(
                         push.queue(), push.items(), push.options().inGroup(group)))
                 .orElse(push);
-        whileHandling("pushed", () -> output.add(grouped));
+        whileHandling("pushed", () -> run.output().add(grouped));
     }
 
     /**
@@ -184,7 +178,7 @@ public final class WorkItem {
     public void openBatch(BatchDefinition batch) {
         BatchDefinition grouped =
                 batch.group().or(() -> inherited).map(batch::inGroup).orElse(batch);
-        whileHandling("stored", () -> output.add(new QueueCommand.OpenBatch(grouped)));
+        whileHandling("stored", () -> run.output().add(new QueueCommand.OpenBatch(grouped)));
     }
 
     /**
@@ -193,13 +187,13 @@ public final class WorkItem {
      * @throws IllegalStateException if the handler has ended
      */
     public void closeBatch(Label name) {
-        whileHandling("stored", () -> output.add(new QueueCommand.CloseBatch(name)));
+        whileHandling("stored", () -> run.output().add(new QueueCommand.CloseBatch(name)));
     }
 
     /** Returns whether the acknowledgement adds members to this batch, and would be rejected if the batch were closed before. */
     boolean needsOpenBatch(Label name) {
         return !batch().equals(Optional.of(name))
-                && output.commands().stream()
+                && run.output().commands().stream()
                         .anyMatch(step -> step instanceof QueueCommand.Push push
                                 && push.options().batch().equals(Optional.of(name)));
     }
@@ -212,8 +206,8 @@ public final class WorkItem {
      * @throws IllegalStateException if the handler has ended, or inside a {@link #step}
      */
     public void result(byte[] bytes) {
-        output.requireNoStep();
-        whileHandling("kept", () -> output.setResult(bytes));
+        run.output().requireNoStep();
+        whileHandling("kept", () -> run.output().setResult(bytes));
     }
 
     /** As {@link #result(byte[])}, in UTF-8. */
@@ -223,7 +217,7 @@ public final class WorkItem {
 
     /** Returns the JSON text of each checkpoint and step by its name, with those of this run so far. Immutable. */
     public Map<String, String> checkpoints() {
-        return steps.stored().values();
+        return run.steps().stored().values();
     }
 
     /**
@@ -239,7 +233,7 @@ public final class WorkItem {
      * @throws IllegalStateException inside a transaction of Spring or of once, or if a step of this run has the name
      */
     public void checkpoint(String name, @Nullable String json) {
-        steps.checkpoint(name, json);
+        run.steps().checkpoint(name, json);
     }
 
     /**
@@ -253,7 +247,7 @@ public final class WorkItem {
      * @throws Exception what the work throws
      */
     public String step(String name, Callable<@Nullable String> work) throws Exception {
-        return steps.step(name, work);
+        return run.steps().step(name, work);
     }
 
     /**
@@ -263,7 +257,8 @@ public final class WorkItem {
      * @param text cut to 256 bytes; null for none
      */
     public void progress(long done, long total, @Nullable String text) {
-        steps.holder()
+        run.steps()
+                .holder()
                 .report(new Progress(
                         Math.max(0, done),
                         total < 0 ? OptionalLong.empty() : OptionalLong.of(total),
@@ -285,16 +280,12 @@ public final class WorkItem {
 
     /** Returns whether the worker has interrupted the handler: at a shutdown, at its timeout, at a cancellation, or because the lease is lost. Any thread. */
     public boolean wasInterrupted() {
-        return interrupted;
+        return run.wasInterrupted();
     }
 
     /** Applies {@link WorkOptions#sameGroup}; before the handler starts. */
     void passGroupOn() {
         inherited = group();
-    }
-
-    void interrupted() {
-        interrupted = true;
     }
 
     private void whileHandling(String verb, Runnable change) {
@@ -305,8 +296,8 @@ public final class WorkItem {
     }
 
     private void changeNow(String verb, Runnable change) {
-        synchronized (output) {
-            if (!output.isClosed()) {
+        synchronized (run.output()) {
+            if (!run.output().isClosed()) {
                 change.run();
                 return;
             }
@@ -322,25 +313,10 @@ public final class WorkItem {
         return run;
     }
 
-    JobSteps steps() {
-        return steps;
-    }
-
-    PendingOutput output() {
-        return output;
-    }
-
-    void addOutput(List<QueueCommand> commands, Optional<byte[]> result) {
-        changeNow("pushed", () -> {
-            commands.forEach(output::add);
-            result.ifPresent(output::setResult);
-        });
-    }
-
     /** @throws IllegalArgumentException if there are more results than a transaction carries, or the result is too large */
-    QueueCommand acknowledgement() {
-        Optional<byte[]> result = output.result();
-        List<QueueCommand> results = MergedPushes.of(output.commands());
+    QueueCommand acknowledgement(List<QueueCommand> commands) {
+        Optional<byte[]> result = run.output().result();
+        List<QueueCommand> results = MergedPushes.of(commands);
         QueueCommand acknowledge = result.isPresent()
                 ? new QueueCommand.AcknowledgeWith(lease(), result.get())
                 : new QueueCommand.Acknowledge(lease());

@@ -120,7 +120,7 @@ final class WorkLoop {
         return new WorkLoop(
                 client,
                 options,
-                handler,
+                JobRun.afterItsBeginning(handler),
                 listener,
                 ClientThreads.whileNeeded("ftq-work", options.parallel()),
                 ClientThreads.whileNeeded("ftq-work-events", 1),

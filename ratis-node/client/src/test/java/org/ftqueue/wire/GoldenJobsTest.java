@@ -80,6 +80,8 @@ class GoldenJobsTest {
                 new Query.Items(QUEUE, ItemFilter.ALL.retrying(), Optional.empty(), 10, 0),
                 "query-show-batch",
                 new Query.ShowBatch(NAME),
+                "query-sent-serials",
+                new Query.Sent(List.of(1042L)),
                 "query-batches",
                 new Query.ListBatches(Optional.of(NAME)));
     }

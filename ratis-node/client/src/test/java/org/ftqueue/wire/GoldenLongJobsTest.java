@@ -15,6 +15,7 @@ import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.JobCommand.RetryFromStart;
+import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Progress;
@@ -40,6 +41,8 @@ class GoldenLongJobsTest {
         return Map.of(
                 "command-checkpoint",
                 Checkpoint.of(LEASE, "row", "7"),
+                "command-send-once",
+                new SendOnce(1042, 2, true),
                 "command-cancel",
                 new Cancel(queue, ids),
                 "command-retry-from-start",

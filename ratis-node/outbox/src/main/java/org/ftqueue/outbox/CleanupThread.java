@@ -9,15 +9,13 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.ftqueue.client.JobStates;
-import org.ftqueue.env.Clock;
 import org.ftqueue.env.DaemonThreads;
 
-/** Runs the {@link OnceCleanup} of one database, from its first job until the worker's client is closed. Thread-safe. */
+/** Runs the {@link OwedSweep} and the {@link OnceCleanup} of one database, from its first job until the worker's client is closed. Thread-safe. */
 final class CleanupThread {
-    private static final System.Logger LOG = System.getLogger(Once.class.getName());
+
     private static final long SHORTEST_PAUSE_MILLIS = 1_000;
     private static final long LONGEST_PAUSE_MILLIS = 60_000;
-    private static final long WARNING_NANOS = TimeUnit.HOURS.toNanos(1);
 
     /** All databases share it. */
     private static final ScheduledThreadPoolExecutor THREAD =
@@ -35,8 +33,8 @@ final class CleanupThread {
     private final JobStates states;
     private volatile long pauseMillis = LONGEST_PAUSE_MILLIS;
 
-    /** Guarded by this. */
-    private long warnedNanos = Clock.system().monotonicNanos() - WARNING_NANOS;
+    private final RareWarning undeleted = new RareWarning(Duration.ofHours(1));
+    private final RareWarning unsent = new RareWarning(Duration.ofMinutes(1));
 
     private CleanupThread(DataSource database, JobStates states) {
         this.database = new WeakReference<>(database);
@@ -65,7 +63,8 @@ final class CleanupThread {
         }
         boolean more = false;
         try {
-            more = new OnceCleanup(source, states, this::warn).round();
+            more = new OwedSweep(source, states, pauseMillis / 2, unsent).round();
+            more |= new OnceCleanup(source, states, this::warn).round();
         } catch (SQLException | RuntimeException e) {
             warn(String.valueOf(e.getMessage()));
         } finally {
@@ -73,11 +72,9 @@ final class CleanupThread {
         }
     }
 
-    private synchronized void warn(String reason) {
-        long nowNanos = Clock.system().monotonicNanos();
-        if (nowNanos - warnedNanos >= WARNING_NANOS && !states.isClosed()) {
-            warnedNanos = nowNanos;
-            LOG.log(System.Logger.Level.WARNING, "old rows of ftq_once are not deleted for now: " + reason);
+    private void warn(String reason) {
+        if (!states.isClosed()) {
+            undeleted.accept("old rows of ftq_once are not deleted for now: " + reason);
         }
     }
 }

@@ -26,6 +26,7 @@ public final class Once {
     private final OnceTransactions transactions;
     private final @Nullable String key;
     private final Duration keep;
+    private final boolean pushOnce;
 
     /** The writes of a job. */
     @FunctionalInterface
@@ -39,21 +40,29 @@ public final class Once {
         String apply(Connection transaction) throws Exception;
     }
 
-    private Once(DataSource database, OnceTransactions transactions, @Nullable String key, Duration keep) {
+    private Once(
+            DataSource database, OnceTransactions transactions, @Nullable String key, Duration keep, boolean pushOnce) {
         this.database = database;
         this.transactions = transactions;
         this.key = key;
         this.keep = keep;
+        this.pushOnce = pushOnce;
     }
 
-    /** Returns the default settings for a database. Does not block. */
+    /** Returns the default settings for a database. From now on, repeated jobs look there for pushes that they owe. Does not block. */
     public static Once in(DataSource database) {
-        return new Once(database, new JdbcTransactions(database), null, DEFAULT_KEEP);
+        KnownDatabases.add(database);
+        return new Once(database, new JdbcTransactions(database), null, DEFAULT_KEEP, false);
     }
 
     /** Returns these settings with a key of 1 to 255 bytes in place of the item's idempotency key. All jobs with it share one effect. */
     public Once withKey(String ownKey) {
-        return new Once(database, transactions, checked("key", ownKey), keep);
+        return new Once(database, transactions, checked("key", ownKey), keep, pushOnce);
+    }
+
+    /** Returns these settings for a key whose pushes only the job that commits the effect makes. By default each job with the key does. */
+    public Once withPushOnce() {
+        return new Once(database, transactions, key, keep, true);
     }
 
     /** Returns these settings with the time for which a row stays after its job has ended, from 1 second to 3,650 days (default: 7 days). */
@@ -61,12 +70,12 @@ public final class Once {
         if (time.compareTo(SHORTEST_KEEP) < 0 || time.compareTo(LONGEST_KEEP) > 0) {
             throw new IllegalArgumentException("once keeps its rows for 1s to 3650d, not for " + time);
         }
-        return new Once(database, transactions, key, time);
+        return new Once(database, transactions, key, time, pushOnce);
     }
 
     /** Returns these settings with the transactions of a framework. For FTQueue's own libraries, not for applications. */
     public Once through(OnceTransactions framework) {
-        return new Once(database, framework, key, keep);
+        return new Once(database, framework, key, keep, pushOnce);
     }
 
     /** As {@link #run(WorkItem, String, Effect)}, with the default settings. */
@@ -76,14 +85,16 @@ public final class Once {
     }
 
     /**
-     * Calls the effect in a new transaction and commits, unless a run of this job has done so. Then the item gets the pushes and the result
-     * that the effect added in that run. Blocks, also while another run has its transaction open.
+     * Calls the effect in a new transaction and commits, unless a run of this job has done so. Then the item gets the result that
+     * the effect set in that run. Its pushes arrive once, whatever becomes of the job. Blocks, also while another thread or run of the job
+     * is inside once.
      *
      * @param item null outside a worker: the effect is always called, and needs no table
      * @param name tells the effects of a job apart; 1 to 255 bytes
      * @return the JSON text of the effect that has committed
      * @throws org.ftqueue.client.WorkerFaultException if the table is missing, or the connection cannot hold a transaction
      * @throws IllegalArgumentException if the value is not JSON, or the value or the pushes are too large; nothing is committed
+     * @throws org.ftqueue.client.JobInterruptedError if the worker has interrupted the handler before; nothing is committed
      * @throws IllegalStateException inside another effect, or if this run has used the name before
      * @throws Exception what the effect or the database throws; the job must fail then, and its next run finds out whether it has committed
      */
@@ -97,13 +108,21 @@ public final class Once {
         JobRun run = JobRun.of(item);
         OnceTable.Id row = new OnceTable.Id(key == null ? keyOf(item) : key, name);
         try (JobRun.Part part = run.record(row, transactions.gatesResults())
-                .orElseThrow(() -> new IllegalStateException("once '" + name
-                        + "' is called inside or beside another once of its job; call one after the other"))) {
+                .orElseThrow(() -> new IllegalStateException(
+                        "once '" + name + "' is called inside another once of its job; call one after the other"))) {
             if (part.isRepeated() && !part.isRetried() && key == null) {
                 throw new IllegalStateException(
                         "once '" + name + "' is called twice in one run; give each effect its own name");
             }
-            String value = new OnceCall(item, part, row, keep, effect).commitIn(transactions);
+            String value = new OnceCall(
+                            item,
+                            part,
+                            database,
+                            row,
+                            keep,
+                            key == null || pushOnce ? OnceCall.Pushes.FIRST_JOB : OnceCall.Pushes.EACH_JOB,
+                            effect)
+                    .commitIn(transactions);
             if (run.testKit().isEmpty()) {
                 CleanupThread.watch(database, run.states(), keep);
             }
@@ -114,9 +133,10 @@ public final class Once {
     /** Creates {@code ftq_once}, unless it exists. Several instances may do so at once. Blocks. */
     public static void createTable(DataSource database) throws SQLException {
         OnceTable.autoCommitted(database, OnceTable::create);
+        KnownDatabases.add(database);
     }
 
-    private static String keyOf(WorkItem item) {
+    static String keyOf(WorkItem item) {
         JobRun run = JobRun.of(item);
         if (!run.hasReliableKey()) {
             throw new WorkerFaultException(

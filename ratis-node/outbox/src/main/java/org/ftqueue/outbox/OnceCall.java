@@ -3,12 +3,16 @@ package org.ftqueue.outbox;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.SentReport;
 import org.ftqueue.client.JobRun;
 import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.WorkItem;
@@ -20,12 +24,23 @@ final class OnceCall implements OnceTransactions.Steps {
     private static final System.Logger LOG = System.getLogger(Once.class.getName());
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int MAX_CAUSES = 20;
+    private static final RareWarning NOT_OWED = new RareWarning(Duration.ofHours(1));
 
     private final WorkItem item;
+    private final JobRun run;
     private final JobRun.Part part;
+    private final DataSource database;
     private final OnceTable.Id row;
     private final Duration keep;
+    private final Pushes pushes;
     private final Once.Effect effect;
+    /** Empty if the cluster cannot remember owed pushes. */
+    private Optional<SentReport> cluster = Optional.empty();
+
+    private boolean postgres;
+    /** An earlier run of this job has committed the effect. */
+    private boolean ofEarlierRun;
+
     private boolean first;
 
     /** The effect has returned outside the transaction in which it began. */
@@ -42,20 +57,54 @@ final class OnceCall implements OnceTransactions.Steps {
         }
     }
 
-    OnceCall(WorkItem item, JobRun.Part part, OnceTable.Id row, Duration keep, Once.Effect effect) {
+    /** Which jobs get the effect's pushes. */
+    enum Pushes {
+        /** The one that has run it. */
+        FIRST_JOB,
+        /** All with its key. */
+        EACH_JOB
+    }
+
+    OnceCall(
+            WorkItem item,
+            JobRun.Part part,
+            DataSource database,
+            OnceTable.Id row,
+            Duration keep,
+            Pushes pushes,
+            Once.Effect effect) {
         this.item = item;
+        this.run = JobRun.of(item);
         this.part = part;
+        this.database = database;
         this.row = row;
         this.keep = keep;
+        this.pushes = pushes;
         this.effect = effect;
     }
 
-    /** Returns the value when its transaction is durable. */
+    /** Returns the value when its transaction is durable, and the run has all pushes that its job owes. */
     String commitIn(OnceTransactions transactions) throws Exception {
+        cluster = run.hasReliableKey() ? run.states().namedReport() : Optional.empty();
+        // The rows of a test may be in a transaction that it never commits.
+        OnceTransactions reading = run.testKit().isPresent() ? transactions : new JdbcTransactions(database);
+        if (cluster.filter(run::mayBeRepeat).isPresent()
+                && !run.adoptedThrough().containsKey(database)) {
+            OwedPushes.adopt(item, database, reading);
+        }
+        commitWhenFree(transactions);
+        if (ofEarlierRun && run.hasReliableKey()) {
+            // That run may have committed while this one waited.
+            OwedPushes.adopt(item, database, reading);
+        }
+        return value;
+    }
+
+    private void commitWhenFree(OnceTransactions transactions) throws Exception {
         for (long attempt = 1; ; attempt++) {
             try {
                 transactions.commit(this);
-                return value;
+                return;
             } catch (Contended e) {
                 if (attempt == 2) {
                     LOG.log(
@@ -98,15 +147,21 @@ final class OnceCall implements OnceTransactions.Steps {
             throw new WorkerFaultException(
                     "the connection cannot hold a transaction, which once needs; use a DataSource that can turn auto-commit off");
         }
-        Optional<OnceOutcome> stored = claim(new OnceTable(connection));
+        OnceTable table = new OnceTable(connection);
+        postgres = table.dialect() == OnceDialect.POSTGRESQL;
+        Optional<OnceTable.Stored> stored = claim(table);
         first = stored.isEmpty();
         if (stored.isEmpty()) {
             value = callEffect(connection);
             return;
         }
-        value = stored.get().value();
+        OnceOutcome outcome = decode(stored.get().outcome());
+        value = outcome.value();
         if (!part.isRepeated()) {
-            part.replay(stored.get().outputFor(item.batch()));
+            ofEarlierRun = stored.get().jobs().beginsWith(item.idempotencyKey());
+            JobRun.Output output = outcome.outputFor(item.batch());
+            boolean replays = ofEarlierRun ? !outcome.forOtherJobs() : pushes == Pushes.EACH_JOB;
+            part.replay(replays ? output : new JobRun.Output(List.of(), output.result(), 0));
         }
     }
 
@@ -128,8 +183,10 @@ final class OnceCall implements OnceTransactions.Steps {
             OnceTable table = new OnceTable(connection);
             return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                             .limit(MAX_CAUSES)
+                            .flatMap(cause -> Stream.concat(Stream.of(cause), Stream.of(cause.getSuppressed())))
                             .noneMatch(cause -> cause instanceof SQLException e
-                                    && table.dialect().isContention(e))
+                                    && (table.dialect().isContention(e)
+                                            || table.dialect().hasLostSavepoint(e)))
                     && !table.isIncomplete(row);
         } catch (SQLException abortedOrClosed) {
             return false;
@@ -137,22 +194,20 @@ final class OnceCall implements OnceTransactions.Steps {
     }
 
     /** Locks the row until the transaction ends. Returns empty if it is new. */
-    private Optional<OnceOutcome> claim(OnceTable table) throws SQLException, Contended {
+    private Optional<OnceTable.Stored> claim(OnceTable table) throws SQLException, Contended {
         try {
             while (!table.insert(row, RowJobs.of(item), keep)) {
-                Optional<byte[]> stored = table.reuse(row, RowJobs.of(item), keep);
+                Optional<OnceTable.Stored> stored = table.reuse(row, RowJobs.of(item), keep);
                 if (stored.isPresent()) {
-                    return Optional.of(decode(stored.get()));
+                    return stored;
                 }
             }
             return Optional.empty();
         } catch (SQLException e) {
             if (table.dialect().isContention(e)) {
                 throw new Contended(e);
-            } else if (table.dialect().isMissingTable(e)) {
-                throw new WorkerFaultException("the database lacks the table ftq_once; create it with Once.createTable,"
-                        + " 'ftq outbox create-tables' or the SQL of 'ftq outbox schema'");
             }
+            table.throwIfMissing(e);
             throw e;
         }
     }
@@ -176,21 +231,59 @@ final class OnceCall implements OnceTransactions.Steps {
         if (item.wasInterrupted() && Thread.currentThread().isInterrupted()) {
             throw new CancellationException("the job was interrupted, so its transaction is rolled back");
         }
-        if (first
-                && !new OnceTable(connection)
-                        .complete(row, new OnceOutcome(value, item.batch(), part.output()).encode())) {
-            rowLost = true;
-            throw new SQLException(rolledBack());
+        if (first) {
+            store(new OnceTable(connection));
         }
         connection.clearWarnings();
     }
 
+    private void store(OnceTable table) throws SQLException {
+        JobRun.Split output = part.split(cluster.isPresent(), pushes == Pushes.EACH_JOB);
+        boolean forOtherJobs = pushes == Pushes.EACH_JOB && output.owed().isPresent();
+        if (!table.complete(row, new OnceOutcome(value, item.batch(), output.replayed(), forOtherJobs).encode())) {
+            rowLost = true;
+            throw new SQLException(rolledBack());
+        }
+        if (output.owed().isPresent()) {
+            JobRun.Output owed = output.owed().get();
+            OwedName name = new OwedName(
+                    run.takenMillis(),
+                    item.lease().delivery(),
+                    owed.serial(),
+                    cluster.orElseThrow().setId());
+            new OwedRows(table)
+                    .insert(
+                            new OnceTable.Id(Once.keyOf(item), name.toString()),
+                            RowJobs.of(item),
+                            keep,
+                            new OnceOutcome("null", Optional.empty(), owed, false).encode());
+        } else if (output.replayed().commands().stream().anyMatch(QueueCommand.Push.class::isInstance)) {
+            NOT_OWED.accept("after a crash, the pushes of " + this + " arrive only if the next run calls it again; "
+                    + (cluster.isEmpty()
+                            ? "run 'ftq cluster upgrade' for level 7"
+                            : "push less in one call, and close batches outside it"));
+        }
+    }
+
     @Override
     public void afterCommit(Connection connection) throws SQLException {
-        if (OnceDialect.of(connection) == OnceDialect.POSTGRESQL) {
+        if (postgres && connection.isClosed()) {
+            awaitStandby();
+        } else if (postgres) {
             PgJdbc.requireReplicated(connection.getWarnings());
         }
         part.keep();
+    }
+
+    /** Hibernate can give the connection back with its commit, and the commit's warnings with it. */
+    private void awaitStandby() throws SQLException {
+        try {
+            new JdbcTransactions(database)
+                    .commit(other ->
+                            new OnceTable(other).touch(row, "current_setting('synchronous_standby_names') <> ''"));
+        } catch (Exception e) {
+            throw e instanceof SQLException failure ? failure : new SQLException(e);
+        }
     }
 
     @Override

@@ -35,29 +35,25 @@ record OnceCleanup(DataSource database, JobStates states, Consumer<String> probl
         NO_ANSWER
     }
 
-    private record Change(OnceTable.Verdict verdict, String name) {}
-
     /** Checks some due rows. Returns whether more are due, and no other worker is checking the same ones. Blocks. */
     boolean round() throws SQLException {
         List<OnceTable.Due> due = OnceTable.autoCommitted(database, table -> table.due(ROUND_ROWS));
         Semaphore window = new Semaphore(MAX_IN_FLIGHT);
         List<CompletableFuture<State>> answers =
                 due.stream().map(row -> ask(row.jobs(), window)).toList();
-        Map<Change, List<OnceTable.Due>> changes = new LinkedHashMap<>();
+        Map<OnceTable.Verdict, List<OnceTable.Due>> changes = new LinkedHashMap<>();
         for (int i = 0; i < due.size(); i++) {
             OnceTable.Due row = due.get(i);
             verdict(row, answers.get(i).join())
-                    .ifPresent(verdict -> changes.computeIfAbsent(
-                                    new Change(verdict, row.id().name()), change -> new ArrayList<>())
+                    .ifPresent(verdict -> changes.computeIfAbsent(verdict, change -> new ArrayList<>())
                             .add(row));
         }
         if (changes.isEmpty() && !due.isEmpty()) {
             problems.accept("the cluster does not tell the status of their jobs");
         }
         int changed = 0;
-        for (Map.Entry<Change, List<OnceTable.Due>> change : changes.entrySet()) {
-            changed += OnceTable.autoCommitted(
-                    database, table -> apply(table, change.getKey().verdict(), change.getValue()));
+        for (Map.Entry<OnceTable.Verdict, List<OnceTable.Due>> change : changes.entrySet()) {
+            changed += OnceTable.autoCommitted(database, table -> table.apply(change.getKey(), change.getValue()));
         }
         return due.size() == ROUND_ROWS && changed >= ROUND_ROWS / 2;
     }
@@ -68,18 +64,6 @@ record OnceCleanup(DataSource database, JobStates states, Consumer<String> probl
             case MAY_RUN -> Optional.of(OnceTable.Verdict.CHECK_AGAIN);
             case NO_ANSWER -> Optional.empty();
         };
-    }
-
-    private static int apply(OnceTable table, OnceTable.Verdict verdict, List<OnceTable.Due> rows) throws SQLException {
-        try {
-            return table.apply(verdict, rows);
-        } catch (SQLException e) {
-            // The class of deadlocks and serialization failures: another worker has these rows.
-            if (String.valueOf(e.getSQLState()).startsWith("40")) {
-                return 0;
-            }
-            throw e;
-        }
     }
 
     private CompletableFuture<State> ask(RowJobs jobs, Semaphore window) {

@@ -16,6 +16,7 @@ enum OnceDialect {
 
     private static final int MYSQL_LOCK_WAIT_TIMEOUT = 1205;
     private static final int MARIADB_RECORD_CHANGED = 1020;
+    private static final int MYSQL_NO_SUCH_SAVEPOINT = 1305;
     private static final int SQLITE_BUSY = 5;
 
     /** Throws {@link WorkerFaultException} for any other database. */
@@ -81,6 +82,11 @@ enum OnceDialect {
                     case SQLITE -> code == SQLITE_BUSY;
                     case H2 -> state.equals("90131");
                 };
+    }
+
+    /** InnoDB drops all savepoints at a deadlock, and the failed rollback to one then hides that deadlock. */
+    boolean hasLostSavepoint(SQLException failure) {
+        return this == MYSQL && failure.getErrorCode() == MYSQL_NO_SUCH_SAVEPOINT;
     }
 
     boolean isMissingTable(SQLException failure) {

@@ -3,10 +3,8 @@ package org.ftqueue.outbox;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.JsonScanner;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.client.JobRun;
 import org.ftqueue.wire.WireReader;
@@ -19,10 +17,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value JSON text
  * @param batch of which the job was a member when its effect ran
+ * @param forOtherJobs whether the job that ran the effect owes these commands in a row of its own, and must not replay them
  */
-record OnceOutcome(String value, Optional<Label> batch, JobRun.Output output) {
+record OnceOutcome(String value, Optional<Label> batch, JobRun.Output output, boolean forOtherJobs) {
     private static final int MAX_LEVELS = 500;
     private static final int FORMAT = 1;
+    /** The same layout. A worker of 0.6.0 refuses it, and so does not push twice. */
+    private static final int FORMAT_FOR_OTHER_JOBS = 2;
+
     private static final int MAX_VALUE_BYTES = 1 << 20;
 
     /** Returns an effect's value as it is stored, or throws {@link IllegalArgumentException}. */
@@ -39,7 +41,7 @@ record OnceOutcome(String value, Optional<Label> batch, JobRun.Output output) {
 
     byte[] encode() {
         WireWriter out = new WireWriter()
-                .u8(FORMAT)
+                .u8(forOtherJobs ? FORMAT_FOR_OTHER_JOBS : FORMAT)
                 .text32(value)
                 .text8(batch.map(Label::toString).orElse(""));
         out.flag(output.result().isPresent());
@@ -56,7 +58,7 @@ record OnceOutcome(String value, Optional<Label> batch, JobRun.Output output) {
     static OnceOutcome decode(byte[] bytes) {
         WireReader in = new WireReader(bytes);
         int format = in.u8("format");
-        if (format != FORMAT) {
+        if (format != FORMAT && format != FORMAT_FOR_OTHER_JOBS) {
             throw new IllegalArgumentException("it has the format " + format);
         }
         String value = in.text32("value", MAX_VALUE_BYTES);
@@ -68,7 +70,8 @@ record OnceOutcome(String value, Optional<Label> batch, JobRun.Output output) {
                 in.list(in.u16("commands"), each -> command(each.bytes32("command", bytes.length)));
         long serial = commands.isEmpty() || in.remaining() == 0 ? 0 : in.i64("serial");
         in.expectEnd("outcome");
-        return new OnceOutcome(value, batch, new JobRun.Output(commands, result, serial));
+        return new OnceOutcome(
+                value, batch, new JobRun.Output(commands, result, serial), format == FORMAT_FOR_OTHER_JOBS);
     }
 
     /** A row must not make the worker use its right to take items. */
@@ -98,26 +101,13 @@ record OnceOutcome(String value, Optional<Label> batch, JobRun.Output output) {
 
     private QueueCommand inBatch(QueueCommand command, Optional<Label> now) {
         if (command instanceof QueueCommand.Push push && push.options().batch().equals(batch)) {
-            PushOptions old = push.options();
             return new QueueCommand.Push(
                     push.queue(),
                     push.items(),
-                    new PushOptions(
-                            old.delayMillis(),
-                            old.key(),
-                            old.keyMillis(),
-                            old.attributes(),
-                            old.dueAt(),
-                            old.ttlMillis(),
-                            old.group(),
-                            old.unique(),
-                            old.replace(),
-                            now));
+                    now.map(push.options()::inBatch).orElseGet(push.options()::withoutBatch));
         } else if (command instanceof QueueCommand.OpenBatch open
                 && open.batch().parent().equals(batch)) {
-            BatchDefinition old = open.batch();
-            return new QueueCommand.OpenBatch(
-                    new BatchDefinition(old.name(), old.queue(), old.item(), old.withinMillis(), now, old.group()));
+            return new QueueCommand.OpenBatch(now.map(open.batch()::inBatch).orElseGet(open.batch()::withoutParent));
         }
         return command;
     }

@@ -7,11 +7,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
+import org.ftqueue.client.WorkerFaultException;
 
 /** The statements on {@code ftq_once}, for one connection. All methods block. */
 final class OnceTable {
@@ -21,6 +22,7 @@ final class OnceTable {
     /** A driver ignores interrupts, so a wait for a lock must end by itself. */
     private static final int LOCK_SECONDS = 5;
 
+    private static final int CHANGED_AT_ONCE = 100;
     private static final String DUPLICATE = "23505";
     private static final String ABORTED = "25P02";
     private static final String ONE_ROW = " WHERE job_key = ? AND name = ?";
@@ -42,7 +44,10 @@ final class OnceTable {
      * @param ended whether the last check found all of its jobs ended
      * @param nowMillis the database's time when it was read
      */
-    record Due(Id id, RowJobs jobs, boolean ended, long nowMillis) {}
+    record Due(Id id, RowJobs jobs, boolean ended, long checkAtMillis, long nowMillis) {}
+
+    /** What a later run finds. {@code outcome} has no bytes for NULL. */
+    record Stored(RowJobs jobs, byte[] outcome) {}
 
     /** What a check does with a row. */
     enum Verdict {
@@ -112,28 +117,28 @@ final class OnceTable {
     }
 
     /**
-     * Notes a later run, and returns the outcome: no bytes for NULL, and empty if the row is gone. The first run's commit can be visible
+     * Notes a later run, and returns the row; empty if it is gone. The first run's commit can be visible
      * before it is durable. Since this writes, its own commit waits for the disk and the standby, and so covers that one.
      */
-    Optional<byte[]> reuse(Id id, RowJobs job, Duration keep) throws SQLException {
+    Optional<Stored> reuse(Id id, RowJobs job, Duration keep) throws SQLException {
         String sql = "UPDATE ftq_once SET runs = runs + 1, ended = FALSE, keep_ms = ?, check_at_ms = "
                 + dialect.nowMillis() + " + ?" + ONE_ROW;
         if (update(LOCK_SECONDS, sql, keep.toMillis(), keep.toMillis() / CHECKS_PER_KEEP, id.key(), id.name()) == 0) {
             return Optional.empty();
         }
-        Map.Entry<RowJobs, byte[]> stored = query(
+        Stored stored = query(
                         "SELECT jobs, outcome FROM ftq_once" + ONE_ROW,
-                        row -> Map.entry(
+                        row -> new Stored(
                                 new RowJobs(row.getString(1)),
                                 Objects.requireNonNullElse(row.getBytes(2), new byte[0])),
                         id.key(),
                         id.name())
                 .get(0);
-        RowJobs all = stored.getKey().plus(job);
-        if (!all.equals(stored.getKey())) {
+        RowJobs all = stored.jobs().plus(job);
+        if (!all.equals(stored.jobs())) {
             update(0, "UPDATE ftq_once SET jobs = ?" + ONE_ROW, all.text(), id.key(), id.name());
         }
-        return Optional.of(stored.getValue());
+        return Optional.of(stored);
     }
 
     /** Stores the outcome. Returns false if the transaction that has added the row is gone, which a commit would not report. */
@@ -161,6 +166,36 @@ final class OnceTable {
         }
     }
 
+    /** Writes the row if the condition holds. As with {@link #reuse}, this transaction's commit then covers the one that has added it. */
+    void touch(Id id, String condition) throws SQLException {
+        String durably = dialect == OnceDialect.POSTGRESQL
+                ? " AND " + Dialect.POSTGRESQL.durably() + " AND " + PgJdbc.SHOW_WARNINGS + " <> ''"
+                : "";
+        update(
+                LOCK_SECONDS,
+                "UPDATE ftq_once SET runs = runs + 1" + ONE_ROW + " AND " + condition + durably,
+                id.key(),
+                id.name());
+    }
+
+    Optional<byte[]> outcome(Id id) throws SQLException {
+        return query(
+                        "SELECT outcome FROM ftq_once" + ONE_ROW + " AND outcome IS NOT NULL",
+                        row -> row.getBytes(1),
+                        id.key(),
+                        id.name())
+                .stream()
+                .findFirst();
+    }
+
+    /** Throws {@link WorkerFaultException} if this is the cause of the failure. */
+    void throwIfMissing(SQLException failure) {
+        if (dialect.isMissingTable(failure)) {
+            throw new WorkerFaultException("the database lacks the table ftq_once; create it with Once.createTable,"
+                    + " 'ftq outbox create-tables' or the SQL of 'ftq outbox schema'");
+        }
+    }
+
     /** Returns whether the row exists without an outcome. */
     boolean isIncomplete(Id id) throws SQLException {
         return !query("SELECT 1 FROM ftq_once" + ONE_ROW + " AND outcome IS NULL", row -> true, id.key(), id.name())
@@ -171,35 +206,71 @@ final class OnceTable {
 
     List<Due> due(int limit) throws SQLException {
         String now = dialect.nowMillis();
+        return select(now, "check_at_ms <= " + now + " ORDER BY check_at_ms LIMIT " + limit);
+    }
+
+    /** {@code now} is the expression for {@link Due#nowMillis}. */
+    List<Due> select(String now, String condition, Object... parameters) throws SQLException {
         return query(
-                "SELECT job_key, name, jobs, ended, " + now + " FROM ftq_once WHERE check_at_ms <= " + now
-                        + " ORDER BY check_at_ms LIMIT " + limit,
+                "SELECT job_key, name, jobs, ended, check_at_ms, " + now + " FROM ftq_once WHERE " + condition,
                 row -> new Due(
                         new Id(text(row, 1), text(row, 2)),
                         new RowJobs(row.getString(3)),
                         row.getBoolean(4),
-                        row.getLong(5)));
+                        row.getLong(5),
+                        row.getLong(6)),
+                parameters);
     }
 
-    /** Changes rows that have one name, and returns their number. It leaves those that a run or a check has changed since {@link #due}. */
+    /** Changes the rows of one query, and returns their number. It leaves those that a run or a check has changed since that query. */
     int apply(Verdict verdict, List<Due> rows) throws SQLException {
-        boolean mysql = dialect == OnceDialect.MYSQL;
-        // In InnoDB, a scan would lock the gaps into which jobs insert.
-        String table = mysql ? "ftq_once FORCE INDEX (PRIMARY)" : "ftq_once";
         String later = ", check_at_ms = " + dialect.nowMillis() + " + keep_ms";
-        String change = switch (verdict) {
-            case CHECK_AGAIN -> "UPDATE " + table + " SET ended = FALSE" + later + " / " + CHECKS_PER_KEEP + " WHERE";
-            case MARK_ENDED -> "UPDATE " + table + " SET ended = TRUE" + later + " WHERE";
-            case DELETE -> "DELETE " + (mysql ? "ftq_once " : "") + "FROM " + table + " WHERE ended AND";
-        };
-        List<Object> parameters = new ArrayList<>(
-                List.of(rows.get(0).nowMillis(), rows.get(0).id().name()));
-        rows.forEach(row -> parameters.add(row.id().key()));
-        // The sum keeps the planner from the index of that column, where all due rows would be read.
-        return update(
-                Statements.TIMEOUT_SECONDS,
-                change + " check_at_ms + 0 <= ? AND name = ? AND job_key IN (?" + ", ?".repeat(rows.size() - 1) + ")",
-                parameters.toArray());
+        return change(
+                switch (verdict) {
+                    case CHECK_AGAIN ->
+                        "UPDATE " + byKey() + " SET ended = FALSE" + later + " / " + CHECKS_PER_KEEP + " WHERE";
+                    case MARK_ENDED -> "UPDATE " + byKey() + " SET ended = TRUE" + later + " WHERE";
+                    case DELETE ->
+                        "DELETE " + (dialect == OnceDialect.MYSQL ? "ftq_once " : "") + "FROM " + byKey()
+                                + " WHERE ended AND";
+                },
+                rows);
+    }
+
+    /** As {@link #apply}, for an expression of the next check. */
+    int checkAt(String millis, List<Due> rows) throws SQLException {
+        return change("UPDATE " + byKey() + " SET check_at_ms = " + millis + " WHERE", rows);
+    }
+
+    /** In InnoDB, a scan would lock the gaps into which jobs insert. */
+    private String byKey() {
+        return dialect == OnceDialect.MYSQL ? "ftq_once FORCE INDEX (PRIMARY)" : "ftq_once";
+    }
+
+    private int change(String statement, List<Due> all) throws SQLException {
+        int changed = 0;
+        for (int from = 0; from < all.size(); from += CHANGED_AT_ONCE) {
+            List<Due> rows = all.subList(from, Math.min(from + CHANGED_AT_ONCE, all.size()));
+            List<Object> parameters = new ArrayList<>(List.of(
+                    rows.stream().mapToLong(Due::checkAtMillis).min().orElseThrow(),
+                    rows.get(0).nowMillis()));
+            rows.forEach(
+                    row -> parameters.addAll(List.of(row.id().key(), row.id().name())));
+            String keys = String.join(" OR ", Collections.nCopies(rows.size(), "job_key = ? AND name = ?"));
+            try {
+                // The sum keeps the planner from the index of that column, where all due rows would be read.
+                changed += update(
+                        Statements.TIMEOUT_SECONDS,
+                        statement + " check_at_ms + 0 BETWEEN ? AND ? AND (" + keys + ")",
+                        parameters.toArray());
+            } catch (SQLException e) {
+                // The class of deadlocks and serialization failures: another worker has these rows.
+                if (!String.valueOf(e.getSQLState()).startsWith("40")) {
+                    throw e;
+                }
+            }
+        }
+        return changed;
     }
 
     private String text(ResultSet row, int column) throws SQLException {
@@ -209,7 +280,7 @@ final class OnceTable {
     }
 
     /** A timeout of 0 is none. */
-    private int update(int timeoutSeconds, String sql, Object... parameters) throws SQLException {
+    int update(int timeoutSeconds, String sql, Object... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             execute(statement, timeoutSeconds, parameters);
             return statement.getUpdateCount();

@@ -43,6 +43,7 @@ public final class OutboxRelay implements AutoCloseable {
     private final RefusedRows refused;
     private final FullGroups groups;
     private final HeldBatches held;
+    private final RelaySweep owed;
     private final Thread thread = DaemonThreads.unstarted("ftq-outbox", this::run);
     private final AtomicBoolean started = new AtomicBoolean();
     private final Semaphore commits = new Semaphore(0);
@@ -75,6 +76,7 @@ public final class OutboxRelay implements AutoCloseable {
         this.refused = new RefusedRows(clock);
         this.groups = new FullGroups(table, clock);
         this.held = new HeldBatches(table, clock);
+        this.owed = new RelaySweep(database, client, clock);
         this.refreshAtNanos = clock.monotonicNanos();
     }
 
@@ -196,6 +198,7 @@ public final class OutboxRelay implements AutoCloseable {
             while (closed.getCount() > 0) {
                 commits.drainPermits();
                 if (attempt()) {
+                    owed.runIfDue();
                     backoffMillis = FIRST_BACKOFF_MILLIS;
                     commits.tryAcquire(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 } else {

@@ -27,6 +27,11 @@ record RowJobs(String text) {
         return new RowJobs(item.idempotencyKey() + " " + URLEncoder.encode(queue, StandardCharsets.UTF_8));
     }
 
+    /** Returns whether the job with this idempotency key has committed the row's effect. */
+    boolean beginsWith(String idempotencyKey) {
+        return text.startsWith(idempotencyKey + " ");
+    }
+
     /** Adds one job. Beyond the limit, the first job and the latest ones stay. */
     RowJobs plus(RowJobs one) {
         List<String> lines = new ArrayList<>(

@@ -42,7 +42,10 @@ public abstract class OnceCases {
         Once once = Once.in(database());
         scenario.run(
                 database(),
-                (item, name, key, effect) -> (key == null ? once : once.withKey(key)).run(item, name, effect));
+                (item, name, key, effect) -> (key == null
+                                ? once
+                                : (key.endsWith("!") ? once.withPushOnce() : once).withKey(key))
+                        .run(item, name, effect));
     }
 
     @ParameterizedTest

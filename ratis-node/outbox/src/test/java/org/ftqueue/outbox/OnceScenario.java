@@ -25,6 +25,7 @@ import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueRef;
@@ -36,6 +37,7 @@ import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.WorkOptions;
 import org.ftqueue.testing.InMemoryFtq;
+import org.ftqueue.wire.queue.JobOps;
 
 /** Runs one scenario of {@code once-scenarios.txt} on the test kit. */
 public final class OnceScenario {
@@ -89,10 +91,11 @@ public final class OnceScenario {
         return Long.parseLong(Sql.run(database, "SELECT balance FROM account").get(0));
     }
 
-    /** Makes all rows older, runs one round of the cleanup, and returns its warnings. */
+    /** Makes all rows older, runs one round of the sweep and of the cleanup, and returns its warnings. */
     public static List<String> age(DataSource database, JobStates states, long days) throws SQLException {
         Sql.run(database, "UPDATE ftq_once SET check_at_ms = check_at_ms - " + TimeUnit.DAYS.toMillis(days));
         List<String> problems = new ArrayList<>();
+        new OwedSweep(database, states, 0, refusal -> {}).round();
         new OnceCleanup(database, states, problems::add).round();
         return problems;
     }
@@ -144,6 +147,20 @@ public final class OnceScenario {
             }
             case "age" ->
                 assertThat(age(database, states, Long.parseLong(rest))).isEmpty();
+            case "queue" ->
+                (rest.equals("gone")
+                                ? ftq.client().destroy(QueueRef.of(Label.of("next")), false)
+                                : ftq.client().create(Label.of("next")))
+                        .join();
+            case "restart" ->
+                ftq.client()
+                        .call(JobOps.RETRY_FROM_START, new RetryFromStart(JOBS, List.of(ids.get(rest))))
+                        .join();
+            case "owe" ->
+                Sql.run(
+                        database,
+                        "INSERT INTO ftq_once (job_key, name, jobs, outcome, keep_ms, check_at_ms) SELECT job_key, 'ftq.pushes 0000000000000001 00000001 0000000000000007 0000000000000001', jobs, ?, 0, 4611686018427387904 FROM ftq_once",
+                        (Object) HexFormat.of().parseHex(words[1] + "0000000000000007"));
             case "load" -> load(rest);
             case "sql" -> Sql.run(database, rest);
             case "store" ->
@@ -244,7 +261,13 @@ public final class OnceScenario {
         Object found = switch (fact[0]) {
             case "balance" -> balance(database);
             case "calls" -> calls;
-            case "rows" -> Sql.run(database, "SELECT count(*) FROM ftq_once").get(0);
+            case "all" -> Sql.run(database, "SELECT count(*) FROM ftq_once").get(0);
+            case "rows" ->
+                Sql.run(database, "SELECT count(*) FROM ftq_once WHERE name NOT LIKE 'ftq.%'")
+                        .get(0);
+            case "owed" ->
+                Sql.run(database, "SELECT count(*) FROM ftq_once WHERE check_at_ms >= " + OwedRows.UNCONFIRMED)
+                        .get(0);
             case "next" -> String.join(",", ftq.texts("next"));
             case "outcome" -> outcome();
             default -> lastRun.get(fact[0]);

@@ -146,7 +146,10 @@ class OnceTest extends OnceCases {
                 (proxy, method, arguments) ->
                         method.getName().equals("setAutoCommit") ? null : method.invoke(real, arguments));
         DataSource source = (DataSource) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (proxy, method, arguments) -> stubborn);
+                getClass().getClassLoader(),
+                new Class<?>[] {DataSource.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("getConnection") ? stubborn : method.invoke(this, arguments));
         ftq.push("jobs", "a");
         ftq.client().work("jobs", item -> Once.run(source, item, "book", connection -> book(connection, 5)));
         assertThatThrownBy(ftq::runDueJobs).hasMessageContaining("cannot hold a transaction");

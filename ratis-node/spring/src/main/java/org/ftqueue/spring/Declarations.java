@@ -1,9 +1,12 @@
 package org.ftqueue.spring;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.ScheduleDefinition;
@@ -66,6 +69,13 @@ record Declarations(ConfigurableListableBeanFactory beans, FtqClient client, Bod
 
     /** Adds a schedule. An equal one is left alone, so that a restart loses no due time. Blocks. */
     void declare(ScheduleDefinition schedule) {
+        QueueRef queue = QueueRef.of(schedule.queue());
+        Label own = FtqSchedule.ownGroup(schedule.name());
+        // The jobs of a group run one at a time, unless its queue is fair.
+        if (schedule.options().group().equals(Optional.of(own))
+                && Blocking.get(client.details(queue)).settings().fairness().fair()) {
+            Blocking.get(client.groups(queue).set(own, GroupOverrides.NONE.withMaxLeased(1)));
+        }
         try {
             Blocking.get(client.addSchedule(schedule));
         } catch (RejectedException e) {

@@ -77,9 +77,18 @@ public final class FtqAutoConfiguration {
     }
 
     @Bean
-    FtqTemplate ftqTemplate(Declarations declarations, JobObservations observations, Optional<JobOutbox> outbox) {
+    FtqTemplate ftqTemplate(
+            Declarations declarations,
+            JobObservations observations,
+            Optional<JobOutbox> outbox,
+            FtqProperties properties) {
         return new FtqTemplate(
-                declarations.client(), declarations.bodies(), observations, declarations, outbox.orElse(null));
+                declarations.client(),
+                declarations.bodies(),
+                observations,
+                declarations,
+                outbox.orElse(null),
+                properties.workers().strictFields());
     }
 
     @Bean
@@ -168,6 +177,11 @@ public final class FtqAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(ConnectionHolder.class)
     static class WithOnce {
+        @Bean
+        static RetriesInOnce ftqRetriesInOnce() {
+            return new RetriesInOnce();
+        }
+
         @Bean
         @DependsOnDatabaseInitialization
         SpringOnce ftqOnce(BeanFactory beans, FtqProperties properties) {

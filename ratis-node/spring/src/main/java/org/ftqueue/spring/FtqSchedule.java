@@ -25,6 +25,18 @@ public record FtqSchedule(String name, Timetable timetable, String queue, Object
                 name, timetable, queue, body, definition(new byte[0]).unique().options());
     }
 
+    /** Returns it {@link #unique}, and in a group of its own: a run waits until the previous one has ended. It must have no group. */
+    public FtqSchedule withoutOverlap() {
+        if (options.group().isPresent()) {
+            throw new IllegalStateException("schedule '" + name + "' has a group; withoutOverlap needs one of its own");
+        }
+        return new FtqSchedule(name, timetable, queue, body, options.inGroup(ownGroup(name))).unique();
+    }
+
+    static Label ownGroup(String name) {
+        return Label.of("schedule:" + name);
+    }
+
     ScheduleDefinition definition(Bodies bodies) {
         return definition(bodies.write(body));
     }

@@ -2,6 +2,7 @@ package org.ftqueue.spring;
 
 import static org.ftqueue.spring.AfterCommit.inTransaction;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,7 @@ import org.springframework.core.ParameterizedTypeReference;
 public class FtqTemplate {
     private final FtqClient client;
     private final Bodies bodies;
+    private final RenamedFields storedFields;
     private final JobObservations observations;
     private final Declarations declarations;
     private final @Nullable JobOutbox outbox;
@@ -50,7 +52,9 @@ public class FtqTemplate {
             Bodies bodies,
             JobObservations observations,
             Declarations declarations,
-            @Nullable JobOutbox outbox) {
+            @Nullable JobOutbox outbox,
+            boolean strictFields) {
+        this.storedFields = new RenamedFields(bodies.json(), "a checkpoint, step or once", strictFields);
         this.client = client;
         this.bodies = bodies;
         this.observations = observations;
@@ -201,7 +205,7 @@ public class FtqTemplate {
 
     /** As {@link #readCheckpoint(WorkItem, String, Class)}, for a generic type. */
     public <T> Optional<T> readCheckpoint(WorkItem item, String name, ParameterizedTypeReference<T> type) {
-        return Optional.ofNullable(item.checkpoints().get(name)).map(json -> bodies.readValue(name, json, type));
+        return Optional.ofNullable(item.checkpoints().get(name)).map(json -> readValue(name, json, type));
     }
 
     /** As {@link WorkItem#step}, without a value. Throws {@link IllegalStateException} in a transaction. */
@@ -219,7 +223,7 @@ public class FtqTemplate {
     public <T> @Nullable T step(
             WorkItem item, String name, ParameterizedTypeReference<T> type, Callable<? extends @Nullable T> work)
             throws Exception {
-        return bodies.readValue(name, item.step(name, () -> valueOfStep(name, work.call())), type);
+        return readValue(name, item.step(name, () -> valueOfStep(name, work.call())), type);
     }
 
     private String valueOfStep(String name, @Nullable Object value) {
@@ -254,7 +258,16 @@ public class FtqTemplate {
                     throw new IllegalStateException("once needs spring-jdbc and a DataSource");
                 });
         String json = guard.run(RunningJob.followingTransactions(item), name, () -> bodies.writeValue(work.call()));
-        return bodies.readValue(name, json, ParameterizedTypeReference.<T>forType(type));
+        return readValue(name, json, ParameterizedTypeReference.<T>forType(type));
+    }
+
+    /** An earlier version of the job may have stored it. */
+    private <T> @Nullable T readValue(String name, String json, ParameterizedTypeReference<T> type) {
+        T value = bodies.readValue(name, json, type);
+        if (value != null) {
+            storedFields.check("the value of '" + name + "'", json.getBytes(StandardCharsets.UTF_8), value);
+        }
+        return value;
     }
 
     private static Callable<@Nullable Object> withoutValue(Work work) {

@@ -39,7 +39,7 @@ public @interface FtqWorker {
 
     /**
      * Whether the method runs in a transaction of the primary DataSource that commits once for each job. A later run of the job skips the
-     * method, and gets the pushes and the result of the first. Every exception rolls back.
+     * method, and gets the result of the first. Its pushes arrive once. Every exception rolls back.
      */
     boolean once() default false;
 
@@ -48,4 +48,7 @@ public @interface FtqWorker {
      * with the same value share one effect. The value is a text, a number or a UUID. By default it is the job's idempotency key.
      */
     String onceKey() default "";
+
+    /** With {@link #onceKey}: whether only the job that commits the effect makes its pushes. By default each job with the key does. */
+    boolean pushOnce() default false;
 }

@@ -3,6 +3,7 @@ package org.ftqueue.spring;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.PriorityOrdered;
@@ -62,9 +63,12 @@ final class JobRollbackRules implements BeanPostProcessor, PriorityOrdered {
         @Override
         public @Nullable TransactionAttribute getTransactionAttribute(Method method, @Nullable Class<?> type) {
             TransactionAttribute rules = declared.getTransactionAttribute(method, type);
-            return rules == null || RunningJob.onThisThread().isEmpty()
-                    ? rules
-                    : new InJob(rules, ClassUtils.getQualifiedMethodName(method, type));
+            if (rules == null || RunningJob.onThisThread().isEmpty()) {
+                return rules;
+            }
+            String name = ClassUtils.getQualifiedMethodName(method, type);
+            OnceAttempts.ofThisTransaction().ifPresent(once -> once.begins(name));
+            return new InJob(rules, name);
         }
     }
 
@@ -81,10 +85,16 @@ final class JobRollbackRules implements BeanPostProcessor, PriorityOrdered {
 
         @Override
         public boolean rollbackOn(Throwable thrown) {
-            if (declared.rollbackOn(thrown)) {
+            Optional<OnceAttempts> once = OnceAttempts.ofThisTransaction();
+            if (once.filter(attempts -> attempts.hasUndone(method, thrown)).isPresent()) {
+                return false;
+            } else if (declared.rollbackOn(thrown)) {
                 return true;
             }
-            if (isExempt(thrown) || !beganTheTransaction()) {
+            if (isExempt(thrown)) {
+                return false;
+            } else if (!beganTheTransaction()) {
+                once.ifPresent(attempts -> attempts.hasFailed(method));
                 return false;
             }
             RunningJob.onThisThread().ifPresent(job -> job.rollsBack(method, thrown));

@@ -36,14 +36,19 @@ final class RenamedFields {
 
     /** Returns the job that was read from this body. Throws {@link IllegalArgumentException} if it must not run. */
     Object checked(byte[] body, Object job) {
-        if (!(job instanceof String) && !(job instanceof byte[])) {
-            compare(body, job).ifPresent(this::report);
-        }
+        check("the body", body, job);
         return job;
     }
 
-    private void report(Mismatch mismatch) {
-        String line = "the body has the unknown field '" + mismatch.dropped() + "' and lacks '" + mismatch.empty()
+    /** The same for any stored JSON, which the subject names. */
+    void check(String subject, byte[] body, Object job) {
+        if (!(job instanceof String) && !(job instanceof byte[])) {
+            compare(body, job).ifPresent(mismatch -> report(subject, mismatch));
+        }
+    }
+
+    private void report(String subject, Mismatch mismatch) {
+        String line = subject + " has the unknown field '" + mismatch.dropped() + "' and lacks '" + mismatch.empty()
                 + "'; if that field was renamed, give it a @JsonAlias";
         if (strict || mismatch.total()) {
             throw new IllegalArgumentException(line);

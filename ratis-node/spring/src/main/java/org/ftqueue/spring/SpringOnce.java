@@ -12,6 +12,7 @@ import org.ftqueue.testing.InMemoryFtq;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.expression.Expression;
 import org.springframework.expression.ExpressionException;
@@ -25,7 +26,7 @@ import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 
 /** Wraps the worker methods that have {@link FtqWorker#once}, and runs {@link FtqTemplate#once}. Thread-safe. */
-final class SpringOnce implements WorkerMethod.Guard {
+final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton {
     /** The name of a row with the idempotency key. It is not the method's or the queue's, since a job outlasts both. */
     private static final String WHOLE_JOB = "job";
 
@@ -41,6 +42,12 @@ final class SpringOnce implements WorkerMethod.Guard {
     SpringOnce(BeanFactory beans, FtqProperties properties) {
         this.beans = beans;
         this.properties = properties;
+    }
+
+    /** Makes the database known, since the first job after a crash may owe pushes and call no once. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        beans.getBeanProvider(DataSource.class).ifUnique(database -> Once.in(OpenTransactions.target(database)));
     }
 
     @Override
@@ -83,7 +90,8 @@ final class SpringOnce implements WorkerMethod.Guard {
         Optional<Expression> key =
                 worker.onceKey().filter(text -> !text.isEmpty()).map(new SpelExpressionParser()::parseExpression);
         String name = key.isPresent() ? worker.queue().toString() : WHOLE_JOB;
-        Once settings = Once.in(database).withKeep(properties.once().keep());
+        Once kept = Once.in(database).withKeep(properties.once().keep());
+        Once settings = worker.pushOnce() ? kept.withPushOnce() : kept;
         return (item, body) -> key.map(expression -> settings.withKey(evaluate(expression, item, body.get())))
                 .orElse(settings)
                 .through(new SpringTransactions(manager, definition, database, item))

@@ -152,7 +152,10 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
                                 "a job that is pushed in afterCommit can be lost while two databases have a transaction; push it before the commit");
                     }
                 }
-                if (inMemory) {
+                if (inMemory && connection.isClosed()) {
+                    // Hibernate has given it back with the commit.
+                    new OutboxRelay(database, client).flush();
+                } else if (inMemory) {
                     moveRowsNow();
                 } else {
                     relay.wake();

@@ -6,9 +6,11 @@ import javax.sql.DataSource;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.outbox.OnceTransactions;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Runs the once of a job in a transaction of Spring, which JdbcTemplate, JPA and the outbox join. Confined to the job's thread. */
 record SpringTransactions(
@@ -22,7 +24,14 @@ record SpringTransactions(
         }
         TransactionStatus transaction = manager.getTransaction(definition);
         try {
-            new OnceCommit(item, steps, connection()).work(transaction);
+            OnceAttempts attempts = new OnceAttempts(
+                    item,
+                    transaction,
+                    manager instanceof DataSourceTransactionManager jdbc && jdbc.isNestedTransactionAllowed());
+            Connection connection = connection();
+            TransactionSynchronizationManager.registerSynchronization(attempts);
+            new OnceCommit(item, steps, connection).work(transaction);
+            attempts.throwIfFailed();
         } catch (Exception | Error failure) {
             try {
                 manager.rollback(transaction);

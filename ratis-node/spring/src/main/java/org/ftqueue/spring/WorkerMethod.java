@@ -39,7 +39,13 @@ import org.springframework.util.ReflectionUtils;
  * @param onceKey present with {@link FtqWorker#once}; an empty text stands for the idempotency key
  */
 record WorkerMethod(
-        String bean, Method method, List<Type> parameters, Label queue, WorkOptions options, Optional<String> onceKey) {
+        String bean,
+        Method method,
+        List<Type> parameters,
+        Label queue,
+        WorkOptions options,
+        Optional<String> onceKey,
+        boolean pushOnce) {
     /** A call of the method. {@code body} reads its argument; it gives the item if the method has no other. */
     @FunctionalInterface
     interface Call {
@@ -138,7 +144,9 @@ record WorkerMethod(
         if (queue.contains("${")) {
             throw new IllegalArgumentException("the property in " + queue + " is not set");
         }
-        if (!worker.once() && !worker.onceKey().isEmpty()) {
+        if (!worker.once() && worker.pushOnce()) {
+            throw new IllegalArgumentException("pushOnce needs once = true");
+        } else if (!worker.once() && !worker.onceKey().isEmpty()) {
             throw new IllegalArgumentException("onceKey needs once = true");
         }
         WorkOptions options = WorkOptions.of(queue)
@@ -152,7 +160,8 @@ record WorkerMethod(
                 parameters,
                 Label.of(queue),
                 worker.sameGroup() ? options.withSameGroup() : options,
-                worker.once() ? Optional.of(resolve.apply(worker.onceKey())) : Optional.empty());
+                worker.once() ? Optional.of(resolve.apply(worker.onceKey())) : Optional.empty(),
+                worker.pushOnce());
     }
 
     /** Returns a handler that calls the method through the bean's proxy, so that {@code @Transactional} applies. */

@@ -27,8 +27,9 @@ public class Imports {
     @FtqWorker(value = "imports", lease = "5s")
     void load(Upload upload, WorkItem item) throws Exception {
         for (int row = jobs.readCheckpoint(item, "row", int.class).orElse(0); row < upload.rows(); row += 1000) {
-            Page page = read(row);
+            int first = row;
             jobs.once(item, "rows-" + row, () -> {
+                Page page = read(first);
                 insert(page);
                 jobs.pushResult(item, "imported", page.first());
             });

@@ -83,4 +83,7 @@ class OnMySqlTest {
 
     @Nested
     class ResultsAndBatches extends ResultsAndBatchesTest {}
+
+    @Nested
+    class Retries extends RetriesInOnceTest {}
 }

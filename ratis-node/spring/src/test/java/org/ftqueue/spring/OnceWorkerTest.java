@@ -227,7 +227,8 @@ class OnceWorkerTest {
                     ftq.push("bookings", "short", "too long".repeat(100));
                     ftq.runDueJobsTwice();
                     assertThat(Sql.run(database, "SELECT note FROM booking")).containsExactly("short");
-                    assertThat(Sql.run(database, "SELECT runs FROM ftq_once")).containsExactly("2");
+                    assertThat(Sql.run(database, "SELECT runs FROM ftq_once WHERE name = 'job'"))
+                            .containsExactly("2");
                     assertThat(ftq.texts("jobs")).containsExactly("short");
                     assertThat(ftq.items("bookings")).hasSize(1);
                 });

@@ -118,6 +118,8 @@ public enum LevelRule {
 
     /** The first entry of a restored or recovered cluster skips queue ids and item numbers. Below this level, the restore itself does. */
     RESTORE_SKIPS_NUMBERS(Level.SEVENTH, "a second restore of one backup"),
+    /** A retry from the start keeps the checkpoint that names the stored pushes of once. */
+    RESTART_KEEPS_SENT_SERIALS(Level.SEVENTH, "the pushes of `once` after `retry --from-start`"),
     /** A conversion and a push to a fair queue take the group from the attribute of an SQS message, as a move does. */
     SQS_TENANT_KEPT(Level.SEVENTH, "SQS: `MessageGroupId` at `--fair on`");
 

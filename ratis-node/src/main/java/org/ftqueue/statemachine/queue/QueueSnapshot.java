@@ -42,6 +42,7 @@ import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueContext;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.state.SerialSet;
 import org.ftqueue.statemachine.queue.state.SqsQueue;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 
@@ -103,6 +104,7 @@ record QueueSnapshot(
                 BatchFormat.write(out, header.batches());
             }
             sqs.writeTo(out);
+            header.sent().writeTo(out);
             ScheduleFormat.write(out, schedules);
         }
         out.writeInt(queues.size());
@@ -251,11 +253,23 @@ record QueueSnapshot(
                             in.readLong(),
                             IdEra.Stored.read(in),
                             in.readLong(),
-                            format.hasIndex() ? BatchFormat.read(in) : BatchTable.EMPTY)
+                            format.hasIndex() ? BatchFormat.read(in) : BatchTable.EMPTY,
+                            SerialSet.EMPTY)
                     : new QueueTable.Header(
-                            limits, in.readInt(), TimeOfDay.UNKNOWN, IdEra.Stored.FIRST, 0, BatchTable.EMPTY);
+                            limits,
+                            in.readInt(),
+                            TimeOfDay.UNKNOWN,
+                            IdEra.Stored.FIRST,
+                            0,
+                            BatchTable.EMPTY,
+                            SerialSet.EMPTY);
+            int next = format.hasRecords() ? sqs.read(in) : 0;
+            if (next == SerialSet.MARK && level.isAtLeast(Level.SEVENTH)) {
+                header = header.with(SerialSet.read(in));
+                next = in.readInt();
+            }
             int count = format.hasRecords()
-                    ? ScheduleFormat.readUpToQueues(sqs.read(in), in, schedules)
+                    ? ScheduleFormat.readUpToQueues(next, in, schedules)
                     : SnapshotFormat.readCount(in, "queues", Integer.MAX_VALUE);
             for (int i = 0; i < count; i++) {
                 queues.accept(queue(in, level, format, context));

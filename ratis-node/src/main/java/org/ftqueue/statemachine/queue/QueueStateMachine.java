@@ -403,7 +403,9 @@ public final class QueueStateMachine implements StateMachine {
         QueueOwners frozen = QueueOwners.of(queues, scheduled.heldBytes());
         SpaceOwner timers = SpaceOwner.shared(SpaceOwner.Kind.TIMERS, bookkeeping.heldBytes());
         SpaceOwner tokens = SpaceOwner.shared(SpaceOwner.Kind.TOKENS, sqs.heldBytes());
-        return () -> Stream.concat(frozen.get(), Stream.of(timers, tokens));
+        SpaceOwner serials =
+                SpaceOwner.shared(SpaceOwner.Kind.SERIALS, queues.sent().heldBytes());
+        return () -> Stream.concat(frozen.get(), Stream.of(timers, tokens, serials));
     }
 
     /** Returns the queue of a batch's follow-up, if both exist. */
@@ -524,6 +526,7 @@ public final class QueueStateMachine implements StateMachine {
                 + bookkeeping.heldBytes()
                 + scheduled.heldBytes().total()
                 + queues.batches().heldBytes()
+                + queues.sent().heldBytes()
                 + sqs.heldBytes();
     }
 

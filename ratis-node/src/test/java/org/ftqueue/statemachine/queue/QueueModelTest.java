@@ -19,6 +19,7 @@ import org.ftqueue.Slow;
 import org.ftqueue.Tier;
 import org.ftqueue.api.GroupCommand.PurgeGroup;
 import org.ftqueue.api.GroupStep;
+import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.PushOptions;
@@ -299,7 +300,8 @@ class QueueModelTest {
         assertThat(drawn)
                 .containsExactlyInAnyOrderElementsOf(kinds(QueueCommand.class)
                         .distinct()
-                        .filter(kind -> !QueueCommand.Sqs.class.isAssignableFrom(kind))
+                        // SendOnceTest has a model of its own.
+                        .filter(kind -> !QueueCommand.Sqs.class.isAssignableFrom(kind) && kind != SendOnce.class)
                         .toList());
     }
 

@@ -144,7 +144,7 @@ public final class InMemoryFtq implements AutoCloseable {
 
     /**
      * As {@link #runDueJobs}, but each handler that returns is called again with its item, as if the worker had died before the
-     * acknowledgement. The pushes and the result of the first call are dropped, except those that its checkpoints have stored.
+     * acknowledgement. The pushes and the result of the first call are dropped, except those of its checkpoints and of once.
      *
      * @return the number of deliveries
      */

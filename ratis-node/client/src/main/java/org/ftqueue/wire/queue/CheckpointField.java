@@ -87,6 +87,12 @@ public final class CheckpointField {
         return replacing(PROGRESS, new byte[0]);
     }
 
+    /** Returns it without any name but this one. */
+    public CheckpointField only(String name) {
+        int start = startOf(name.getBytes(UTF_8));
+        return new CheckpointField(otherFields, Arrays.copyOfRange(entries, start, endOf(start)));
+    }
+
     /** Returns it without any name. */
     public CheckpointField cleared() {
         return new CheckpointField(otherFields, new byte[0]);

@@ -6,9 +6,11 @@ import static org.ftqueue.wire.queue.Growth.always;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Transaction;
+import org.ftqueue.api.SentReport;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
@@ -27,7 +29,47 @@ public final class TransactionOps {
             always(KEEPS, 0),
             TransactionOps::text));
 
+    /** About the heap of one range of serials. */
+    public static final int RANGE_BYTES = 112;
+
+    public static final Op<SendOnce, Long> SEND_ONCE = ROWS.add(new Op<>(
+            new Op.Id(0x36, "send-once", Level.SEVENTH),
+            SendOnce.class,
+            (out, guard) -> out.u64(guard.serial()).u16(guard.steps()).flag(guard.late()),
+            in -> new SendOnce(in.i64("serial"), in.u16("operation count"), in.flag("late")),
+            QueueReplies::decodeNumber,
+            guard -> new Growth(KEEPS, List.of(), 0, 0, 0, guard.steps() == 0 ? 0 : RANGE_BYTES, 0, null, List.of()),
+            (guard, payload) -> guard.serial() + " for the next " + guard.steps() + (guard.late() ? ", late" : "")));
+
+    public static final Op<QueueCommand.Query.Sent, SentReport> SENT = ROWS.add(new Op<>(
+            new Op.Id(0x53, "sent-serials", Level.SEVENTH),
+            QueueCommand.Query.Sent.class,
+            (out, query) -> query.serials().forEach(out.u16(query.serials().size())::u64),
+            in -> new QueueCommand.Query.Sent(in.list(in.u16("serial count"), each -> each.i64("serial"))),
+            reply -> new WireReader(reply).whole("sent serials", TransactionOps::readReport),
+            query -> Growth.NONE,
+            (query, payload) -> ""));
+
     private TransactionOps() {}
+
+    /** Returns the reply of {@link #SENT}. */
+    public static byte[] reply(SentReport report) {
+        WireWriter out = new WireWriter()
+                .u64(report.setId())
+                .u32(report.era())
+                .u64(report.forgottenMillis())
+                .u16(report.sent().size());
+        report.sent().forEach(out::flag);
+        return out.toByteArray();
+    }
+
+    private static SentReport readReport(WireReader in) {
+        return new SentReport(
+                in.i64("set"),
+                in.i32("era"),
+                in.i64("time"),
+                in.list(in.u16("serial count"), each -> each.flag("sent")));
+    }
 
     private static void write(WireWriter out, Transaction transaction) {
         out.u16(transaction.operations().size());

@@ -315,6 +315,9 @@ public final class ItemCommands {
     }
 
     StoredItem retried(StoredItem item, boolean fromStart) {
+        if (fromStart && queues.follows(LevelRule.RESTART_KEEPS_SENT_SERIALS)) {
+            return StoredCheckpoints.restarted(item, queues.store());
+        }
         return fromStart ? StoredCheckpoints.without(item, queues.store()) : item;
     }
 

@@ -32,12 +32,14 @@ public final class Transactions {
     }
 
     public List<Handler<?>> handlers() {
-        return List.of(new Handler<>(
+        List<Handler<?>> all = new ArrayList<>(GuardedSteps.handlers(queues));
+        all.add(new Handler<>(
                 QueueOps.TRANSACTION,
                 (access, transaction) -> access.each(
                         transaction.operations(),
                         (same, step) -> handlers.of(step).lacking(same, step)),
                 (call, transaction) -> allOrNothing(call, transaction.operations())));
+        return all;
     }
 
     private Result allOrNothing(Handler.Call call, List<QueueCommand> steps) {
@@ -67,8 +69,9 @@ public final class Transactions {
         List<Result.Reply> replies = new ArrayList<>();
         long bytes = 0;
         long unsentBefore = queues.totals().unsentBytes();
+        GuardedSteps guarded = new GuardedSteps(queues, handlers);
         for (QueueCommand step : steps) {
-            Result result = apply(call, step);
+            Result result = unlessEmptyTake(step, guarded.apply(call, step, steps.size() - replies.size() - 1));
             if (waits(result)) {
                 wants.stoppedAt(step);
             }
@@ -92,11 +95,11 @@ public final class Transactions {
             }
             replies.add(reply);
         }
+        guarded.commit();
         return new Result.Steps(replies);
     }
 
-    private Result apply(Handler.Call call, QueueCommand step) {
-        Result result = handlers.executeStep(call, step);
+    private static Result unlessEmptyTake(QueueCommand step, Result result) {
         boolean tookNothing = (step instanceof Take || step instanceof QueueCommand.TakeItems)
                 && result instanceof Result.Rejected refusal
                 && refusal.reason() == Reason.QUEUE_EMPTY;

@@ -39,6 +39,7 @@ public final class QueueTable {
 
     private long mostReferenceBytes = 16 << 20;
     private QueueLimits limits = QueueLimits.DEFAULT;
+    private SerialSet sent = SerialSet.EMPTY;
 
     /** Queues that were handed out to be changed during {@link #allOrNothing}. */
     private final TreeSet<Integer> changed = new TreeSet<>();
@@ -66,7 +67,13 @@ public final class QueueTable {
             long dayMillis,
             IdEra.Stored idEra,
             long lastChunkNumber,
-            BatchTable batches) {}
+            BatchTable batches,
+            SerialSet sent) {
+        /** Returns it with the serials, which a snapshot has further on. */
+        public Header with(SerialSet serials) {
+            return new Header(limits, lastId, dayMillis, idEra, lastChunkNumber, batches, serials);
+        }
+    }
 
     public QueueTable(ItemStore store) {
         this.context = new QueueContext(store);
@@ -171,6 +178,15 @@ public final class QueueTable {
 
     public void setBatches(BatchTable batches) {
         context.batches = batches;
+    }
+
+    public SerialSet sent() {
+        return sent;
+    }
+
+    /** {@link #allOrNothing} does not undo this. */
+    public void setSent(SerialSet serials) {
+        sent = serials;
     }
 
     public JobEvents jobEvents() {
@@ -427,13 +443,20 @@ public final class QueueTable {
 
     public Header header() {
         return new Header(
-                limits, lastId, context.timeOfDay.millis(), context.idEra.freeze(), lastChunkNumber, context.batches);
+                limits,
+                lastId,
+                context.timeOfDay.millis(),
+                context.idEra.freeze(),
+                lastChunkNumber,
+                context.batches,
+                sent);
     }
 
     public void restore(Header header) {
         limits = header.limits();
         lastId = header.lastId();
         context.batches = header.batches();
+        sent = header.sent();
         lastChunkNumber = header.lastChunkNumber();
         context.timeOfDay.restore(header.dayMillis());
         context.idEra.restore(header.idEra());

@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.queue.store;
 
 import java.util.Arrays;
+import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.wire.queue.CheckpointField;
 
@@ -51,6 +52,12 @@ public final class StoredCheckpoints {
         store.copy(attributes, stored, fields.length);
         System.arraycopy(content, 0, stored, extras.attributeBytes(), content.length);
         return item.with(store.add(stored));
+    }
+
+    /** Returns the item with no checkpoint but {@link Checkpoints#ONCE}. */
+    public static StoredItem restarted(StoredItem item, ItemStore store) {
+        CheckpointField field = of(item, store);
+        return field.length() == 0 ? item : with(item, field.only(Checkpoints.ONCE), store);
     }
 
     /** Returns the item without checkpoints and progress. */

@@ -1,0 +1,127 @@
+package org.ftqueue.outbox;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.OutcomeUnknownException;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionDetail;
+import org.ftqueue.api.SentReport;
+import org.ftqueue.api.UnavailableException;
+import org.ftqueue.client.JobStates;
+import org.ftqueue.outbox.OwedRows.Head;
+import org.ftqueue.wire.queue.JobOps;
+
+/**
+ * Confirms the rows of owed pushes that the cluster has, and sends those that no run of their job will send. Any number of workers and
+ * relays may do so at once.
+ *
+ * @param pauseMillis until a row that stays is looked at again
+ * @param problems gets a line for each job whose pushes cannot be sent
+ */
+record OwedSweep(DataSource database, JobStates cluster, long pauseMillis, Consumer<String> problems) {
+    private static final System.Logger LOG = System.getLogger(Once.class.getName());
+    /** So long after its take, a job whose status cannot be read is no longer waited for. */
+    private static final long UNKNOWN_JOB_MILLIS = TimeUnit.MINUTES.toMillis(10);
+
+    private enum Job {
+        WILL_RUN,
+        OVER,
+        /** A restore has dropped it. Its pushes have probably run before that. */
+        NOT_IN_BACKUP
+    }
+
+    /** Checks some due rows. Returns whether more are due. Blocks, and also throws the client's exceptions. */
+    boolean round() throws SQLException {
+        long setId = cluster.recentReport().map(SentReport::setId).orElse(0L);
+        List<Head> due = setId == 0
+                ? List.of()
+                : Head.among(OnceTable.autoCommitted(database, table -> new OwedRows(table).due(setId)));
+        if (due.isEmpty()) {
+            return false;
+        }
+        SentReport report = cluster.sent(Head.serialsOf(due));
+        if (report.setId() != setId) {
+            return false;
+        }
+        List<OnceTable.Due> settled = new ArrayList<>();
+        List<OnceTable.Due> undecided = new ArrayList<>();
+        List<OnceTable.Due> waiting = new ArrayList<>();
+        Map<String, Boolean> settledJobs = new HashMap<>();
+        for (int i = 0; i < due.size(); i++) {
+            Head head = due.get(i);
+            if (report.sent().get(i)) {
+                settled.add(head.row());
+            } else if (!head.isDecidableBy(report)) {
+                undecided.add(head.row());
+            } else {
+                (settledJobs.computeIfAbsent(head.row().id().key(), key -> settle(head)) ? settled : waiting)
+                        .add(head.row());
+            }
+        }
+        if (!undecided.isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.ERROR,
+                    "the cluster no longer knows whether it has the pushes of " + undecided.size()
+                            + " rows of ftq_once, such as of job "
+                            + undecided.get(0).id().key() + "; they stay with check_at_ms = " + OwedRows.UNDECIDED);
+        }
+        return OnceTable.autoCommitted(database, table -> {
+            OwedRows rows = new OwedRows(table);
+            rows.postpone(waiting, pauseMillis);
+            return rows.markUndecided(undecided) + rows.confirm(settled) >= OwedRows.PAGE_ROWS / 2
+                    && due.size() == OwedRows.PAGE_ROWS;
+        });
+    }
+
+    /** Returns whether the row's job owes nothing any more. */
+    private boolean settle(Head head) {
+        String key = head.row().id().key();
+        try {
+            Job job = jobOf(head);
+            if (job == Job.OVER) {
+                new OwedPushes(new JdbcTransactions(database), cluster).forEach(key, OwedName.FIRST, cluster::send);
+            } else if (job == Job.NOT_IN_BACKUP) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "the pushes of job " + key + " are not sent again: the restored backup lacks that job");
+            }
+            return job != Job.WILL_RUN;
+        } catch (UnavailableException | OutcomeUnknownException away) {
+            throw away;
+        } catch (Exception e) {
+            problems.accept("the pushes of job " + key + " wait in ftq_once: " + e.getMessage());
+            return false;
+        }
+    }
+
+    private Job jobOf(Head head) {
+        RowJobs.Job job = head.row().jobs().list().get(0);
+        Outcome outcome = cluster.of(job.queue(), job.id()).join().outcome();
+        if (outcome instanceof Outcome.Applied applied) {
+            ItemState state = JobOps.STATUS.decodeReply(applied.reply()).state();
+            return state == ItemState.DONE || state == ItemState.DEAD ? Job.OVER : Job.WILL_RUN;
+        }
+        if (!(outcome instanceof Outcome.Rejected refusal) || refusal.reason() == Reason.NO_LEADER) {
+            throw new UnavailableException("the cluster does not tell the status of jobs");
+        }
+        if (refusal.reason() == Reason.ACCESS_DENIED
+                || refusal.detail().orElse(null) instanceof RejectionDetail.Moved) {
+            long ageMillis =
+                    head.row().nowMillis() - OwedRows.UNCONFIRMED - head.name().takenMillis();
+            return ageMillis > UNKNOWN_JOB_MILLIS ? Job.OVER : Job.WILL_RUN;
+        }
+        return switch (refusal.reason()) {
+            case ITEM_GONE, NO_SUCH_QUEUE -> Job.OVER;
+            case NO_SUCH_ITEM -> Job.NOT_IN_BACKUP;
+            default -> Job.WILL_RUN;
+        };
+    }
+}

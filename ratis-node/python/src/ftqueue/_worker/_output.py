@@ -1,0 +1,199 @@
+"""What a handler has added and the cluster does not have yet, and the step or effect that owns each command."""
+
+import threading
+from collections.abc import Generator, Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from contextvars import ContextVar
+from dataclasses import dataclass
+from typing import Any, NamedTuple
+
+from .._wire._serials import is_guard
+from ..commands import Command
+
+#: The WorkItem of the handler that runs in this thread or task.
+handled: ContextVar[Any] = ContextVar("ftqueue item", default=None)
+_innermost: ContextVar["Scope | None"] = ContextVar("ftqueue scope", default=None)
+
+
+class Added:
+    """What `item.push` and the like return. An async handler may await it, as it awaits the client's push."""
+
+    def __await__(self) -> Generator[None, None, None]:
+        yield from ()
+
+    def __bool__(self) -> bool:
+        return False
+
+
+class Committed(NamedTuple):
+    """The commands of a committed effect. The cluster remembers `serial` if they are owed, and otherwise the item does."""
+
+    serial: int
+    commands: Sequence[Command[Any]]
+
+    @property
+    def is_owed(self) -> bool:
+        """The database has the commands too, and the cluster runs them once however often they are sent."""
+        return is_guard(self.commands[0])
+
+
+class Scope:
+    """A whole run, one of its steps, or the function of `once`."""
+
+    ended = False
+    #: Its step is with the worker, which stores it or ends the run.
+    sent = False
+    #: Its step has raised.
+    failed = False
+    #: Its work waits for the run to stop.
+    paused = False
+    #: The result that the acknowledgement carries.
+    value: bytes | None = None
+
+    def __init__(self, outer: "Scope | None" = None, step: str | None = None) -> None:
+        self.outer, self.step = outer, step
+
+    def chain(self) -> list["Scope"]:
+        """Returns the run, the scopes around this one, and then this one."""
+        return [self] if self.outer is None else [*self.outer.chain(), self]
+
+
+@dataclass(eq=False, slots=True)
+class Entry:
+    """One command of the handler, or all commands of a committed effect."""
+
+    commands: Sequence[Command[Any]]
+    owner: Scope
+    committed: Committed | None = None
+    #: Its thread, if that has no context, so that the owner is a guess.
+    guessed_for: threading.Thread | None = None
+    is_owed: bool = False
+
+
+def commands_of(parts: Iterable[Entry | Committed]) -> list[Command[Any]]:
+    return [command for each in parts for command in each.commands]
+
+
+def _has_context() -> bool:
+    return handled.get() is not None or _innermost.get() is not None
+
+
+class PendingOutput:
+    """Any thread may add a command, which goes to the innermost scope that it has open."""
+
+    #: The scopes that are open, oldest first. Like the two sets, it is replaced and never changed.
+    open: Sequence[Scope] = ()
+    #: Why the job must not be acknowledged: a push that it may need was dropped.
+    incomplete = ""
+    _with_own_effects: frozenset[threading.Thread] = frozenset()
+    _taken_for_helpers: frozenset[threading.Thread | None] = frozenset()
+
+    def __init__(self) -> None:
+        self.whole, self.lock = Scope(), threading.RLock()
+        self.entries: list[Entry] = []
+
+    def commands(self) -> list[Command[Any]]:
+        return commands_of(self.entries)
+
+    def add(self, command: Command[Any]) -> None:
+        with self.lock:
+            self.entries.append(Entry([command], self.current(), None, None if _has_context() else threading.current_thread()))
+
+    def add_committed(self, committed: Committed, adopted: bool) -> None:
+        """What an earlier run owes goes before the plain commands of this one."""
+        with self.lock:
+            place = len(self.entries)
+            if adopted:
+                place = next((at for at, each in enumerate(self.entries) if not each.is_owed), place)
+            owner = self.whole if adopted else self.current()
+            self.entries.insert(place, Entry(committed.commands, owner, committed, is_owed=committed.is_owed))
+
+    def set_value(self, value: bytes) -> None:
+        """Raises RuntimeError inside a step."""
+        scope = self.current()
+        if scope.outer and any(each.step for each in scope.chain()):
+            raise RuntimeError("a skipped step would lose its result; return the value, and set the result after the step")
+        scope.value = value
+
+    def remove(self, entries: Iterable[Entry]) -> None:
+        with self.lock:
+            if gone := set(entries):
+                self.entries = [each for each in self.entries if each not in gone]
+
+    def plain_of(self, owners: Sequence[Scope]) -> list[Entry]:
+        return [each for each in self.entries if not each.committed and each.owner in owners]
+
+    def going_with(self, owners: Sequence[Scope]) -> list[Entry]:
+        """Any save takes what a step has left behind, and owed entries that overtake nothing. Owed ones keep their order."""
+        taken: set[Entry] = set()
+        owed_before, overtakes = [], False
+        for each in self.entries:
+            own = each.owner.ended or each.owner in owners
+            if each.is_owed:
+                owed_before.append(each)
+                if own or not overtakes:
+                    taken.update(owed_before)
+                    owed_before.clear()
+            elif own:
+                taken.add(each)
+            else:
+                overtakes = True
+        return [each for each in self.entries if each in taken]
+
+    @contextmanager
+    def scope(self, step: str | None = None) -> Iterator[Scope]:
+        """Owns what a step or the function of `once` adds. Unless it is `sent`, its end drops all that has not committed."""
+        with self.lock:
+            # Steps in the threads of a pool are beside each other.
+            scope = Scope(self.by_context() if step else self.current(), step)
+            self.open = [*self.open, scope]
+        token = _innermost.set(scope)
+        try:
+            yield scope
+        finally:
+            self._end(scope)
+            _innermost.reset(token)
+
+    def _end(self, scope: Scope) -> None:
+        with self.lock:
+            self.open, scope.ended, scope.failed = [each for each in self.open if each is not scope], True, not scope.sent
+            self.remove(dropped := self.plain_of([scope]) if scope.failed else [])
+            guessed = {each.guessed_for for each in dropped} - {None}
+            if guessed and scope.step:
+                self.incomplete = (
+                    "another thread has pushed during a step that has failed, so the job must run again;"
+                    " to catch the failure of a step, push only from its own thread"
+                )
+            elif guessed:
+                self._taken_for_helpers |= guessed
+
+    def note_own_effects(self) -> bool:
+        """Notes that this thread calls `once` itself, so it helps no other effect. Returns False if that comes too late."""
+        thread = threading.current_thread()
+        if thread in self._with_own_effects:
+            return True
+        with self.lock:
+            self._with_own_effects |= {thread}
+            for each in self.entries:
+                if each.guessed_for is thread and each.owner.outer and not each.owner.step:
+                    each.owner = each.owner.outer
+            return thread not in self._taken_for_helpers
+
+    def current(self) -> Scope:
+        """Returns the caller's scope. A thread inherits no context, so it gets the innermost one, or a RuntimeError."""
+        scopes = self.open
+        if not scopes:
+            return self.whole
+        if _has_context():
+            return self.by_context()
+        if threading.current_thread() in self._with_own_effects:
+            scopes = [self.whole, *(each for each in scopes if each.step)]
+        if not set(scopes) <= set(scopes[-1].chain()):
+            raise RuntimeError("several steps are running; push from the step's own thread, or use contextvars.copy_context")
+        return scopes[-1]
+
+    def by_context(self) -> Scope:
+        scope = _innermost.get()
+        while scope is not None and scope not in self.open:
+            scope = scope.outer
+        return scope or self.whole

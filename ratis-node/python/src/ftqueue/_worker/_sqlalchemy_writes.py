@@ -1,0 +1,149 @@
+"""Follows the transactions of SQLAlchemy that a job writes in, by their events. It imports nothing that the program has not."""
+
+import gc
+import re
+import sys
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from typing import Any
+from weakref import WeakKeyDictionary, ref
+
+from ._output import Scope
+from ._run import Run, current_run, inside_once
+
+_WRITE = re.compile(
+    r"(?:\s|--[^\n]*\n|/\*[^*]*\*/)*(?:WITH\b.*?[()]\s*)?(?:INSERT|UPDATE|DELETE|MERGE|REPLACE\s+INTO|CALL|TRUNCATE)\b",
+    re.I | re.S,
+)
+_UNFLUSHED = "once is rolled back, since a Session in its function has changes that were never written; call session.flush()"
+
+_lock = threading.Lock()
+#: The modules whose events are followed.
+_watched: set[str] = set()
+#: The newest transaction of each Connection and Session that a job has used.
+_newest: WeakKeyDictionary[Any, "Transaction"] = WeakKeyDictionary()
+#: The sessions that the function of `once` has begun, and whether each was closed with changes.
+_sessions_in_once: ContextVar[dict[Any, bool] | None] = ContextVar("ftqueue sessions", default=None)
+
+
+class Transaction:
+    """Of a Connection that has written, or of a Session. Any thread may read it."""
+
+    def __init__(self, owner: Any) -> None:
+        self._owner, self._begun = ref(owner), ref(owner.get_transaction())
+        #: Is final only when it is no longer open.
+        self.committed = False
+
+    @property
+    def is_open(self) -> bool:
+        owner, begun = self._owner(), self._begun()
+        return owner is not None and begun is not None and owner.get_transaction() is begun
+
+    @property
+    def has_writes(self) -> bool:
+        """What a session has flushed is a write of its connection."""
+        owner = self._owner()
+        return self.is_open and (not hasattr(owner, "identity_map") or _has_changes(owner))
+
+
+def watch() -> bool:
+    """Is called before each handler. Returns whether a part of SQLAlchemy has been imported since the last call."""
+    if "sqlalchemy" not in sys.modules:
+        return False
+    with _lock:
+        before = len(_watched)
+        _listen("sqlalchemy", "Engine", after_cursor_execute=_executed, commit=_commits, handle_error=_failed)
+        _listen("sqlalchemy.orm", "Session", after_transaction_create=_used, after_attach=_used, after_commit=_has_committed)
+        return len(_watched) > before
+
+
+def _listen(module: str, name: str, **listeners: object) -> None:
+    if module not in _watched and (target := getattr(sys.modules.get(module), name, None)):
+        _watched.add(module)
+        for event, listener in listeners.items():
+            sys.modules["sqlalchemy.event"].listen(target, event, listener)
+
+
+def uncommitted(run: Run, scope: Scope) -> frozenset[Transaction]:
+    """Returns the transactions with writes on which a checkpoint in this scope may rely. Steps that run beside it don't count."""
+    if watch():
+        # The handler itself has imported it, so no event has told of its first writes.
+        kinds = sys.modules["sqlalchemy"].Connection, getattr(sys.modules.get("sqlalchemy.orm"), "Session", ())
+        for each in gc.get_objects():
+            if issubclass(type(each), kinds):
+                _note(run, each)
+    with run.output.lock:
+        own = [each for each, users in run.transactions.items() if any(user.ended or user in scope.chain() for user in users)]
+    return frozenset(each for each in own if each.has_writes)
+
+
+@contextmanager
+def requiring_flush(own: Any) -> Iterator[None]:
+    """Raises RuntimeError after the function of `once` if a session that it has put on a connection has dropped changes."""
+    sessions: dict[Any, bool] = {}
+    token = _sessions_in_once.set(sessions)
+    try:
+        yield
+    finally:
+        _sessions_in_once.reset(token)
+        for session in sessions:
+            vars(session).pop("close", None)
+    sessions.pop(getattr(own, "sync_session", own), None)
+    if any(dropped or _has_changes(session) for session, dropped in sessions.items()):
+        raise RuntimeError(_UNFLUSHED)
+
+
+def _follow_close(session: Any, sessions: dict[Any, bool]) -> None:
+    """No event comes before a close has forgotten the changes. One that an exception causes drops them on purpose."""
+    earlier = sys.exc_info()[1]
+
+    def close() -> None:
+        sessions[session] |= sys.exc_info()[1] is earlier and _has_changes(session)
+        type(session).close(session)
+
+    if isinstance(session.bind, sys.modules["sqlalchemy"].Connection) and "close" not in vars(session):
+        sessions[session], session.close = False, close
+
+
+def _has_changes(session: Any) -> bool:
+    return bool(session.new or session.deleted) or any(map(session.is_modified, session.dirty))
+
+
+def _note(run: Run, owner: Any) -> None:
+    if owner.get_transaction() is None:
+        return
+    with run.output.lock:
+        if not (transaction := _newest.get(owner)) or not transaction.is_open:
+            transaction = _newest[owner] = Transaction(owner)
+            run.transactions = {each: users for each, users in run.transactions.items() if each.is_open}
+        run.transactions.setdefault(transaction, set()).add(run.output.by_context())
+
+
+def _used(session: Any, detail: object) -> None:
+    if (sessions := _sessions_in_once.get()) is not None:
+        _follow_close(session, sessions)
+    elif not inside_once.get() and (run := current_run()):
+        _note(run, session)
+
+
+def _executed(connection: Any, cursor: object, statement: str, parameters: object, context: object, many: bool) -> None:
+    run = None if inside_once.get() else current_run()
+    if run and _WRITE.match(statement) and not getattr(connection, "_is_autocommit_isolation", bool)():
+        _note(run, connection)
+
+
+def _commits(owner: Any, committed: bool = True) -> None:
+    if (transaction := _newest.get(owner)) and transaction.is_open:
+        transaction.committed = committed
+
+
+def _has_committed(session: Any) -> None:
+    _commits(session, not session.in_nested_transaction())
+
+
+def _failed(context: Any) -> None:
+    """The event of a connection comes before its commit, which can fail."""
+    if context.connection is not None:
+        _commits(context.connection, False)

@@ -1,0 +1,131 @@
+package org.ftqueue.spring;
+
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.aopalliance.intercept.MethodInvocation;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.ftqueue.client.WorkItem;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.transaction.TransactionException;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Undoes a failed attempt inside the transaction of once. A savepoint does that for plain JDBC. It cannot undo the entities of JPA or a
+ * published event, so with those the whole transaction fails, and the queue retries the job. Confined to the transaction's thread.
+ */
+final class OnceAttempts implements TransactionSynchronization {
+    private static final Log LOG = LogFactory.getLog(FtqWorker.class);
+
+    private final WorkItem item;
+    private final TransactionStatus transaction;
+    private final boolean plainJdbc;
+    /** The transactional methods whose checked exception has left their writes in the transaction. */
+    private final Set<String> failedMethods = new HashSet<>();
+
+    private @Nullable IllegalStateException failure;
+    private @Nullable Undone undone;
+
+    /** An attempt that was rolled back to its savepoint. */
+    private record Undone(String method, Throwable thrown) {}
+
+    OnceAttempts(WorkItem item, TransactionStatus transaction, boolean plainJdbc) {
+        this.item = item;
+        this.transaction = transaction;
+        this.plainJdbc = plainJdbc;
+    }
+
+    /** Returns empty unless once has begun this thread's transaction. */
+    static Optional<OnceAttempts> ofThisTransaction() {
+        return AfterCommit.inTransaction()
+                ? TransactionSynchronizationManager.getSynchronizations().stream()
+                        .filter(OnceAttempts.class::isInstance)
+                        .map(OnceAttempts.class::cast)
+                        .findAny()
+                : Optional.empty();
+    }
+
+    /** Runs one attempt of a retried method. */
+    @Nullable
+    Object run(MethodInvocation attempt) throws Throwable {
+        throwIfFailed();
+        Object savepoint = plainJdbc && !transaction.isRollbackOnly() ? transaction.createSavepoint() : null;
+        long listeners = listeners();
+        Set<String> failedBefore = Set.copyOf(failedMethods);
+        try {
+            Object value = attempt.proceed();
+            if (savepoint != null) {
+                transaction.releaseSavepoint(savepoint);
+            }
+            return value;
+        } catch (Throwable thrown) {
+            if (savepoint != null && listeners == listeners() && rollsBackTo(savepoint)) {
+                undone = new Undone(
+                        ClassUtils.getQualifiedMethodName(
+                                attempt.getMethod(),
+                                AopUtils.getTargetClass(Objects.requireNonNullElse(attempt.getThis(), attempt))),
+                        thrown);
+                failedMethods.retainAll(failedBefore);
+            } else if (failure == null) {
+                failure = new IllegalStateException(
+                        "an attempt of " + attempt.getMethod().getName()
+                                + " has failed inside once, and cannot be undone by itself;"
+                                + " nothing is committed, and the queue retries the job",
+                        thrown);
+            }
+            throw thrown;
+        }
+    }
+
+    /** Returns whether the call of this method that has thrown is rolled back already, so that its transaction can go on. */
+    boolean hasUndone(String method, Throwable thrown) {
+        return new Undone(method, thrown).equals(undone);
+    }
+
+    /** Notes a transactional method that has joined this transaction and thrown a checked exception. */
+    void hasFailed(String method) {
+        failedMethods.add(method);
+    }
+
+    /** Warns if this may be a retry that no annotation declares. It may also be a loop that has caught the exception on purpose. */
+    void begins(String method) {
+        if (failedMethods.remove(method) && failure == null) {
+            LOG.warn("job " + item.id() + " calls " + method
+                    + " again after its checked exception, and once commits the writes of both calls;"
+                    + " if that is a retry, use @Retryable, or rollbackFor");
+        }
+    }
+
+    void throwIfFailed() {
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    @Override
+    public void beforeCommit(boolean readOnly) {
+        throwIfFailed();
+    }
+
+    private boolean rollsBackTo(Object savepoint) {
+        try {
+            transaction.rollbackToSavepoint(savepoint);
+            return true;
+        } catch (TransactionException lostAtADeadlock) {
+            return false;
+        }
+    }
+
+    /** Our own callbacks follow savepoints. */
+    private static long listeners() {
+        return TransactionSynchronizationManager.getSynchronizations().stream()
+                .filter(each -> !each.getClass().getPackageName().equals(OnceAttempts.class.getPackageName()))
+                .count();
+    }
+}
