@@ -20,6 +20,13 @@ public final class PlainQueues {
         }));
     }
 
+    /** Makes this the id of the next queue, and returns true, if it is higher than all so far. */
+    boolean skipTo(int id) {
+        boolean isNew = id > lastId;
+        lastId = isNew ? id - 1 : lastId;
+        return isNew;
+    }
+
     Result destroy(int id) {
         ArrayDeque<Integer> queue = queues.remove(id);
         if (queue == null) {

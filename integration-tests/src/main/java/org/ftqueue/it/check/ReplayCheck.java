@@ -21,6 +21,11 @@ import org.ftqueue.api.Position;
 final class ReplayCheck {
     private static final int MAX_STATES = 4_096;
 
+    /** The positions of a recovered cluster begin at a multiple of this index. */
+    private static final long ERA = 1_000_000_000_000L;
+
+    private long eraOfIds;
+
     private final List<Event> executed;
     private final List<Unknown> unknowns;
     private List<State> states = List.of(new State(new PlainQueues(), new BitSet()));
@@ -55,8 +60,21 @@ final class ReplayCheck {
         return new ReplayCheck(history).replay();
     }
 
+    /** The first new queue of a recovered cluster may have any higher id. */
+    private void followJump(Event event) {
+        long era = event.answer().position().index() / ERA;
+        if (era > eraOfIds
+                && event.operation() instanceof Operation.Create
+                && event.answer().result() instanceof Result.Number id) {
+            for (State state : states) {
+                eraOfIds = state.queues().skipTo(Math.toIntExact(id.value())) ? era : eraOfIds;
+            }
+        }
+    }
+
     private Verdict replay() {
         for (Event event : executed) {
+            followJump(event);
             branch(event);
             if (states.size() > MAX_STATES) {
                 return new Verdict.Undecided(

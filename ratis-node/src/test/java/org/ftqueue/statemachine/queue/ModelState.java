@@ -141,7 +141,13 @@ final class ModelState {
     void followConversions() {
         for (ModelQueue queue : queues.values()) {
             if (queue.turns.isConverting()) {
+                Unconverted before = queue.turns.unconverted;
                 queue.turns.unconverted = progress == null ? Unconverted.NONE : progress.unconverted(queue.id);
+                if (level.isAtLeast(Level.SEVENTH)) {
+                    queue.items.stream()
+                            .filter(item -> before.has(item.number) && !queue.turns.unconverted.has(item.number))
+                            .forEach(item -> item.group = queue.turns.groupOfMoved(item));
+                }
                 queue.turns.countedEarly = progress == null ? Set.of() : progress.countedEarly(queue.id);
                 queue.turns.noteWaits();
             }
