@@ -176,16 +176,13 @@ def configure(
 ) -> Command[None]:
     """Changes the given settings of a queue, as `ftq queue set` does. 0 lifts a limit; an empty `dead_letters` is LABEL.dead.
 
-    Acknowledged items and their results are kept for `keep_done`; 0 deletes them. The command needs both `max_deliveries` and
-    `dead_letters`, or neither. The method of a client reads the missing one first.
+    Acknowledged items and their results are kept for `keep_done`; 0 deletes them. Below level 7, the command needs both
+    `max_deliveries` and `dead_letters`, or neither; the method of a client then reads the missing one.
     The groups of a `fair` queue take turns, and only they can have limits. `fair` ends only while the queue is empty.
     """
-    options = b""
-    if max_deliveries is not None and dead_letters is not None:
-        options = struct.pack(">I", _within("max_deliveries", max_deliveries, 0, 2**31 - 1))
-        options += b"\x00" if dead_letters == "" else _label(dead_letters)
-    elif max_deliveries is not None or dead_letters is not None:
-        raise ValueError("give both max_deliveries and dead_letters, or use the client's configure")
+    deliveries = _limit("max_deliveries", max_deliveries, 2**31 - 1)
+    target = b"" if dead_letters is None else b"\x00" if dead_letters == "" else _label(dead_letters)
+    options = struct.pack(">I", max_deliveries) + target if deliveries and target else b""
     if not isinstance(fair, bool | None):
         raise TypeError(f"fair must be True or False, not {fair!r}")
     values = (
@@ -200,6 +197,8 @@ def configure(
         _limit("group_max_leased", group_max_leased, 1_000_000),
         _rate(group_rate, group_per, "group_"),
         _limit("group_max_items", group_max_items, 2**63 - 1),
+        b"" if options else deliveries,
+        b"" if options else target,
     )
     if not any(values):
         raise ValueError("give at least one setting, such as max_deliveries or keep_done")

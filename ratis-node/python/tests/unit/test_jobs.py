@@ -2,6 +2,7 @@
 
 import copy
 import pickle
+import types
 import unittest
 
 import ftqueue
@@ -54,7 +55,7 @@ class JobBytesTest(unittest.TestCase):
             ("not list", lambda: commands.retry("q", list(IDS))),
             ("1 to 1,000, not 0", lambda: commands.delete("q")),
             ("at least one setting", lambda: commands.configure("q")),
-            ("give both", lambda: commands.configure("q", max_deliveries=1)),
+            ("max_deliveries", lambda: commands.configure("q", max_deliveries=-1)),
             ("its own parent", lambda: commands.open_batch("b", "q", "", parent="b")),
             ("0 to 16,384", lambda: commands.open_batch("b", "q", bytes(16_385))),
             ("cancelled or retrying, not 'failed'", lambda: _listings.items("q", state="failed")),
@@ -64,6 +65,20 @@ class JobBytesTest(unittest.TestCase):
 
 
 class OlderClusterTest(WithEndlessQueue):
+    def test_a_single_option_is_completed_with_the_other(self):
+        other = commands.details(1).decode(golden("reply-description")).settings.dead_letters
+        single, both = commands.configure(1, max_deliveries=3), commands.configure(1, max_deliveries=3, dead_letters=other)
+        sent = []
+
+        def execute(command):
+            sent.append(command.encoded)
+            if command.encoded == single.encoded:
+                raise ftqueue.RejectedError(ftqueue.Reason.MALFORMED, "tag 12 is unknown")
+            return command.decode(golden("reply-description") if command.is_query else b"")
+
+        ftqueue.Client.configure(types.SimpleNamespace(_execute=execute), 1, max_deliveries=3)
+        self.assertEqual(sent, [single.encoded, commands.details(1).encoded, both.encoded])
+
     def test_an_item_is_acknowledged_without_its_result(self):
         for reason in (ftqueue.Reason.NOT_YET, ftqueue.Reason.MALFORMED):
             self.fake.script = lambda attempt, reason=reason: reason if attempt.command[:1] == b"\x1a" else None

@@ -9,6 +9,7 @@ from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar
 from .. import commands
 from .._wire._listings import Page
 from ..commands import Command, Queue
+from ..errors import Reason, RejectedError
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -116,12 +117,14 @@ def _awaitable_sum(first: Callable[P, Command[Page[int]]]) -> Callable[Concatena
     return method
 
 
-def _completion(queue: Queue, **given: Any) -> Command[Command[None]] | None:
-    """Returns the read that completes a change, if that has one of the two settings that the protocol only changes together."""
+def _completion(refusal: RejectedError, /, queue: Queue, **given: Any) -> Command[Command[None]]:
+    """Returns the read that completes a change for a cluster below level 7, which sets two settings only together.
+
+    Raises the refusal if that cannot be its cause.
+    """
     missing = {name: example for name, example in (("max_deliveries", 0), ("dead_letters", "")) if given.get(name) is None}
-    if len(missing) != 1:
-        return None
-    commands.configure(queue, **given | missing)  # Wrong arguments raise before anything is sent.
+    if len(missing) != 1 or refusal.reason not in (Reason.NOT_YET, Reason.MALFORMED):
+        raise refusal
     read, (name,) = commands.details(queue), missing
     return Command(
         read.encoded, lambda reply: commands.configure(queue, **given | {name: getattr(read.decode(reply).settings, name)})
@@ -129,22 +132,26 @@ def _completion(queue: Queue, **given: Any) -> Command[Command[None]] | None:
 
 
 def _blocking_change(build: Callable[P, Command[None]]) -> Callable[Concatenate[Blocking, P], None]:
-    completion: Callable[..., Command[Command[None]] | None] = _completion
+    completion: Callable[..., Command[Command[None]]] = _completion
 
     @_like(build)
     def method(client: Blocking, /, *args: P.args, **kwargs: P.kwargs) -> None:
-        read = completion(*args, **kwargs)
-        client._execute(client._execute(read) if read else build(*args, **kwargs))
+        try:
+            client._execute(build(*args, **kwargs))
+        except RejectedError as refusal:
+            client._execute(client._execute(completion(refusal, *args, **kwargs)))
 
     return method
 
 
 def _awaitable_change(build: Callable[P, Command[None]]) -> Callable[Concatenate[Awaiting, P], Coroutine[Any, Any, None]]:
-    completion: Callable[..., Command[Command[None]] | None] = _completion
+    completion: Callable[..., Command[Command[None]]] = _completion
 
     @_like(build)
     async def method(client: Awaiting, /, *args: P.args, **kwargs: P.kwargs) -> None:
-        read = completion(*args, **kwargs)
-        await client._execute(await client._execute(read) if read else build(*args, **kwargs))
+        try:
+            await client._execute(build(*args, **kwargs))
+        except RejectedError as refusal:
+            await client._execute(await client._execute(completion(refusal, *args, **kwargs)))
 
     return method

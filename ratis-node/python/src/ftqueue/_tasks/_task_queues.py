@@ -6,6 +6,7 @@ import threading
 import time
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import nullcontext, suppress
+from datetime import timedelta
 from functools import partial
 from typing import Any
 
@@ -122,9 +123,13 @@ class TaskQueues:
         """Changes only what differs, so that a worker needs the right `manage` only then."""
         self._create_if_missing(queue)
         if self._keep_done is not None:
-            kept = self.client.details(queue).settings.keep_done
-            if commands._millis("keep_done", kept) != commands._millis("keep_done", self._keep_done):
+            before = self.client.details(queue)
+            kept, wanted = before.settings.keep_done, timedelta(milliseconds=commands._millis("keep_done", self._keep_done))
+            if kept != wanted:
                 self.client.configure(queue, keep_done=self._keep_done)
+                drops = "; older done items and their results are dropped" if wanted < kept and before.outcomes.done else ""
+                level = logging.WARNING if kept else logging.INFO
+                log.log(level, "the worker has changed queue %r: keep_done from %s to %s%s", queue, kept, wanted, drops)
 
     def _create_if_missing(self, queue: str) -> None:
         if self.client.queue_id(queue) < 0:

@@ -38,8 +38,8 @@ public final class TimetableCheck {
                 typed.name(), DueTimes.portable(typed.timetable()), typed.queue(), typed.item(), typed.options());
         return stored.equals(typed)
                 ? envelope
-                : envelope.withCommand(
-                        QueueOps.encode(new AddSchedule(stored, add.get().replace())));
+                : envelope.withCommand(QueueOps.encode(
+                        new AddSchedule(stored, add.get().replace(), add.get().fromFile())));
     }
 
     private static Optional<AddSchedule> addOf(Envelope envelope) {

@@ -10,6 +10,7 @@ import org.ftqueue.api.ScheduleInfo;
  *
  * @param creator    whose right to push it uses; {@link Identity#UNKNOWN} if access control was off
  * @param addedNanos replicated time at which it was added or replaced
+ * @param fromFile   whether a file of definitions has declared it; a replacement keeps that
  */
 public record StoredSchedule(
         ScheduleDefinition definition,
@@ -18,7 +19,8 @@ public record StoredSchedule(
         Progress progress,
         long pushes,
         long failures,
-        Optional<ScheduleInfo.Run> last) {
+        Optional<ScheduleInfo.Run> last,
+        boolean fromFile) {
 
     /** Returns whether the step was planned for this state, and has no due time that is done. */
     public boolean accepts(Step step) {
@@ -41,6 +43,7 @@ public record StoredSchedule(
                 progress.after(step),
                 pushes + (pushed ? 1 : 0),
                 failures + (result.isPresent() && !pushed ? 1 : 0),
-                result.or(() -> last));
+                result.or(() -> last),
+                fromFile);
     }
 }

@@ -1,5 +1,7 @@
 package org.ftqueue.simulation;
 
+import java.util.OptionalLong;
+import java.util.OptionalInt;
 import static org.ftqueue.simulation.FullCluster.BATCH;
 import static org.ftqueue.simulation.FullCluster.DEAD;
 import static org.ftqueue.simulation.FullCluster.HOLD_MILLIS;
@@ -72,7 +74,7 @@ final class RepeatedCommands {
         plain(round -> new QueueCommand.Move(JOBS, OTHER, BATCH));
         plain(round -> TAKE);
         plain(round -> new QueueCommand.TakeItems(TAKE, "w".repeat(128)));
-        plain(round -> new QueueCommand.SetLimits(QueueLimits.DEFAULT));
+        plain(round -> new QueueCommand.SetLimits(QueueLimits.DEFAULT)); plain(round -> new QueueCommand.ChangeLimits(OptionalInt.of(100_000 + round), OptionalLong.empty(), OptionalLong.empty()));
         plain(round -> new QueueCommand.SetOptions(JOBS, new QueueOptions(round, Optional.empty())));
         plain(round -> QueueCommand.Configure.pace(JOBS, Rate.NONE, 10_000 + round));
         plain(round -> new QueueCommand.Pause(JOBS));

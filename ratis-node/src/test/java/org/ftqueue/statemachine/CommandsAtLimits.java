@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -62,6 +64,10 @@ final class CommandsAtLimits {
     List<Supplier<?>> sequence(Level level) {
         List<Supplier<?>> commands = new ArrayList<>();
         commands.add(() -> new QueueCommand.SetLimits(QueueLimits.DEFAULT));
+        if (level.isAtLeast(Level.SEVENTH)) {
+            commands.add(() -> new QueueCommand.ChangeLimits(
+                    OptionalInt.of(Integer.MAX_VALUE), OptionalLong.empty(), OptionalLong.of(Long.MAX_VALUE)));
+        }
         commands.add(() -> new QueueCommand.Create(LONGEST));
         commands.add(() -> new QueueCommand.Create(OTHER));
         if (level.isAtLeast(Level.FOURTH) && random.nextInt(3) == 0) {

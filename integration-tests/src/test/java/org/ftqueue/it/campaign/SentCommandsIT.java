@@ -49,6 +49,7 @@ class SentCommandsIT {
                     "It needs a database. The bookings and imports of the package once send it through kills.",
                     TransactionOps.SEND_ONCE,
                     TransactionOps.SENT),
+            new Excuse("It sets a part of what set-limits sets, which is sent.", ManagementOps.CHANGE_LIMITS),
             new Excuse("The checks of work rely on a key that lasts for the whole history.", PushOps.FORGET_KEY),
             new Excuse(
                     "It only lists state that the clients read singly, and that the digests compare.",

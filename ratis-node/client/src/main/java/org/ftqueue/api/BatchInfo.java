@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param timedOut   whether it ended at its time limit
  * @param followUp   the id of the follow-up, once that is pushed
  * @param failure    why the follow-up cannot be pushed; empty unless it is blocked
+ * @param creator    whose right to push the follow-up it uses; empty if it was opened while access control was off
  */
 public record BatchInfo(
         Label name,
@@ -26,7 +27,24 @@ public record BatchInfo(
         long leftMillis,
         boolean timedOut,
         Optional<ItemId> followUp,
-        String failure) {
+        String failure,
+        String creator) {
+
+    /** A batch without a creator. */
+    public BatchInfo(
+            Label name,
+            State state,
+            long pending,
+            long done,
+            long failed,
+            Label queue,
+            Optional<Label> parent,
+            long leftMillis,
+            boolean timedOut,
+            Optional<ItemId> followUp,
+            String failure) {
+        this(name, state, pending, done, failed, queue, parent, leftMillis, timedOut, followUp, failure, "");
+    }
 
     /** Where a batch stands. It never returns to an earlier state. */
     public enum State {

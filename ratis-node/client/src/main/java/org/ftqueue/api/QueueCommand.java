@@ -87,6 +87,26 @@ public sealed interface QueueCommand {
     /** Answer: nothing. */
     record SetLimits(QueueLimits limits) implements QueueCommand {}
 
+    /** Changes the given limits, and leaves the others. Answer: the {@link QueueLimits} afterwards. From level 7 on. */
+    record ChangeLimits(OptionalInt maxQueues, OptionalLong maxItemsPerQueue, OptionalLong maxBytesPerQueue)
+            implements QueueCommand {
+        public ChangeLimits {
+            long lowest =
+                    Math.min(maxQueues.orElse(1), Math.min(maxItemsPerQueue.orElse(1), maxBytesPerQueue.orElse(1)));
+            if (lowest < 1) {
+                throw new IllegalArgumentException("limits are at least 1, not " + lowest);
+            }
+        }
+
+        /** Returns the limits after this change. */
+        public QueueLimits appliedTo(QueueLimits before) {
+            return new QueueLimits(
+                    maxQueues.orElse(before.maxQueues()),
+                    maxItemsPerQueue.orElse(before.maxItemsPerQueue()),
+                    maxBytesPerQueue.orElse(before.maxBytesPerQueue()));
+        }
+    }
+
     // ---- from level 2 on: items that stay until their work is done
 
     /**
@@ -256,7 +276,12 @@ public sealed interface QueueCommand {
     /** Lets the next push with this key be stored. Answer: 1, or 0 if the queue did not remember the key. */
     record ForgetKey(QueueRef queue, Label key) implements QueueCommand {}
 
-    /** Changes those {@link QueueSettings} and {@link QueueOptions} that are given, in one step. Answer: nothing. */
+    /**
+     * Changes those {@link QueueSettings} and {@link QueueOptions} that are given, in one step. Answer: nothing.
+     *
+     * @param options       replaces both options
+     * @param singleOptions changes each option alone, from level 7 on; not together with {@code options}
+     */
     record Configure(
             QueueRef queue,
             Optional<QueueOptions> options,
@@ -266,14 +291,42 @@ public sealed interface QueueCommand {
             Optional<Rate> rate,
             OptionalInt maxLeased,
             OptionalLong keepDoneMillis,
-            Fairness.Change fairness)
+            Fairness.Change fairness,
+            QueueOptions.Change singleOptions)
             implements QueueCommand {
         public Configure {
+            if (options.isPresent() && !singleOptions.isEmpty()) {
+                throw new IllegalArgumentException("the options are given both together and singly; use one form");
+            }
             if (maxItems.orElse(0) < 0 || maxBytes.orElse(0) < 0) {
                 throw new IllegalArgumentException("the limit of a queue is at least 1, or 0 for the cluster's limit");
             }
             maxLeased.ifPresent(Fairness::requireMaxLeased);
             keepDoneMillis.ifPresent(QueueSettings::requireKeepDone);
+        }
+
+        /** A change that a cluster accepts from level 5 on. */
+        public Configure(
+                QueueRef queue,
+                Optional<QueueOptions> options,
+                Optional<Boolean> dropExpired,
+                OptionalLong maxItems,
+                OptionalLong maxBytes,
+                Optional<Rate> rate,
+                OptionalInt maxLeased,
+                OptionalLong keepDoneMillis,
+                Fairness.Change fairness) {
+            this(
+                    queue,
+                    options,
+                    dropExpired,
+                    maxItems,
+                    maxBytes,
+                    rate,
+                    maxLeased,
+                    keepDoneMillis,
+                    fairness,
+                    QueueOptions.Change.NONE);
         }
 
         /** A change that a cluster accepts from level 4 on. */
@@ -348,7 +401,38 @@ public sealed interface QueueCommand {
         /** Returns this change together with one of the settings for groups, which needs level 5. */
         public Configure with(Fairness.Change change) {
             return new Configure(
-                    queue, options, dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis, change);
+                    queue,
+                    options,
+                    dropExpired,
+                    maxItems,
+                    maxBytes,
+                    rate,
+                    maxLeased,
+                    keepDoneMillis,
+                    change,
+                    singleOptions);
+        }
+
+        /** Returns this change with these options instead of its own. It needs level 7 if exactly one of them is given. */
+        public Configure withOptions(QueueOptions.Change change) {
+            return change.isWhole()
+                    ? withOptions(Optional.of(change.appliedTo(QueueOptions.DEFAULT)), QueueOptions.Change.NONE)
+                    : withOptions(Optional.empty(), change);
+        }
+
+        private Configure withOptions(Optional<QueueOptions> both, QueueOptions.Change single) {
+            return new Configure(
+                    queue, both, dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis, fairness, single);
+        }
+
+        /** Returns the form for a cluster below level 7, which sets both options. It undoes a change made since {@code current} was read. */
+        public Configure completedFrom(QueueOptions current) {
+            return withOptions(Optional.of(optionsAfter(current)), QueueOptions.Change.NONE);
+        }
+
+        /** Returns the options after this change. */
+        public QueueOptions optionsAfter(QueueOptions before) {
+            return singleOptions.isEmpty() ? options.orElse(before) : singleOptions.appliedTo(before);
         }
 
         /** Returns a change of the settings for groups, and of nothing else. */
@@ -375,8 +459,14 @@ public sealed interface QueueCommand {
      * Adds a schedule, whose queue must exist. Answer: 1, or 0 if an equal one exists and stays as it is.
      *
      * @param replace whether it takes the place of a schedule of that name; if not, a different one is {@link Reason#SCHEDULE_EXISTS}
+     * @param fromFile marks it as declared by a file of definitions, until it is removed. From level 7 on
      */
-    record AddSchedule(ScheduleDefinition schedule, boolean replace) implements QueueCommand {}
+    record AddSchedule(ScheduleDefinition schedule, boolean replace, boolean fromFile) implements QueueCommand {
+        /** A schedule that no file declares. */
+        public AddSchedule(ScheduleDefinition schedule, boolean replace) {
+            this(schedule, replace, false);
+        }
+    }
 
     /** Answer: nothing, or {@link Reason#NO_SUCH_SCHEDULE}. */
     record RemoveSchedule(String name) implements QueueCommand {

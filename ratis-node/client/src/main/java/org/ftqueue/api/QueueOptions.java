@@ -3,6 +3,7 @@ package org.ftqueue.api;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * What happens to items that are given out again and again.
@@ -31,5 +32,51 @@ public record QueueOptions(int maxDeliveries, Optional<Label> deadLetters) {
         return label.getBytes(StandardCharsets.UTF_8).length > Label.MAX_BYTES
                 ? Optional.empty()
                 : Optional.of(Label.of(label));
+    }
+
+    /**
+     * Changes each option that is given, and leaves the other. From level 7 on.
+     *
+     * @param deadLetters the label of the dead-letter queue, or an empty text for {@code LABEL.dead}
+     */
+    public record Change(OptionalInt maxDeliveries, Optional<String> deadLetters) {
+        /** Changes nothing. */
+        public static final Change NONE = new Change(OptionalInt.empty(), Optional.empty());
+
+        /** Throws {@link IllegalArgumentException} for a negative limit or a wrong label. */
+        public Change {
+            var unused = new QueueOptions(maxDeliveries.orElse(0), label(deadLetters));
+        }
+
+        private static Optional<Label> label(Optional<String> text) {
+            return text.filter(given -> !given.isEmpty()).map(Label::of);
+        }
+
+        /** Returns this change with a limit on deliveries; 0 for none. */
+        public Change withMaxDeliveries(int most) {
+            return new Change(OptionalInt.of(most), deadLetters);
+        }
+
+        /** Returns this change with a dead-letter queue. */
+        public Change withDeadLetters(Label queue) {
+            return new Change(maxDeliveries, Optional.of(queue.toString()));
+        }
+
+        /** Returns whether it changes nothing. */
+        public boolean isEmpty() {
+            return maxDeliveries.isEmpty() && deadLetters.isEmpty();
+        }
+
+        /** Returns whether both options are given. */
+        public boolean isWhole() {
+            return maxDeliveries.isPresent() && deadLetters.isPresent();
+        }
+
+        /** Returns the options after this change. */
+        public QueueOptions appliedTo(QueueOptions before) {
+            return new QueueOptions(
+                    maxDeliveries.orElse(before.maxDeliveries()),
+                    deadLetters.isPresent() ? label(deadLetters) : before.deadLetters());
+        }
     }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param failures at how many due times its push was rejected
  * @param next     the next {@link #NEXT_TIMES} due times; none if the node that answers does not know the zone
  * @param last     empty before the first due time
+ * @param fromFile whether a file of definitions has declared it
  */
 public record ScheduleInfo(
         ScheduleDefinition definition,
@@ -19,13 +20,25 @@ public record ScheduleInfo(
         long pushes,
         long failures,
         List<Instant> next,
-        Optional<Run> last) {
+        Optional<Run> last,
+        boolean fromFile) {
 
     /** How many due times a listing has for each schedule. */
     public static final int NEXT_TIMES = 3;
 
     public ScheduleInfo {
         next = List.copyOf(next);
+    }
+
+    /** A schedule that no file has declared. */
+    public ScheduleInfo(
+            ScheduleDefinition definition,
+            String creator,
+            long pushes,
+            long failures,
+            List<Instant> next,
+            Optional<Run> last) {
+        this(definition, creator, pushes, failures, next, last, false);
     }
 
     /**

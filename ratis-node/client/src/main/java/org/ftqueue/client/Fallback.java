@@ -68,6 +68,11 @@ public final class Fallback {
         return either(newer, older(newer), send);
     }
 
+    /** As {@link #send(QueueCommand, Function)}, for a command whose older form depends on the cluster's state. */
+    public static <T> Sent<T> send(QueueCommand newer, QueueCommand older, Function<QueueCommand, T> send) {
+        return either(newer, older, send);
+    }
+
     /** As {@link #send}, for a query. */
     public static <T> Sent<T> read(Query newer, Function<Query, T> read) {
         return either(newer, older(newer), read);
@@ -92,6 +97,17 @@ public final class Fallback {
                         : CompletableFuture.completedFuture(new Sent<>(answer, true)));
     }
 
+    /** Sends a change of a single option. Below level 7, it reads the other option and sends both. */
+    static CompletableFuture<Void> configure(FtqClient client, QueueCommand.Configure change) {
+        return client.submit(change)
+                .thenCompose(answer -> isTooNew(answer.outcome())
+                        ? client.read(new Query.Details(change.queue()))
+                                .thenCompose(read -> client.submit(change.completedFrom(
+                                        Replies.details(Answers.applied(read)).options())))
+                        : CompletableFuture.completedFuture(answer))
+                .thenAccept(Answers::applied);
+    }
+
     /**
      * Repeats a request that may have been sent in either form: by another version, or before the level was raised. The cluster executes
      * a number once, and rejects other bytes under it.
@@ -100,7 +116,12 @@ public final class Fallback {
      * @param ask        as for {@link #send}, always with the same request id
      */
     public static <T> Sent<T> askAgain(QueueCommand newer, boolean newerFirst, Function<QueueCommand, T> ask) {
-        QueueCommand older = older(newer);
+        return askAgain(newer, older(newer), newerFirst, ask);
+    }
+
+    /** The same for a command whose older form depends on the cluster's state. */
+    public static <T> Sent<T> askAgain(
+            QueueCommand newer, QueueCommand older, boolean newerFirst, Function<QueueCommand, T> ask) {
         try {
             return new Sent<>(ask.apply(newerFirst ? newer : older), newerFirst);
         } catch (RuntimeException first) {

@@ -523,9 +523,11 @@ public final class FtqClient implements AutoCloseable {
         return new SettingsChange(this, queue);
     }
 
-    /** Changes the settings of one queue. */
+    /** Changes the given settings of one queue. Below level 7, a single option needs the right {@code read}, to keep the other. */
     public CompletableFuture<Void> configure(QueueCommand.Configure changes) {
-        return call(QueueOps.CONFIGURE, changes);
+        return changes.singleOptions().isEmpty()
+                ? call(QueueOps.CONFIGURE, changes)
+                : TypedCalls.watched(this, Fallback.configure(this, changes));
     }
 
     /** Returns an item, also a dead or done one; else {@link Reason#NO_SUCH_ITEM} or {@link Reason#ITEM_GONE}. From level 4 on. */

@@ -20,7 +20,7 @@ public final class SettingsChange {
 
     private final FtqClient client;
     private final QueueRef queue;
-    private Optional<QueueOptions> options = Optional.empty();
+    private QueueOptions.Change options = QueueOptions.Change.NONE;
     private Optional<Boolean> dropExpired = Optional.empty();
     private OptionalLong maxItems = OptionalLong.empty();
     private OptionalLong maxBytes = OptionalLong.empty();
@@ -33,10 +33,22 @@ public final class SettingsChange {
         this.queue = queue;
     }
 
-    /** Moves an item to this queue after so many deliveries; 0 for never. The protocol changes the two only together. */
+    /** Moves an item to this queue after so many deliveries; 0 for never. */
     public SettingsChange deadLetterAfter(int deliveries, Label deadLetters) {
         Objects.requireNonNull(deadLetters, "deadLetterAfter needs the label of a queue");
-        options = Optional.of(new QueueOptions(deliveries, Optional.of(deadLetters)));
+        return maxDeliveries(deliveries).deadLetters(deadLetters);
+    }
+
+    /** Moves an item to the dead-letter queue after so many deliveries; 0 for never. */
+    public SettingsChange maxDeliveries(int deliveries) {
+        options = options.withMaxDeliveries(deliveries);
+        return this;
+    }
+
+    /** Names the dead-letter queue. Earlier dead letters stay in the former one. */
+    public SettingsChange deadLetters(Label label) {
+        Objects.requireNonNull(label, "deadLetters needs the label of a queue");
+        options = options.withDeadLetters(label);
         return this;
     }
 
@@ -85,6 +97,7 @@ public final class SettingsChange {
      */
     public CompletableFuture<Void> apply() {
         return client.configure(new QueueCommand.Configure(
-                queue, options, dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis));
+                        queue, Optional.empty(), dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis)
+                .withOptions(options));
     }
 }

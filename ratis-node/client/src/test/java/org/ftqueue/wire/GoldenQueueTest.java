@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -61,6 +62,8 @@ import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.ftqueue.wire.queue.ScheduleCodec;
+import org.ftqueue.wire.queue.SettingTable;
+import org.ftqueue.wire.queue.SettingValues;
 import org.junit.jupiter.api.Test;
 
 /** Every command, query and reply is exactly the bytes of its golden file, in both directions. */
@@ -96,6 +99,21 @@ class GoldenQueueTest {
         commands.put("command-pop-ints", new QueueCommand.Pop(BY_LABEL, 10, true));
         commands.put("command-purge", new QueueCommand.Purge(BY_ID));
         commands.put("command-set-limits", new QueueCommand.SetLimits(SMALL));
+        commands.put(
+                "command-change-limits",
+                new QueueCommand.ChangeLimits(OptionalInt.of(10), OptionalLong.empty(), OptionalLong.of(1_000)));
+        commands.put(
+                "command-configure-single",
+                SettingTable.change(
+                        QueueRef.of(1),
+                        Optional.empty(),
+                        new SettingValues(Map.of("maxDeliveries", 5L, "deadLetters", "x"))));
+        commands.put(
+                "command-add-schedule-from-file",
+                new QueueCommand.AddSchedule(
+                        new ScheduleDefinition("s", new Timetable.Every(1_000), Label.of("q"), new byte[] {'x'}),
+                        true,
+                        true));
         commands.put("command-move", new QueueCommand.Move(BY_ID, BY_LABEL, 10));
         commands.put(
                 "command-push-with",
@@ -426,7 +444,7 @@ class GoldenQueueTest {
                 .toByteArray();
         assertThatThrownBy(() -> QueueOps.decodeCommand(unknown))
                 .isInstanceOf(WireException.class)
-                .hasMessage("tag 20 is unknown; 1 to 11 are allowed");
+                .hasMessage("tag 20 is unknown; 1 to 13 are allowed");
     }
 
     @Test

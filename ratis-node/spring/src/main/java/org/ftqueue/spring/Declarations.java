@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.commons.logging.LogFactory;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
@@ -83,6 +84,8 @@ record Declarations(ConfigurableListableBeanFactory beans, FtqClient client, Bod
                 throw e;
             }
             Blocking.get(client.replaceSchedule(schedule));
+            LogFactory.getLog(FtqSchedule.class)
+                    .info("the application has replaced a schedule that differed: " + schedule);
         }
     }
 }

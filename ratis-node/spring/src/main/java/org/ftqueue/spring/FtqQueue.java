@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -12,6 +13,7 @@ import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rate;
@@ -19,6 +21,10 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.wire.queue.GroupOps;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.SettingEffects;
+import org.ftqueue.wire.queue.SettingTable;
+import org.ftqueue.wire.queue.SettingValues;
 
 /** As a bean, declares a queue: it is created and configured at each start. Settings that are not named stay as they are. Immutable. */
 public final class FtqQueue {
@@ -27,8 +33,7 @@ public final class FtqQueue {
 
     private final Label label;
     private final List<QueueCommand.Configure> changes;
-    private final OptionalInt maxDeliveries;
-    private final Optional<Label> deadLetters;
+    private final QueueOptions.Change options;
     private final Tenants tenants;
 
     /** The settings and overrides of a fair queue. */
@@ -36,36 +41,26 @@ public final class FtqQueue {
         static final Tenants NONE = new Tenants(Fairness.Change.NONE, List.of());
     }
 
-    private FtqQueue(
-            Label label,
-            List<QueueCommand.Configure> changes,
-            OptionalInt maxDeliveries,
-            Optional<Label> deadLetters,
-            Tenants tenants) {
+    private FtqQueue(Label label, List<QueueCommand.Configure> changes, QueueOptions.Change options, Tenants tenants) {
         this.tenants = tenants;
         this.label = label;
         this.changes = changes;
-        this.maxDeliveries = maxDeliveries;
-        this.deadLetters = deadLetters;
+        this.options = options;
     }
 
     /** Declares the queue with this label. */
     public static FtqQueue named(String label) {
-        return new FtqQueue(Label.of(label), List.of(), OptionalInt.empty(), Optional.empty(), Tenants.NONE);
+        return new FtqQueue(Label.of(label), List.of(), QueueOptions.Change.NONE, Tenants.NONE);
     }
 
-    /**
-     * Moves an item to the dead-letter queue after so many failed deliveries; 0 for no limit. Without {@link #deadLetters}, the right
-     * {@code read} is needed to keep the dead-letter queue as it is.
-     */
+    /** Moves an item to the dead-letter queue after so many failed deliveries; 0 for no limit. */
     public FtqQueue maxDeliveries(int count) {
-        int checked = new QueueOptions(count, deadLetters).maxDeliveries();
-        return new FtqQueue(label, changes, OptionalInt.of(checked), deadLetters, tenants);
+        return new FtqQueue(label, changes, options.withMaxDeliveries(count), tenants);
     }
 
-    /** Names the dead-letter queue, on which the right {@code push} is needed. Without {@link #maxDeliveries}, it also needs {@code read}. */
+    /** Names the dead-letter queue, on which the right {@code push} is needed. */
     public FtqQueue deadLetters(String queue) {
-        return new FtqQueue(label, changes, maxDeliveries, Optional.of(Label.of(queue)), tenants);
+        return new FtqQueue(label, changes, options.withDeadLetters(Label.of(queue)), tenants);
     }
 
     /** Refuses pushes while the queue holds so many items; 0 for the cluster's limit. */
@@ -125,7 +120,7 @@ public final class FtqQueue {
     }
 
     private FtqQueue with(Tenants changed) {
-        return new FtqQueue(label, changes, maxDeliveries, deadLetters, changed);
+        return new FtqQueue(label, changes, options, changed);
     }
 
     private FtqQueue with(OptionalLong maxItems, Optional<Rate> rate, OptionalInt maxLeased) {
@@ -135,11 +130,7 @@ public final class FtqQueue {
 
     private FtqQueue with(QueueCommand.Configure change) {
         return new FtqQueue(
-                label,
-                Stream.concat(changes.stream(), Stream.of(change)).toList(),
-                maxDeliveries,
-                deadLetters,
-                tenants);
+                label, Stream.concat(changes.stream(), Stream.of(change)).toList(), options, tenants);
     }
 
     Label label() {
@@ -149,38 +140,77 @@ public final class FtqQueue {
     /** Throws a rejection with {@link Reason#NO_SPACE}, or below level 6 {@link Reason#QUEUE_NOT_EMPTY}, while items keep the queue from becoming fair. */
     void configureGroups(FtqClient client) {
         if (!tenants.settings().equals(Fairness.Change.NONE)) {
-            Blocking.get(client.groups(QueueRef.of(label)).configure(tenants.settings()));
+            send(client, QueueCommand.Configure.fairness(QueueRef.of(label), tenants.settings()));
         }
         tenants.overrides().forEach(set -> Blocking.get(client.call(GroupOps.SET_GROUP, set)));
     }
 
     void configure(FtqClient client) {
-        changes.forEach(change -> Blocking.get(client.configure(change)));
-        if (maxDeliveries.isEmpty() && deadLetters.isEmpty()) {
+        changes.forEach(change -> send(client, change));
+        if (options.isEmpty()) {
             return;
         }
-        // The cluster sets these two only together.
-        Optional<QueueOptions> known =
-                maxDeliveries.isPresent() && deadLetters.isPresent() ? Optional.empty() : currentOptions(client);
-        QueueOptions before = known.orElse(QueueOptions.DEFAULT);
-        Optional<QueueOptions> after = Optional.of(
-                new QueueOptions(maxDeliveries.orElse(before.maxDeliveries()), deadLetters.or(before::deadLetters)));
-        if (!after.equals(known)) {
-            Blocking.get(client.configure(
-                    new QueueCommand.Configure(QueueRef.of(label), after, Optional.empty(), SAME, SAME)));
+        QueueCommand.Configure change = new QueueCommand.Configure(
+                        QueueRef.of(label), Optional.empty(), Optional.empty(), SAME, SAME)
+                .withOptions(options);
+        if (options.deadLetters().isEmpty() && current(client).isEmpty()) {
+            setLimitWithoutReading(client, change);
+        } else {
+            send(client, change);
         }
     }
 
-    /** Returns nothing if the application may set a limit, but not read the queue. */
-    private Optional<QueueOptions> currentOptions(FtqClient client) {
+    /** Below level 7, the dead-letter queue can be kept only by reading it. */
+    private void setLimitWithoutReading(FtqClient client, QueueCommand.Configure change) {
         try {
-            return Optional.of(Blocking.get(client.details(QueueRef.of(label))).options());
+            Blocking.get(client.call(QueueOps.CONFIGURE, change));
         } catch (RejectedException e) {
-            if (e.reason() != Reason.ACCESS_DENIED || maxDeliveries.isEmpty()) {
+            if (!e.reason().mayMeanLowerLevel()) {
                 throw e;
             }
             LOG.warn("without the right read on queue '" + label
                     + "', maxDeliveries resets its dead-letter queue; grant that right, or declare deadLetters");
+            Blocking.get(client.configure(change.completedFrom(QueueOptions.DEFAULT)));
+        }
+        logUnread(change);
+    }
+
+    /** Sends a change unless it is known to change nothing, and logs it. It warns if it replaces a value that was not the default. */
+    private void send(FtqClient client, QueueCommand.Configure change) {
+        QueueDetails before = current(client).orElse(null);
+        if (before == null) {
+            Blocking.get(client.configure(change));
+            logUnread(change);
+            return;
+        }
+        SettingValues replaced = SettingValues.of(before)
+                .differingFrom(SettingTable.values(
+                        change.optionsAfter(before.options()), change.appliedTo(before.settings())));
+        if (replaced.equals(SettingValues.NONE)) {
+            return;
+        }
+        Blocking.get(client.configure(change));
+        SettingEffects effects = new SettingEffects(before, change);
+        Consumer<String> log =
+                replaced.differingFrom(SettingValues.DEFAULT).equals(SettingValues.NONE) ? LOG::info : LOG::warn;
+        effects.differences()
+                .forEach(difference -> log.accept("the application has changed queue '" + label + "': " + difference));
+        effects.warnings().forEach(LOG::warn);
+    }
+
+    private static void logUnread(QueueCommand.Configure change) {
+        LOG.info("the application has sent " + QueueOps.describe(change, false)
+                + "; without the right read, the former values are unknown");
+    }
+
+    /** Returns nothing if the application may not read the queue. */
+    private Optional<QueueDetails> current(FtqClient client) {
+        try {
+            return Optional.of(Blocking.get(client.details(QueueRef.of(label))));
+        } catch (RejectedException e) {
+            if (e.reason() != Reason.ACCESS_DENIED) {
+                throw e;
+            }
             return Optional.empty();
         }
     }

@@ -1,7 +1,6 @@
 package org.ftqueue.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
@@ -16,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Rate;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.testing.FullNode;
@@ -169,20 +169,36 @@ class DeploymentTest {
     }
 
     @Test
-    void aDeclarationThatMayNotReadItsQueueWarnsOrIsRefused() {
+    void aDeclarationThatUndoesAnOperatorsChangeWarnsOnce() {
+        try (InMemoryFtq ftq = new InMemoryFtq();
+                LogLines log = new LogLines()) {
+            ftq.create("mail");
+            FtqQueue mail = FtqQueue.named("mail").rate("100/s");
+            ftq.client()
+                    .settings(QueueRef.of(mail.label()))
+                    .rate(Rate.perSecond(1))
+                    .apply()
+                    .join();
+            mail.configure(ftq.client());
+            mail.configure(ftq.client());
+            assertThat(log.lines())
+                    .containsExactly("WARN the application has changed queue 'mail': rate from 1/s to 100/s");
+        }
+    }
+
+    @Test
+    void aDeclarationThatMayNotReadItsQueueKeepsTheOtherOption() {
         try (FullNode node = new FullNode("mail");
                 LogLines log = new LogLines()) {
             FtqQueue mail = FtqQueue.named("mail");
             node.denyReads(true);
             mail.deadLetters("all.dead").maxDeliveries(9).configure(node.client());
-            assertThat(log.lines()).isEmpty();
-            assertThatThrownBy(() -> mail.deadLetters("all.dead").configure(node.client()))
-                    .hasMessageContaining("the right read");
+            mail.deadLetters("other.dead").configure(node.client());
             mail.maxDeliveries(5).configure(node.client());
-            assertThat(log.lines()).singleElement().asString().contains("resets its dead-letter queue");
+            assertThat(log.lines()).noneMatch(line -> line.startsWith("WARN"));
             node.denyReads(false);
             assertThat(node.client().details(QueueRef.of(mail.label())).join().options())
-                    .isEqualTo(new QueueOptions(5, Optional.empty()));
+                    .isEqualTo(options(5, "other.dead"));
         }
     }
 

@@ -9,6 +9,7 @@ import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack.How;
 import org.ftqueue.api.QueueCommand.Query;
@@ -94,7 +95,7 @@ final class ItemRequests {
         return SettingTable.change(
                 Requests.queue(request.getQueue()),
                 request.hasOptions() ? Optional.of(WorkRequests.options(request.getOptions())) : Optional.empty(),
-                new SettingFields(request));
+                new SettingFields(request, Level.THIRD));
     }
 
     static List<ItemId> ids(ItemIdsRequest request) {

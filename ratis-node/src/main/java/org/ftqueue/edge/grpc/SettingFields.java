@@ -3,18 +3,49 @@ package org.ftqueue.edge.grpc;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.MessageOrBuilder;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.ftqueue.api.Level;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.Rate;
-import org.ftqueue.grpc.v1.ConfigureQueueRequest;
+import org.ftqueue.grpc.v1.ChangeLimitsRequest;
+import org.ftqueue.grpc.v1.ChangeQueueRequest;
 import org.ftqueue.wire.queue.OptionRow;
 import org.ftqueue.wire.queue.SettingTable;
 
-/** Maps the rows of {@link SettingTable} to the fields of the same names in {@code work.proto}. */
-record SettingFields(ConfigureQueueRequest request) implements OptionRow.Values {
+/**
+ * Maps the rows of {@link SettingTable} to the fields of the same names in {@code work.proto}.
+ *
+ * @param level at which the request's call began
+ */
+record SettingFields(MessageOrBuilder request, Level level) implements OptionRow.Values {
+
+    static QueueCommand change(ChangeQueueRequest request) {
+        SettingFields given = new SettingFields(request, Level.SEVENTH);
+        if (SettingTable.rows().stream()
+                .allMatch(row -> given.value(row, Object.class).isEmpty())) {
+            throw new IllegalArgumentException("no setting is given; set at least one, such as max_deliveries");
+        }
+        if (Stream.of(request.getRate(), request.getGroupRate())
+                .anyMatch(rate -> rate.getCount() == 0 && rate.getPeriodMillis() != 0)) {
+            throw new IllegalArgumentException(
+                    "a rate has a period but no count; give a count, or neither to lift the limit");
+        }
+        return SettingTable.change(Requests.queue(request.getQueue()), Optional.empty(), given);
+    }
+
+    static QueueCommand change(ChangeLimitsRequest request) {
+        return new QueueCommand.ChangeLimits(
+                request.hasMaxQueues() ? OptionalInt.of(request.getMaxQueues()) : OptionalInt.empty(),
+                request.hasMaxItemsPerQueue() ? OptionalLong.of(request.getMaxItemsPerQueue()) : OptionalLong.empty(),
+                request.hasMaxBytesPerQueue() ? OptionalLong.of(request.getMaxBytesPerQueue()) : OptionalLong.empty());
+    }
+
     @Override
     public <T> Optional<T> value(OptionRow row, Class<T> type) {
-        if (row.level().isAbove(Level.THIRD)) {
+        if (row.level().isAbove(level)) {
             // An older node would skip its field, so it has a call of its own.
             return Optional.empty();
         }

@@ -18,6 +18,8 @@ import org.ftqueue.grpc.v1.AckWithResponse;
 import org.ftqueue.grpc.v1.AddScheduleRequest;
 import org.ftqueue.grpc.v1.AddScheduleWithRequest;
 import org.ftqueue.grpc.v1.BatchRequest;
+import org.ftqueue.grpc.v1.ChangeLimitsRequest;
+import org.ftqueue.grpc.v1.ChangeQueueRequest;
 import org.ftqueue.grpc.v1.ChangedResponse;
 import org.ftqueue.grpc.v1.CheckpointRequest;
 import org.ftqueue.grpc.v1.ConfigureFairnessRequest;
@@ -69,6 +71,7 @@ import org.ftqueue.grpc.v1.RemoveBatchResponse;
 import org.ftqueue.grpc.v1.RemoveScheduleRequest;
 import org.ftqueue.grpc.v1.RemoveScheduleResponse;
 import org.ftqueue.grpc.v1.SetGroupRequest;
+import org.ftqueue.grpc.v1.SetLimitsResponse;
 import org.ftqueue.grpc.v1.SetProgressRequest;
 import org.ftqueue.grpc.v1.SetQueueOptionsRequest;
 import org.ftqueue.grpc.v1.SetQueueOptionsResponse;
@@ -310,6 +313,22 @@ final class WorkService extends WorkGrpc.WorkImplBase {
                 call,
                 () -> Requests.command(request.getCommand(), ItemRequests.configure(request)),
                 outcome -> Responses.of(outcome, SetQueueOptionsResponse.getDefaultInstance()));
+    }
+
+    @Override
+    public void changeQueue(ChangeQueueRequest request, StreamObserver<SetQueueOptionsResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), SettingFields.change(request)),
+                outcome -> Responses.of(outcome, SetQueueOptionsResponse.getDefaultInstance()));
+    }
+
+    @Override
+    public void changeLimits(ChangeLimitsRequest request, StreamObserver<SetLimitsResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), SettingFields.change(request)),
+                Responses::limitsSet);
     }
 
     @Override

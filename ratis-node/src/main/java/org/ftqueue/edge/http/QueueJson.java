@@ -7,12 +7,15 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.QueueTraffic;
+import org.ftqueue.wire.queue.OptionRow;
 import org.ftqueue.wire.queue.SettingTable;
 import org.ftqueue.wire.queue.SettingTable.Setting;
+import org.ftqueue.wire.queue.SettingValues;
 
 /** Writes the figures of queues for the console, under the names of {@code ftq queue show -o json}. Thread-safe. */
 public final class QueueJson {
@@ -22,6 +25,7 @@ public final class QueueJson {
     static String of(QueueDetails queue) {
         return JsonText.object(json -> {
             fields(json, queue, queue.isForDeadLetters());
+            options(json, queue);
             RecentJobsJson.tasksAndWorkers(json, queue.traffic().jobs());
         });
     }
@@ -73,6 +77,24 @@ public final class QueueJson {
         json.writeNumberField("done", outcomes.done());
         json.writeNumberField("doneEvicted", outcomes.doneEvicted());
         json.writeNumberField("cancelled", outcomes.cancelled());
+    }
+
+    /** Writes the limit on deliveries and the dead-letter queue, which the page of a queue shows even if they are the defaults. */
+    private static void options(JsonGenerator json, QueueDetails queue) throws IOException {
+        QueueOptions options = queue.options();
+        SettingValues values = SettingTable.values(
+                new QueueOptions(
+                        options.maxDeliveries(),
+                        options.deadLettersOf(queue.summary().label())),
+                queue.settings());
+        json.writeArrayFieldStart("options");
+        for (OptionRow row : List.of(SettingTable.MAX_DELIVERIES, SettingTable.DEAD_LETTERS)) {
+            json.writeStartObject();
+            json.writeStringField("title", row.title());
+            json.writeStringField("text", values.text(row));
+            json.writeEndObject();
+        }
+        json.writeEndArray();
     }
 
     /** Writes each setting that is set, and a list that tells the console how to show them. */

@@ -39,7 +39,8 @@ final class ScheduleFormat {
             out.writeInt(-schedules.size());
         }
         for (StoredSchedule schedule : schedules) {
-            SnapshotFormat.writeBytes(out, QueueOps.encode(new AddSchedule(schedule.definition(), false)));
+            SnapshotFormat.writeBytes(
+                    out, QueueOps.encode(new AddSchedule(schedule.definition(), false, schedule.fromFile())));
             SnapshotFormat.writeIdentity(out, Optional.of(schedule.creator()));
             out.writeLong(schedule.addedNanos());
             out.writeLong(schedule.progress().cursorMillis());
@@ -85,8 +86,7 @@ final class ScheduleFormat {
     }
 
     private static StoredSchedule schedule(DataInputStream in) throws IOException {
-        ScheduleDefinition definition =
-                definition(SnapshotFormat.readBytes(in, "schedule", Envelope.MAX_COMMAND_BYTES));
+        AddSchedule added = command(SnapshotFormat.readBytes(in, "schedule", Envelope.MAX_COMMAND_BYTES));
         Identity creator = SnapshotFormat.readIdentity(in)
                 .orElseThrow(() -> new IOException("snapshot is damaged: a schedule has no creator"));
         long addedNanos = in.readLong();
@@ -96,19 +96,20 @@ final class ScheduleFormat {
             done.add(new Progress.Span(in.readLong(), in.readLong()));
         }
         return new StoredSchedule(
-                definition,
+                added.schedule(),
                 creator,
                 addedNanos,
                 new Progress(cursorMillis, done),
                 in.readLong(),
                 in.readLong(),
-                run(in));
+                run(in),
+                added.fromFile());
     }
 
-    private static ScheduleDefinition definition(byte[] command) throws IOException {
+    private static AddSchedule command(byte[] command) throws IOException {
         try {
             if (QueueOps.decodeCommand(command) instanceof AddSchedule add) {
-                return add.schedule();
+                return add;
             }
             throw new IOException("snapshot is damaged: a schedule has opcode " + command[0]);
         } catch (WireException e) {

@@ -43,9 +43,9 @@ const diagnosis = queue => {
 
 const SETTING_FORMATS = { BYTES: bytes, MILLIS: duration, SWITCH: on => on ? 'yes' : 'no' };
 
-const settingFigure = ({ name, title, kind }, queue) => [
+const settingFigure = ({ name, title, kind, text }, queue) => [
   title[0].toUpperCase() + title.slice(1) + (kind === 'RATE' ? ' limit' : ''),
-  (SETTING_FORMATS[kind] ?? String)(queue[name])];
+  text ?? (SETTING_FORMATS[kind] ?? String)(queue[name])];
 
 const OUTCOMES = [
   { title: 'Acknowledged', value: queue => queue.acknowledged, format: whole },
@@ -68,7 +68,7 @@ const show = (queue, level) => {
   say($('pause'), paused ? 'Resume queue' : 'Pause queue');
   say($('queue-news'), diagnosis(queue));
   describe($('figures'), [
-    ...(queue.settings ?? []).map(setting => settingFigure(setting, queue)),
+    ...[...queue.options ?? [], ...queue.settings ?? []].map(setting => settingFigure(setting, queue)),
     queue.fair && ['Groups', whole(queue.groups)],
     ['Bytes', bytes(queue.bytes)],
     ['Id', String(queue.id)]]);

@@ -98,6 +98,8 @@ class GrpcAccessTest {
             Map.entry("AddSchedule", "schedule { name: 's' queue: 'jobs' every_millis: 1000 }"),
             Map.entry("RemoveSchedule", "name: 'report'"),
             Map.entry("ListSchedules", ""),
+            Map.entry("ChangeQueue", "queue { id: 1 } max_deliveries: 9"),
+            Map.entry("ChangeLimits", "max_queues: 99"),
             Map.entry("KeepDone", "queue { id: 1 } keep_done_millis: 9"),
             Map.entry("AckWith", "lease: '1-0-1'"),
             Map.entry("GetItem", "queue { id: 1 } id: '1-0' wait_millis: 5"),

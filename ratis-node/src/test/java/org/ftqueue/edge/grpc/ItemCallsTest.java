@@ -81,6 +81,18 @@ class ItemCallsTest {
     }
 
     @Test
+    void eachSettingChangesAlone() {
+        assertThat(answer("ChangeQueue" + JOBS + "max_deliveries: 3 rate { count: 7 }"))
+                .isEmpty();
+        assertThat(answer("ChangeQueue" + JOBS + "dead_letters: 'failed'")).isEmpty();
+        assertThat(answer("GetQueue" + JOBS)).contains("max_deliveries: 3 dead_letters: 'failed'");
+        assertThat(answer("ChangeQueue" + JOBS + "max_deliveries: 4")).isEmpty();
+        assertThatThrownBy(() -> answer("ChangeQueue" + JOBS)).hasMessageContaining("no setting is given");
+        assertThatThrownBy(() -> answer("ChangeQueue" + JOBS + "rate { period_millis: 60000 }")).hasMessageContaining("no count");
+        assertThat(answer("GetQueue" + JOBS)).contains("max_deliveries: 4 dead_letters: 'failed'", "count: 7");
+    }
+
+    @Test
     void theGroupsOfAFairQueueAreLimitedOverriddenAndListed() {
         assertThat(answer("ConfigureFairness" + JOBS + "fair: true")).isEmpty();
         assertThat(answer("ConfigureFairness" + JOBS + "fair: false")).contains("QUEUE_NOT_EMPTY");

@@ -23,9 +23,11 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.Rate;
+import org.ftqueue.grpc.v1.ChangeQueueRequest;
 import org.ftqueue.grpc.v1.ConfigureFairnessRequest;
 import org.ftqueue.grpc.v1.ConfigureQueueRequest;
 import org.ftqueue.grpc.v1.KeepDoneRequest;
@@ -38,6 +40,7 @@ import org.ftqueue.wire.queue.OptionRow;
 import org.ftqueue.wire.queue.PushTable;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.SettingTable;
+import org.ftqueue.wire.queue.SettingValues;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -61,6 +64,7 @@ class OptionTablesTest {
                             true,
                             Rate.perSecond(7),
                             Label.of("k"),
+                            "failed",
                             Instant.ofEpochMilli(7),
                             Attributes.NONE.with("a", "b"))
                     .filter(value -> has(row) && type.isInstance(value))
@@ -102,6 +106,35 @@ class OptionTablesTest {
 
     @ParameterizedTest
     @MethodSource("org.ftqueue.wire.queue.SettingTable#rows")
+    void eachSettingComesThroughChangeQueueAlone(OptionRow row) {
+        ChangeQueueRequest.Builder request = ChangeQueueRequest.newBuilder().setQueue(GrpcTestServer.JOBS);
+        FieldDescriptor field = SettingFields.field(request, row);
+        request.setField(
+                field,
+                switch (field.getJavaType()) {
+                    case INT -> 7;
+                    case LONG -> 7L;
+                    case BOOLEAN -> true;
+                    case STRING -> "failed";
+                    default -> SettingFields.message(Rate.perSecond(7));
+                });
+        byte[] bytes = QueueOps.encode(SettingFields.change(request.build()));
+        QueueCommand.Configure change = (QueueCommand.Configure) QueueOps.decodeCommand(bytes, row.level());
+        SettingValues after =
+                SettingTable.values(change.optionsAfter(QueueOptions.DEFAULT), change.appliedTo(QueueSettings.DEFAULT));
+        assertThat(after.differingFrom(SettingValues.DEFAULT).byName()).containsOnlyKeys(row.name());
+        if (row.level().isAbove(Level.SIXTH)) {
+            assertThatThrownBy(() -> QueueOps.decodeCommand(bytes, Level.SIXTH))
+                    .hasMessageEndingWith("1 to 11 are allowed");
+        }
+    }
+
+    static Stream<OptionRow> settings() {
+        return SettingTable.settings().stream().map(SettingTable.Setting::row);
+    }
+
+    @ParameterizedTest
+    @MethodSource("settings")
     void aSettingSurvivesAPauseAndASnapshotAndComesThroughGrpc(OptionRow row) throws IOException {
         QueueCommand.Configure change = SettingTable.change(JOBS, Optional.empty(), new Sample(row));
         assertBeginsAtItsLevel(row, change);

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue;
 
+import org.ftqueue.api.QueueOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.statemachine.queue.QueueModelTest.write;
 
@@ -388,7 +389,7 @@ final class AccessRun {
         } else if (command instanceof QueueCommand.Resume resume) {
             return has(caller, Right.MANAGE, resume.queue());
         } else if (command instanceof QueueCommand.Configure change) {
-            return change.options()
+            return change.options().or(() -> change.singleOptions().deadLetters().map(label -> change.optionsAfter(QueueOptions.DEFAULT)))
                     .map(options -> may(caller, new QueueCommand.SetOptions(change.queue(), options)))
                     .orElse(has(caller, Right.MANAGE, change.queue()));
         } else if (command instanceof QueueCommand.DeleteItems delete) {
@@ -428,7 +429,7 @@ final class AccessRun {
                     && (dead.isEmpty() || has(caller, Right.PUSH, QueueRef.of(dead.get())))
                     && (!redirects(set) || has(caller, Right.TAKE, set.queue()));
         }
-        assertThat(command).isInstanceOf(QueueCommand.SetLimits.class);
+        assertThat(command).isInstanceOfAny(QueueCommand.SetLimits.class, QueueCommand.ChangeLimits.class);
         return isAdmin(caller);
     }
 

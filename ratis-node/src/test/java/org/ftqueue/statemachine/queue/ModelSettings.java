@@ -4,11 +4,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GroupOverrides;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand.Configure;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueCommand.SetGroup;
 import org.ftqueue.api.QueueCommand.UnsetGroup;
+import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.Reason;
@@ -28,6 +30,14 @@ record ModelSettings(ModelState state) {
         }
         QueueSettings old = queue.settings;
         queue.options = change.options().orElse(queue.options);
+        change.singleOptions()
+                .maxDeliveries()
+                .ifPresent(most -> queue.options = new QueueOptions(most, queue.options.deadLetters()));
+        change.singleOptions()
+                .deadLetters()
+                .ifPresent(label -> queue.options = new QueueOptions(
+                        queue.options.maxDeliveries(),
+                        label.isEmpty() ? Optional.empty() : Optional.of(Label.of(label))));
         queue.settings = new QueueSettings(
                 old.paused(),
                 change.dropExpired().orElse(old.dropExpired()),

@@ -2,6 +2,7 @@ package org.ftqueue.statemachine.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -13,11 +14,14 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.ScheduleInfo.Run;
 import org.ftqueue.schedule.Progress;
 import org.ftqueue.schedule.Step;
 import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.wire.Golden;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 
 /** What nodes store of schedules is exactly the bytes of the golden files. */
@@ -53,13 +57,30 @@ class ScheduleFormatTest {
                                         new Progress.Span(TIME, TIME))),
                         7,
                         0,
-                        Optional.of(new Run(due, Optional.of(ItemId.parse("3-1042")), ""))));
+                        Optional.of(new Run(due, Optional.of(ItemId.parse("3-1042")), "")),
+                        false));
         assertThat(schedules.get(1).last()).contains(new Run(due, Optional.empty(), "full"));
         assertThat(QueueModelTest.write(out -> {
                     ScheduleFormat.write(out, schedules);
                     out.writeInt(0);
                 }))
                 .isEqualTo(golden);
+    }
+
+    @Test
+    void theMarkOfAFileBeginsAtLevel7AndIsStored() throws IOException {
+        byte[] command = Golden.bytes("command-add-schedule-from-file");
+        assertThatThrownBy(() -> QueueOps.decodeCommand(command, Level.SIXTH))
+                .hasMessageStartingWith("tag 5 is unknown");
+        QueueCommand.AddSchedule add = (QueueCommand.AddSchedule) QueueOps.decodeCommand(command, Level.SEVENTH);
+        List<StoredSchedule> marked = List.of(new StoredSchedule(
+                add.schedule(), Identity.UNKNOWN, 0, Progress.startingAt(TIME), 0, 0, Optional.empty(), true));
+        byte[] snapshot = QueueModelTest.write(out -> {
+            ScheduleFormat.write(out, marked);
+            out.writeInt(0);
+        });
+        assertThat(snapshot).containsSequence(Arrays.copyOfRange(command, 2, command.length));
+        assertThat(read(snapshot)).isEqualTo(marked);
     }
 
     @Test

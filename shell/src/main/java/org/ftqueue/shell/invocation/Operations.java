@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome.Applied;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
@@ -105,6 +106,20 @@ public final class Operations {
     public Fallback.Sent<Done> askAgainInEitherForm(QueueCommand newer, boolean wantsNewer) {
         // A cluster at level 1 would use up the number for a form that it does not know.
         return Fallback.askAgain(newer, wantsNewer && knowsNewerForms(), this::change);
+    }
+
+    /** Sends a command of level 7 that changes single values. A cluster below that level gets {@code older}, which sets them all. */
+    public Fallback.Sent<Done> changeSingly(QueueCommand newer, QueueCommand older) {
+        if (shell.options().requestId().isEmpty()) {
+            return Fallback.send(newer, older, this::change);
+        }
+        // An earlier version would use up the number for a form that it does not know.
+        boolean known = !shell.cluster().isGroup()
+                && shell.view()
+                        .leaderOrFurthest()
+                        .filter(node -> node.levels().cluster().isAtLeast(Level.SEVENTH))
+                        .isPresent();
+        return Fallback.askAgain(newer, older, known, this::change);
     }
 
     /** Lists no queue, which needs no right. */

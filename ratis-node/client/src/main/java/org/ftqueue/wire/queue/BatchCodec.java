@@ -16,6 +16,7 @@ public final class BatchCodec {
     // The tags of a reply.
     private static final int FOLLOW_UP = 1;
     private static final int FAILURE = 2;
+    private static final int CREATOR = 3;
 
     private BatchCodec() {}
 
@@ -82,6 +83,7 @@ public final class BatchCodec {
                 .ifPresent(id -> Tags.putNonEmpty(
                         out, FOLLOW_UP, ItemCodec.id(new WireWriter(16), id).toByteArray()));
         Tags.putNonEmpty(out, FAILURE, info.failure().getBytes(StandardCharsets.UTF_8));
+        Tags.putNonEmpty(out, CREATOR, info.creator().getBytes(StandardCharsets.UTF_8));
         return Tags.end(out);
     }
 
@@ -95,7 +97,7 @@ public final class BatchCodec {
         Optional<Label> parent = QueueFields.optionalLabel(in);
         long leftMillis = in.count64("time left");
         boolean timedOut = in.flag("timed out");
-        Tags tags = Tags.ofReply(in, FAILURE);
+        Tags tags = Tags.ofReply(in, CREATOR);
         return new BatchInfo(
                 name,
                 state,
@@ -107,6 +109,7 @@ public final class BatchCodec {
                 leftMillis,
                 timedOut,
                 tags.get(FOLLOW_UP, "follow-up", ItemCodec::id),
-                tags.get(FAILURE, "failure", text -> text.restAsText("failure")).orElse(""));
+                tags.get(FAILURE, "failure", text -> text.restAsText("failure")).orElse(""),
+                tags.get(CREATOR, "creator", text -> text.restAsText("creator")).orElse(""));
     }
 }

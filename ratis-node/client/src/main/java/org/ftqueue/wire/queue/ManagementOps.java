@@ -10,6 +10,8 @@ import static org.ftqueue.wire.QueueFields.ref;
 import static org.ftqueue.wire.queue.Growth.Kind.KEEPS;
 import static org.ftqueue.wire.queue.Growth.always;
 
+import org.ftqueue.api.Level;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Configure;
 import org.ftqueue.api.QueueCommand.Create;
 import org.ftqueue.api.QueueCommand.Destroy;
@@ -67,6 +69,15 @@ public final class ManagementOps {
             Rows.NOTHING,
             always(KEEPS, 0),
             (set, payload) -> "");
+
+    public static final Op<QueueCommand.ChangeLimits, QueueLimits> CHANGE_LIMITS = ROWS.command(
+            new Op.Id(0x37, "set-limits", " for single limits", Level.SEVENTH),
+            QueueCommand.ChangeLimits.class,
+            LimitsCodec::write,
+            LimitsCodec::read,
+            QueueReplies::decodeLimits,
+            always(KEEPS, 0),
+            (change, payload) -> LimitsCodec.text(change));
 
     public static final Op<SetOptions, Void> SET_OPTIONS = ROWS.command(
             new Op.Id(0x0f, "set-options", SECOND),

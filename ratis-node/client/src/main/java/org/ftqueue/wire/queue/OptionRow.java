@@ -40,7 +40,9 @@ public record OptionRow(int tag, Level level, String name, String title, Kind ki
         /** An {@link Instant}. */
         TIME,
         /** The {@link Attributes} of an item. */
-        ATTRIBUTES
+        ATTRIBUTES,
+        /** A {@link String} with the label of a queue; empty for the default. */
+        LABEL
     }
 
     /** An option of the shell, such as {@code --ttl}, and its help. */

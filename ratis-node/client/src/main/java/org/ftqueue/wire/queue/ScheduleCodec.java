@@ -27,28 +27,39 @@ public final class ScheduleCodec {
     private static final int EVERY = 3;
     private static final int OPTIONS = 4;
 
-    // The tags of the last result.
+    /** Only in a command. */
+    private static final int FROM_FILE = 5;
+
+    // The tags of a listed schedule.
     private static final int LAST_DUE = 1;
     private static final int LAST_ITEM = 2;
     private static final int LAST_FAILURE = 3;
+    private static final int LISTED_FROM_FILE = 4;
 
     private ScheduleCodec() {}
 
     static void write(WireWriter out, AddSchedule add) {
         write(out.flag(add.replace()), add.schedule());
+        putMark(out, FROM_FILE, add.fromFile());
+        Tags.end(out);
     }
 
     static AddSchedule readAdd(WireReader in, Level level) {
         boolean replace = in.flag("replace");
-        return new AddSchedule(definition(in, true, level.isAtLeast(Level.FOURTH) ? OPTIONS : EVERY), replace);
+        int lastTag = level.isAtLeast(Level.SEVENTH) ? FROM_FILE : level.isAtLeast(Level.FOURTH) ? OPTIONS : EVERY;
+        Head head = Head.read(in);
+        Tags tags = Tags.ofCommand(in, lastTag);
+        return new AddSchedule(definition(head, tags), replace, hasMark(tags, FROM_FILE));
     }
 
     static String text(AddSchedule add, boolean payload) {
         return add.schedule()
                 + (add.replace() ? ", replacing" : "")
+                + (add.fromFile() ? ", from a file" : "")
                 + (payload ? ": " + Item.text(add.schedule().item()) : "");
     }
 
+    /** The caller ends the tags. */
     private static void write(WireWriter out, ScheduleDefinition schedule) {
         out.text8(schedule.name()).bytes8(schedule.queue().utf8()).bytes32(schedule.item());
         if (schedule.timetable() instanceof Timetable.Cron cron) {
@@ -63,14 +74,16 @@ public final class ScheduleCodec {
                     OPTIONS,
                     PushTable.writeOptions(new WireWriter(), schedule.options()).toByteArray());
         }
-        Tags.end(out);
     }
 
-    private static ScheduleDefinition definition(WireReader in, boolean ofCommand, int lastTag) {
-        String name = in.text8("name");
-        Label queue = QueueFields.label(in);
-        byte[] item = in.bytes32("item", Item.MAX_BYTES);
-        Tags tags = ofCommand ? Tags.ofCommand(in, lastTag) : Tags.ofReply(in, lastTag);
+    /** The fields of a definition before its tags. */
+    private record Head(String name, Label queue, byte[] item) {
+        static Head read(WireReader in) {
+            return new Head(in.text8("name"), QueueFields.label(in), in.bytes32("item", Item.MAX_BYTES));
+        }
+    }
+
+    private static ScheduleDefinition definition(Head head, Tags tags) {
         Optional<String> cron = getText(tags, CRON, "cron expression");
         Optional<String> zone = getText(tags, ZONE, "zone");
         OptionalLong every = tags.number(EVERY, "interval");
@@ -84,7 +97,8 @@ public final class ScheduleCodec {
         if (options.equals(Optional.of(PushOptions.NONE))) {
             throw new WireException("the options of a schedule are empty; leave them out");
         }
-        return new ScheduleDefinition(name, timetable, queue, item, options.orElse(PushOptions.NONE));
+        return new ScheduleDefinition(
+                head.name(), timetable, head.queue(), head.item(), options.orElse(PushOptions.NONE));
     }
 
     /** Returns the reply to a listing. */
@@ -92,12 +106,14 @@ public final class ScheduleCodec {
         WireWriter out = new WireWriter().flag(page.more()).u16(page.schedules().size());
         for (ScheduleInfo info : page.schedules()) {
             write(out, info.definition());
+            Tags.end(out);
             out.text8(info.creator())
                     .u64(info.pushes())
                     .u64(info.failures())
                     .u8(info.next().size());
             info.next().forEach(time -> out.u64(time.toEpochMilli()));
             info.last().ifPresent(run -> write(out, run));
+            putMark(out, LISTED_FROM_FILE, info.fromFile());
             Tags.end(out);
         }
         return out.toByteArray();
@@ -124,17 +140,31 @@ public final class ScheduleCodec {
     }
 
     private static ScheduleInfo info(WireReader in) {
-        ScheduleDefinition definition = definition(in, false, OPTIONS);
+        ScheduleDefinition definition = definition(Head.read(in), Tags.ofReply(in, OPTIONS));
         String creator = in.text8("creator");
         long pushes = in.count64("pushes");
         long failures = in.count64("failures");
         List<Instant> next = in.list(in.u8("number of times"), ScheduleCodec::time);
-        Tags tags = Tags.ofReply(in, LAST_FAILURE);
+        Tags tags = Tags.ofReply(in, LISTED_FROM_FILE);
         Optional<ItemId> item = tags.get(LAST_ITEM, "item id", ItemCodec::id);
         String failure = getText(tags, LAST_FAILURE, "failure").orElse("");
         Optional<ScheduleInfo.Run> last = tags.get(LAST_DUE, "due time", ScheduleCodec::time)
                 .map(due -> new ScheduleInfo.Run(due, item, failure));
-        return new ScheduleInfo(definition, creator, pushes, failures, next, last);
+        return new ScheduleInfo(definition, creator, pushes, failures, next, last, hasMark(tags, LISTED_FROM_FILE));
+    }
+
+    private static void putMark(WireWriter out, int tag, boolean fromFile) {
+        if (fromFile) {
+            Tags.put(out, tag, OptionRow.Kind.SWITCH, true);
+        }
+    }
+
+    private static boolean hasMark(Tags tags, int tag) {
+        Optional<Boolean> mark = tags.get(tag, "from-file flag", in -> in.flag("from-file flag"));
+        if (!mark.orElse(true)) {
+            throw new WireException("the from-file flag is 0; leave it out");
+        }
+        return mark.isPresent();
     }
 
     private static Instant time(WireReader in) {

@@ -4,12 +4,18 @@ import static org.ftqueue.api.Level.THIRD;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.ftqueue.api.Fairness;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Configure;
@@ -26,13 +32,13 @@ import org.ftqueue.wire.queue.OptionRow.Kind;
 
 /**
  * The settings of a queue, one row each. From it follow the bytes of a change and of a description, their gRPC fields, the flags of
- * {@code ftq queue set}, the columns of the shell, and the console.
+ * {@code ftq queue set}, the keys of a file of definitions, the columns of the shell, and the console.
  */
 public final class SettingTable {
     /** In the order of their tags. */
     private static final List<Setting> SETTINGS = new ArrayList<>();
 
-    /** The tag of the {@link QueueOptions}, which change only as a whole. */
+    /** The tag of both {@link QueueOptions} together. */
     private static final int OPTIONS = 1;
 
     private static final OptionRow DROP_EXPIRED = add(
@@ -125,6 +131,23 @@ public final class SettingTable {
                             "Reject pushes to a group of a fair queue beyond this number of items; 0 or none for no "
                                     + "limit."));
 
+    /** The row of {@link QueueOptions#maxDeliveries}. */
+    public static final OptionRow MAX_DELIVERIES = OptionRow.of(
+                    12, Level.SEVENTH, "maxDeliveries", "max deliveries", Kind.COUNT)
+            .atMost(Integer.MAX_VALUE)
+            .flag(
+                    "--max-deliveries",
+                    "Maximum number of deliveries per item; 0 or none for no limit (default for a new queue: 20).");
+
+    /** The row of {@link QueueOptions#deadLetters}. */
+    public static final OptionRow DEAD_LETTERS = OptionRow.of(
+                    13, Level.SEVENTH, "deadLetters", "dead-letter queue", Kind.LABEL)
+            .flag("--dead-letters", "Label of the dead-letter queue (default for a new queue: LABEL.dead).");
+
+    private static final List<OptionRow> ROWS = Stream.concat(
+                    Stream.of(MAX_DELIVERIES, DEAD_LETTERS), SETTINGS.stream().map(Setting::row))
+            .toList();
+
     /** The tag of the {@link QueueOutcomes} in a description, after those of all settings. */
     private static final int OUTCOMES = 32;
 
@@ -151,7 +174,8 @@ public final class SettingTable {
                         given.value(FAIR, Boolean.class),
                         given.smallNumber(GROUP_MAX_LEASED),
                         given.value(GROUP_RATE, Rate.class),
-                        given.number(GROUP_MAX_ITEMS)));
+                        given.number(GROUP_MAX_ITEMS)),
+                new QueueOptions.Change(given.smallNumber(MAX_DELIVERIES), given.value(DEAD_LETTERS, String.class)));
     }
 
     // ---- what follows from the rows
@@ -175,23 +199,39 @@ public final class SettingTable {
         return row;
     }
 
-    /** Returns all settings, in the order of their tags. */
+    /** Returns the settings that {@link QueueSettings} holds, in the order of their tags. */
     public static List<Setting> settings() {
         return Collections.unmodifiableList(SETTINGS);
     }
 
-    /** Returns the rows of all {@link #settings}. */
+    /** Returns the rows of the two options, and then those of all {@link #settings}. */
     public static List<OptionRow> rows() {
-        return SETTINGS.stream().map(Setting::row).toList();
+        return ROWS;
     }
 
+    /** Returns the value of each of the {@link #rows}. */
+    public static SettingValues values(QueueOptions options, QueueSettings settings) {
+        Map<String, Object> values = new HashMap<>();
+        values.put(MAX_DELIVERIES.name(), options.maxDeliveries());
+        values.put(
+                DEAD_LETTERS.name(), options.deadLetters().map(Label::toString).orElse(""));
+        SETTINGS.forEach(setting -> values.put(setting.row().name(), setting.in(settings)));
+        values.replaceAll((name, value) -> value instanceof Integer small ? Long.valueOf(small) : value);
+        return new SettingValues(values);
+    }
+
+    /** Passes on the changed values in the order of their tags. */
     private static void forEachChanged(Configure change, BiConsumer<OptionRow, Object> action) {
         QueueSettings after = change.appliedTo(QueueSettings.DEFAULT);
+        Map<OptionRow, Object> changed = new TreeMap<>(Comparator.comparingInt(OptionRow::tag));
         for (Setting setting : SETTINGS) {
             if (setting.isChanged().test(change)) {
-                action.accept(setting.row(), setting.in(after));
+                changed.put(setting.row(), setting.in(after));
             }
         }
+        change.singleOptions().maxDeliveries().ifPresent(most -> changed.put(MAX_DELIVERIES, most));
+        change.singleOptions().deadLetters().ifPresent(label -> changed.put(DEAD_LETTERS, label));
+        changed.forEach(action);
     }
 
     static void write(WireWriter out, Configure change) {
@@ -224,7 +264,7 @@ public final class SettingTable {
                 (row, value) -> parts.add(
                         row.equals(DROP_EXPIRED)
                                 ? ((Boolean) value ? "drops" : "keeps") + " expired items"
-                                : row.title() + " " + value));
+                                : row.title() + " " + (row.kind() == Kind.LABEL ? "'" + value + "'" : value)));
         return change.queue() + ": " + String.join("; ", parts);
     }
 

@@ -61,6 +61,7 @@ final class Tags implements OptionRow.Values {
             case RATE ->
                 out.u16(2 * Integer.BYTES).u32(((Rate) value).count()).u32((int) ((Rate) value).periodMillis());
             case KEY -> out.bytes16(((Label) value).utf8());
+            case LABEL -> out.bytes16(new WireWriter().text8((String) value).toByteArray());
             case TIME -> out.u16(Long.BYTES).u64(((Instant) value).toEpochMilli());
             case ATTRIBUTES -> out.bytes16(ItemCodec.attributes((Attributes) value));
         };
@@ -148,6 +149,7 @@ final class Tags implements OptionRow.Values {
             case COUNT, BYTES, MILLIS -> in.i64(row.title());
             case RATE -> rate(in);
             case KEY -> Label.ofUtf8(in.rest());
+            case LABEL -> in.text8(row.title());
             case TIME -> Instant.ofEpochMilli(in.i64(row.title()));
             case ATTRIBUTES -> ItemCodec.attributes(in);
         };

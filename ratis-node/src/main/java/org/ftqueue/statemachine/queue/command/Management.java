@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Configure;
 import org.ftqueue.api.QueueCommand.Create;
 import org.ftqueue.api.QueueCommand.Destroy;
@@ -21,7 +22,9 @@ import org.ftqueue.statemachine.queue.state.DoneItems;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.jspecify.annotations.Nullable;
 
 /** Handles the commands that create, configure, pause, empty and destroy queues. */
@@ -59,8 +62,11 @@ public final class Management {
                         QueueOps.RESUME,
                         (access, resume) -> access.needs(Right.MANAGE, resume.queue()),
                         (call, resume) -> setPaused(resume.queue(), false)),
+                new Handler<>(QueueOps.SET_LIMITS, (access, set) -> access.needsAdmin(), (call, set) -> setLimits(set)),
                 new Handler<>(
-                        QueueOps.SET_LIMITS, (access, set) -> access.needsAdmin(), (call, set) -> setLimits(set)));
+                        ManagementOps.CHANGE_LIMITS,
+                        (access, change) -> access.needsAdmin(),
+                        (call, change) -> changeLimits(change)));
     }
 
     /** Creating a queue that exists only tells its id. */
@@ -135,8 +141,8 @@ public final class Management {
 
     private @Nullable String lacking(QueueAccess access, Configure change) {
         return change.options().isPresent()
-                ? lacking(
-                        access, new SetOptions(change.queue(), change.options().get()))
+                        || change.singleOptions().deadLetters().isPresent()
+                ? lacking(access, new SetOptions(change.queue(), change.optionsAfter(QueueOptions.DEFAULT)))
                 : access.needs(Right.MANAGE, change.queue());
     }
 
@@ -152,7 +158,9 @@ public final class Management {
         if (refusal != null) {
             return refusal;
         }
-        change.options().ifPresent(queue::setOptions);
+        if (change.options().isPresent() || !change.singleOptions().isEmpty()) {
+            queue.setOptions(change.optionsAfter(queue.options()));
+        }
         queue.setSettings(settings);
         FairSettings.follow(queue, stampNanos);
         change.rate().ifPresent(rate -> queue.setPace(queue.pace().changedTo(rate, stampNanos)));
@@ -168,6 +176,11 @@ public final class Management {
         boolean changed = queue.settings().paused() != paused;
         queue.setSettings(queue.settings().withPaused(paused));
         return Result.number(changed ? 1 : 0);
+    }
+
+    private Result changeLimits(QueueCommand.ChangeLimits change) {
+        queues.setLimits(change.appliedTo(queues.limits()));
+        return new Result.Bytes(QueueReplies.limitsReply(queues.limits()));
     }
 
     private Result setLimits(SetLimits set) {

@@ -117,6 +117,7 @@ public final class ScheduledPushes {
                     "there are " + byName.size() + " schedules, which is the limit; remove one first");
         }
         Identity creator = call.caller().identity();
+        boolean fromFile = add.fromFile() || (old != null && old.fromFile());
         // With the same times, a replacement neither skips nor repeats one.
         put(
                 old != null && old.definition().timetable().equals(definition.timetable())
@@ -127,7 +128,8 @@ public final class ScheduledPushes {
                                 old.progress(),
                                 old.pushes(),
                                 old.failures(),
-                                old.last())
+                                old.last(),
+                                fromFile)
                         : new StoredSchedule(
                                 definition,
                                 creator,
@@ -135,7 +137,8 @@ public final class ScheduledPushes {
                                 Progress.startingAt(queues.timeOfDay().millis()),
                                 0,
                                 0,
-                                Optional.empty()));
+                                Optional.empty(),
+                                fromFile));
         return Result.number(1);
     }
 

@@ -151,7 +151,8 @@ public record Batch(
                 ending == null ? Math.max(0, TimeUnit.NANOSECONDS.toMillis(endNanos - stampNanos)) : 0,
                 ending != null && !isComplete(),
                 Optional.ofNullable(ending).map(Ending::followUp),
-                ending == null ? "" : ending.failure());
+                ending == null ? "" : ending.failure(),
+                creator.name());
     }
 
     /** Returns the bytes of heap that it takes, with what its end can add. */

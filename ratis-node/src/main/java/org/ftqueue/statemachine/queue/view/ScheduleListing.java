@@ -37,7 +37,8 @@ record ScheduleListing(Collection<StoredSchedule> schedules, Permissions caller,
                 schedule.pushes(),
                 schedule.failures(),
                 nextTimes(schedule),
-                schedule.last());
+                schedule.last(),
+                schedule.fromFile());
     }
 
     /** The first is in the past while the schedule is overdue. */

@@ -1,5 +1,7 @@
 package org.ftqueue.shell.command.queue;
 
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.client.Replies;
@@ -48,21 +50,23 @@ final class QueueLimitsCommand extends ShellCommand {
     protected ExitCode run(Invocation shell) {
         Operations operations = new Operations(shell);
         boolean change = maxQueues != null || maxItems != null || maxBytes != null;
-        // Asking about an earlier change must send the same bytes, which only full limits are.
         boolean complete = maxQueues != null && maxItems != null && maxBytes != null;
         if (!change) {
             var done = operations.read(new QueueCommand.Query.Limits(), false);
             return print(operations, Replies.limits(done.applied()), done);
         }
-        QueueLimits old = complete
-                ? QueueLimits.DEFAULT
-                : Replies.limits(
-                        operations.readNow(new QueueCommand.Query.Limits()).applied());
-        QueueLimits limits = Invocation.checked(() -> new QueueLimits(
-                maxQueues == null ? old.maxQueues() : maxQueues,
-                maxItems == null ? old.maxItemsPerQueue() : maxItems,
-                maxBytes == null ? old.maxBytesPerQueue() : maxBytes));
-        return print(operations, limits, operations.change(new QueueCommand.SetLimits(limits)));
+        if (complete) {
+            QueueLimits limits = Invocation.checked(() -> new QueueLimits(maxQueues, maxItems, maxBytes));
+            return print(operations, limits, operations.change(new QueueCommand.SetLimits(limits)));
+        }
+        var single = Invocation.checked(() -> new QueueCommand.ChangeLimits(
+                maxQueues == null ? OptionalInt.empty() : OptionalInt.of(maxQueues),
+                maxItems == null ? OptionalLong.empty() : OptionalLong.of(maxItems),
+                maxBytes == null ? OptionalLong.empty() : OptionalLong.of(maxBytes)));
+        QueueLimits all = single.appliedTo(Replies.limits(
+                operations.readNow(new QueueCommand.Query.Limits()).applied()));
+        var sent = operations.changeSingly(single, new QueueCommand.SetLimits(all));
+        return print(operations, sent.newer() ? Replies.limits(sent.result().applied()) : all, sent.result());
     }
 
     private static ExitCode print(Operations operations, QueueLimits limits, Operations.Done done) {

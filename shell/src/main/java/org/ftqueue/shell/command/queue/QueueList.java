@@ -18,6 +18,7 @@ import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.SettingTable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -128,6 +129,8 @@ final class QueueList extends ShellCommand {
         columns.addAll(SettingsColumns.lastColumns(
                 queues.stream().map(QueueDetails::settings).toList()));
         columns.add(Column.onlyData("cancelled"));
+        columns.add(Column.onlyData(SettingTable.MAX_DELIVERIES.name()));
+        columns.add(Column.onlyData(SettingTable.DEAD_LETTERS.name()));
         return columns;
     }
 
@@ -140,6 +143,8 @@ final class QueueList extends ShellCommand {
         cells.addAll(OutcomeColumns.cells(queue.outcomes()));
         cells.addAll(SettingsColumns.lastCells(queue.settings()));
         cells.add(Cell.of(queue.outcomes().cancelled()));
+        cells.add(Cell.Limit.onDeliveries(queue.options().maxDeliveries()));
+        cells.add(Cell.of(queue.options().deadLettersOf(queue.summary().label())));
         return cells;
     }
 

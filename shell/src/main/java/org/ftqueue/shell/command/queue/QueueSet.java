@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueDetails;
@@ -17,6 +18,8 @@ import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.text.ShellWord;
+import org.ftqueue.wire.queue.SettingEffects;
 import org.ftqueue.wire.queue.SettingTable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -49,20 +52,6 @@ final class QueueSet extends ShellCommand implements DashedWords {
     private QueueArgument argument;
 
     @Option(
-            names = "--max-deliveries",
-            paramLabel = "N",
-            converter = NumberOrNone.OfQueue.class,
-            description =
-                    "Maximum number of deliveries per item; 0 or none for no limit (default for a new queue: 20).")
-    private @Nullable Long maxDeliveries;
-
-    @Option(
-            names = "--dead-letters",
-            paramLabel = "LABEL",
-            description = "Label of the dead-letter queue (default for a new queue: LABEL.dead).")
-    private Label deadLetters;
-
-    @Option(
             names = "--visibility-timeout",
             paramLabel = "DURATION",
             description =
@@ -78,44 +67,51 @@ final class QueueSet extends ShellCommand implements DashedWords {
 
     @Override
     protected ExitCode run(Invocation shell) {
-        boolean setsOptions = maxDeliveries != null || deadLetters != null;
-        boolean setsSettings = given.hasAny();
-        if (!setsOptions && !setsSettings && visibilityTimeout == null) {
-            throw Failure.usage(
-                    "set what? --max-deliveries, --dead-letters, " + given.names() + " or --visibility-timeout");
-        }
-        if (maxDeliveries != null) {
-            RowOptions.limit("--max-deliveries", maxDeliveries, Integer.MAX_VALUE);
+        if (!given.hasAny() && visibilityTimeout == null) {
+            throw Failure.usage("set what? " + given.names() + " or --visibility-timeout");
         }
         Optional<VisibilityTimeout> wanted =
                 Optional.ofNullable(visibilityTimeout).map(VisibilityTimeout::of);
         var queue = argument.queue();
-        QueueCommand.Configure onlySettings =
-                Invocation.checked(() -> SettingTable.change(queue, Optional.empty(), given));
+        QueueCommand.Configure changes = Invocation.checked(() -> SettingTable.change(queue, Optional.empty(), given));
         Operations operations = new Operations(shell);
         QueueDescriptions.Described described = QueueDescriptions.describe(queue, operations::readNow);
         QueueDetails now = described.details();
         Label label = now.summary().label();
         VisibilityTimeout before = VisibilityTimeout.read(described, operations::readNow);
         VisibilityTimeout visibility = wanted.orElse(before);
-        QueueOptions old = now.options();
-        QueueOptions options = Invocation.checked(() -> new QueueOptions(
-                maxDeliveries == null ? old.maxDeliveries() : maxDeliveries.intValue(),
-                deadLetters == null ? old.deadLetters() : Optional.of(deadLetters)));
-        QueueCommand.Configure changes =
-                setsOptions ? SettingTable.change(queue, Optional.of(options), given) : onlySettings;
-        QueueCommand command = setsSettings
-                ? changes
-                : setsOptions ? new QueueCommand.SetOptions(queue, options) : visibility.commandFor(label);
-        var done = (setsSettings || setsOptions) && !visibility.equals(before)
-                ? visibility.setBefore(command, label, shell)
-                : operations.change(command);
+        QueueOptions options = changes.optionsAfter(now.options());
+        Function<Operations, Operations.Done> send = through -> send(changes, now.options(), through);
+        Operations.Done done;
+        if (given.hasAny()) {
+            done = visibility.equals(before) ? send.apply(operations) : visibility.setBefore(send, label, shell);
+        } else {
+            done = operations.change(visibility.commandFor(label));
+        }
         given.warnOfZero("--", "ftq queue pause", shell.output());
         given.warnOfZero("--group-", "ftq group pause", shell.output());
-        long items = now.summary().size() + now.leased() + now.delayed();
-        if (items > 0
-                && !now.settings().fairness().fair()
-                && changes.fairness().fair().orElse(false)) {
+        if (changes.singleOptions()
+                .deadLetters()
+                .filter("none"::equalsIgnoreCase)
+                .isPresent()) {
+            shell.output()
+                    .remark("ftq: warning: dead letters now go to a queue named '"
+                            + options.deadLetters().orElseThrow() + "'; to retry forever instead: ftq "
+                            + ShellWord.line(List.of(
+                                    "queue",
+                                    "set",
+                                    label.toString(),
+                                    "--max-deliveries",
+                                    "none",
+                                    "--dead-letters",
+                                    now.options()
+                                            .deadLettersOf(label)
+                                            .orElse(label)
+                                            .toString())));
+        }
+        SettingEffects effects = new SettingEffects(now, changes);
+        effects.warnings().forEach(warning -> shell.output().remark("ftq: warning: " + warning));
+        if (effects.endsStrictOrder() && effects.items() > 0) {
             shell.output()
                     .remark(
                             "strict order has ended in queue '" + label
@@ -129,5 +125,19 @@ final class QueueSet extends ShellCommand implements DashedWords {
         fields.addAll(SettingsColumns.fields(changes.appliedTo(now.settings()), visibility));
         fields.addAll(SettingsColumns.lastFields(changes.appliedTo(now.settings())));
         return operations.print(done, Result.one(fields));
+    }
+
+    /** Sends the oldest form that changes nothing else, so that it works at the lowest level. */
+    private static Operations.Done send(QueueCommand.Configure changes, QueueOptions current, Operations operations) {
+        if (changes.singleOptions().isEmpty()) {
+            return operations.change(changes);
+        }
+        QueueCommand both = SettingTable.settings().stream()
+                        .anyMatch(setting -> setting.isChanged().test(changes))
+                ? changes.completedFrom(current)
+                : new QueueCommand.SetOptions(changes.queue(), changes.optionsAfter(current));
+        return changes.singleOptions().isWhole()
+                ? operations.change(both)
+                : operations.changeSingly(changes, both).result();
     }
 }

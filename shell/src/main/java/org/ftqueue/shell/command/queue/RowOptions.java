@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,6 +50,7 @@ public final class RowOptions implements OptionRow.Values {
             }
             case KEY ->
                 option.paramLabel(row.name().equals("batch") ? "BATCH" : "KEY").type(String.class);
+            case LABEL -> option.paramLabel("LABEL").type(Label.class);
             case RATE, TIME -> option.paramLabel(row.kind().name()).type(String.class);
             case ATTRIBUTES -> option.paramLabel("NAME=VALUE").type(List.class).auxiliaryTypes(String.class);
         };
@@ -161,8 +163,39 @@ public final class RowOptions implements OptionRow.Values {
             case MILLIS -> millis(flag, option.getValue(), Duration.ofMillis(row.most()));
             case RATE -> Rate.parse(option.getValue());
             case KEY -> key(flag, option.getValue());
+            case LABEL -> option.<Label>getValue().toString();
             case TIME -> TimeOfDay.parse(option.getValue());
             case ATTRIBUTES -> PushAttributes.parse(option.getValue());
+        };
+    }
+
+    /**
+     * Reads the value of a setting from a file, in the forms that its flag takes. A switch also takes true and false.
+     *
+     * @throws IllegalArgumentException with the right form, if the text is wrong
+     */
+    public static Object parseSetting(OptionRow row, String text) {
+        try {
+            return switch (row.kind()) {
+                case SWITCH -> parseSwitch(text);
+                case COUNT -> limit("it", new NumberOrNone.OfQueue().convert(text), row.most());
+                case BYTES -> limit("it", new NumberOrNone.BytesOfQueue().convert(text), row.most());
+                case MILLIS -> durationOrNone(text).toMillis();
+                case RATE -> Rate.parse(text);
+                case LABEL -> text;
+                case KEY, TIME, ATTRIBUTES -> throw new IllegalStateException(row.name() + " is no setting");
+            };
+        } catch (Failure | TypeConversionException wrong) {
+            throw new IllegalArgumentException(wrong.getMessage(), wrong);
+        }
+    }
+
+    /** Reads true, false, on or off in any case; throws {@link IllegalArgumentException} for another text. */
+    public static boolean parseSwitch(String text) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "true", "on" -> true;
+            case "false", "off" -> false;
+            default -> throw new IllegalArgumentException("write true or false, not '" + text + "'");
         };
     }
 

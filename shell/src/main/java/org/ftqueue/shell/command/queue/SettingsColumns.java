@@ -68,7 +68,8 @@ final class SettingsColumns {
                     switch (setting.row().kind()) {
                         case SWITCH, COUNT, BYTES -> Cell.of(value);
                         case MILLIS -> new Cell.Millis(((Number) value).longValue());
-                        case RATE, KEY, TIME, ATTRIBUTES -> setting.isSetIn(settings) ? Cell.of(value) : Cell.ABSENT;
+                        case RATE, KEY, TIME, ATTRIBUTES, LABEL ->
+                            setting.isSetIn(settings) ? Cell.of(value) : Cell.ABSENT;
                     });
         }
         return cells;

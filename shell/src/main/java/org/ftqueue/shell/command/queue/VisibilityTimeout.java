@@ -57,14 +57,14 @@ record VisibilityTimeout(String seconds) {
     }
 
     /** Sets it, then sends a second change. Only the second can be asked about with {@code --request-id}. */
-    Operations.Done setBefore(QueueCommand second, Label queue, Invocation shell) {
+    Operations.Done setBefore(Function<Operations, Operations.Done> second, Label queue, Invocation shell) {
         PartialWork work = new PartialWork(shell);
         Operations operations = work.operations();
         AtomicBoolean isSet = new AtomicBoolean();
         return work.run(failure -> position(failure, isSet.get()), () -> {
             operations.changeAnew(commandFor(queue));
             isSet.set(true);
-            return operations.change(second);
+            return second.apply(operations);
         });
     }
 
