@@ -1,9 +1,9 @@
 package org.ftqueue.it;
 
-import java.util.OptionalInt;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -195,7 +195,8 @@ final class BinaryMessages {
                 new SqsCommands.SqsCancelMove(Label.of("no such queue"), 7),
                 new QueueCommand.Configure(
                         NO_QUEUE, Optional.empty(), Optional.of(true), OptionalLong.of(7), OptionalLong.empty()),
-                new QueueCommand.ChangeLimits(OptionalInt.of(10), OptionalLong.empty(), OptionalLong.of(1_000)), new QueueCommand.SetLimits(new QueueLimits(10, 100, 1_000)));
+                new QueueCommand.ChangeLimits(OptionalInt.of(10), OptionalLong.empty(), OptionalLong.of(1_000)),
+                new QueueCommand.SetLimits(new QueueLimits(10, 100, 1_000)));
     }
 
     static List<QueueCommand.Query> queueQueries() {

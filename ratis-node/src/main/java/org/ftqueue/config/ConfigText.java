@@ -28,12 +28,17 @@ public final class ConfigText {
      * @param example where to find one, as the message about a missing file ends
      */
     public static String read(Path file, String example) {
+        return read(file, example, MAX_BYTES);
+    }
+
+    /** The same with another limit on its size. */
+    public static String read(Path file, String example, int maxBytes) {
         if (Files.isDirectory(file)) {
             throw unreadable(file, "is a directory, not a file");
         }
         byte[] text;
         try (TextLines lines =
-                new TextLines(file.toString(), Files.newInputStream(file), TextLines.End.ANY, MAX_BYTES)) {
+                new TextLines(file.toString(), Files.newInputStream(file), TextLines.End.ANY, maxBytes)) {
             text = lines.rest();
         } catch (TextException e) {
             throw new ConfigException(List.of(file + ":" + e.line() + ": " + e.problem()));
@@ -42,8 +47,8 @@ public final class ConfigText {
         } catch (IOException e) {
             throw unreadable(file, problem(e));
         }
-        if (text.length > MAX_BYTES) {
-            throw unreadable(file, "longer than " + MAX_BYTES + " bytes, the limit for a configuration file");
+        if (text.length > maxBytes) {
+            throw unreadable(file, "longer than " + maxBytes + " bytes, the limit for a configuration file");
         }
         return new String(text, StandardCharsets.UTF_8);
     }

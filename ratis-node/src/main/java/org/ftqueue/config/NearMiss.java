@@ -4,12 +4,12 @@ import java.util.Collection;
 import java.util.Comparator;
 
 /** What somebody who typed an unknown name may have meant. */
-final class NearMiss {
+public final class NearMiss {
 
     private NearMiss() {}
 
     /** The end of a message about {@code typed}: the nearest of the known names, or else all of them. */
-    static String of(String typed, Collection<String> known) {
+    public static String of(String typed, Collection<String> known) {
         return known.stream()
                 .filter(candidate -> candidate.endsWith("." + typed))
                 .findFirst()

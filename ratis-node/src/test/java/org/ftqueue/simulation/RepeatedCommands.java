@@ -1,7 +1,5 @@
 package org.ftqueue.simulation;
 
-import java.util.OptionalLong;
-import java.util.OptionalInt;
 import static org.ftqueue.simulation.FullCluster.BATCH;
 import static org.ftqueue.simulation.FullCluster.DEAD;
 import static org.ftqueue.simulation.FullCluster.HOLD_MILLIS;
@@ -15,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.ObjIntConsumer;
@@ -74,7 +74,9 @@ final class RepeatedCommands {
         plain(round -> new QueueCommand.Move(JOBS, OTHER, BATCH));
         plain(round -> TAKE);
         plain(round -> new QueueCommand.TakeItems(TAKE, "w".repeat(128)));
-        plain(round -> new QueueCommand.SetLimits(QueueLimits.DEFAULT)); plain(round -> new QueueCommand.ChangeLimits(OptionalInt.of(100_000 + round), OptionalLong.empty(), OptionalLong.empty()));
+        plain(round -> new QueueCommand.SetLimits(QueueLimits.DEFAULT));
+        plain(round -> new QueueCommand.ChangeLimits(
+                OptionalInt.of(100_000 + round), OptionalLong.empty(), OptionalLong.empty()));
         plain(round -> new QueueCommand.SetOptions(JOBS, new QueueOptions(round, Optional.empty())));
         plain(round -> QueueCommand.Configure.pace(JOBS, Rate.NONE, 10_000 + round));
         plain(round -> new QueueCommand.Pause(JOBS));

@@ -46,6 +46,8 @@ class ShellArchitectureTest {
             commands("clocks"),
             commands("cluster", "command.doctor"),
             commands("completion"),
+            commands("definitions", "command.definitions.file", "command.queue"),
+            commands("definitions.file", "command.queue"),
             commands("doctor"),
             commands("group", "command.queue"),
             commands("local", "command.backup", "command.cert", "command.cluster"),

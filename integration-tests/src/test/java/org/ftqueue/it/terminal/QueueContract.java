@@ -40,7 +40,9 @@ final class QueueContract {
                                 "listed-*",
                                 "[0-9]+\tlisted-1\t0\n[0-9]+\tlisted-2\t0\n",
                                 "position queues[] id label size bytes leased delayed dead oldestReadyMillis waiting"
-                                        + " pushesPerSecond popsPerSecond paused dropExpired maxItems maxBytes rate maxLeased" + OUTCOMES + " maxDeliveries deadLetters").after("queue create listed-1", "queue create listed-2"),
+                                        + " pushesPerSecond popsPerSecond paused dropExpired maxItems maxBytes rate maxLeased"
+                                        + OUTCOMES + " maxDeliveries deadLetters")
+                        .after("queue create listed-1", "queue create listed-2"),
                 answering("queue push", "jobs one two", "", "pushed size ids position requestId")
                         .after("queue create jobs"),
                 answering("queue pop", MANY + " --count 2", "one\ntwo\n", "items position requestId")

@@ -38,13 +38,21 @@ public final class Glob {
     }
 
     public boolean matches(String text) {
-        int[] points = text.codePoints().toArray();
+        return matches(text.codePoints().toArray());
+    }
+
+    /** Returns true only if this pattern matches every text that the other matches. Only a star stands for a star of the other. */
+    public boolean covers(Glob other) {
+        return matches(other.pattern);
+    }
+
+    private boolean matches(int[] points) {
         int at = 0;
         int next = 0;
         int starAt = -1;
         int starNext = 0;
         while (at < points.length) {
-            if (next < pattern.length && (pattern[next] == points[at] || pattern[next] == ANY)) {
+            if (next < pattern.length && points[at] != STAR && (pattern[next] == points[at] || pattern[next] == ANY)) {
                 at++;
                 next++;
             } else if (next < pattern.length && pattern[next] == STAR) {

@@ -88,7 +88,8 @@ class ItemCallsTest {
         assertThat(answer("GetQueue" + JOBS)).contains("max_deliveries: 3 dead_letters: 'failed'");
         assertThat(answer("ChangeQueue" + JOBS + "max_deliveries: 4")).isEmpty();
         assertThatThrownBy(() -> answer("ChangeQueue" + JOBS)).hasMessageContaining("no setting is given");
-        assertThatThrownBy(() -> answer("ChangeQueue" + JOBS + "rate { period_millis: 60000 }")).hasMessageContaining("no count");
+        assertThatThrownBy(() -> answer("ChangeQueue" + JOBS + "rate { period_millis: 60000 }"))
+                .hasMessageContaining("no count");
         assertThat(answer("GetQueue" + JOBS)).contains("max_deliveries: 4 dead_letters: 'failed'", "count: 7");
     }
 

@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.api.QueueOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.statemachine.queue.QueueModelTest.write;
 
@@ -37,6 +36,7 @@ import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
@@ -389,7 +389,10 @@ final class AccessRun {
         } else if (command instanceof QueueCommand.Resume resume) {
             return has(caller, Right.MANAGE, resume.queue());
         } else if (command instanceof QueueCommand.Configure change) {
-            return change.options().or(() -> change.singleOptions().deadLetters().map(label -> change.optionsAfter(QueueOptions.DEFAULT)))
+            return change.options()
+                    .or(() -> change.singleOptions()
+                            .deadLetters()
+                            .map(label -> change.optionsAfter(QueueOptions.DEFAULT)))
                     .map(options -> may(caller, new QueueCommand.SetOptions(change.queue(), options)))
                     .orElse(has(caller, Right.MANAGE, change.queue()));
         } else if (command instanceof QueueCommand.DeleteItems delete) {

@@ -175,9 +175,9 @@ public final class QueueModel {
         if (command instanceof Create create) {
             return create(create.label());
         } else if (command instanceof QueueCommand.ChangeLimits change) {
-state.limits = change.appliedTo(state.limits);
-return Expected.reply(QueueReplies.limitsReply(state.limits));
-} else if (command instanceof SetLimits set) {
+            state.limits = change.appliedTo(state.limits);
+            return Expected.reply(QueueReplies.limitsReply(state.limits));
+        } else if (command instanceof SetLimits set) {
             state.limits = set.limits();
             return Expected.NOTHING;
         } else if (command instanceof Push push) {

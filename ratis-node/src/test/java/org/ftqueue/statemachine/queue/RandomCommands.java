@@ -176,24 +176,38 @@ public final class RandomCommands {
 
     /** Any command that a cluster at this level knows. */
     public QueueCommand command(Level level) {
-QueueCommand command = withWholeValues(level);
-return level.isAtLeast(Level.SEVENTH) ? sometimesSingle(command) : command;
-}
+        QueueCommand command = withWholeValues(level);
+        return level.isAtLeast(Level.SEVENTH) ? sometimesSingle(command) : command;
+    }
 
-/** Turns some changes of all limits or both options into a change of a part of them. */
-private static QueueCommand sometimesSingle(QueueCommand command) {
-if (command instanceof QueueCommand.SetLimits set && set.limits().maxBytesPerQueue() % 2 == 0) {
-QueueLimits limits = set.limits();
-return limits.maxItemsPerQueue() % 2 == 0 ? new QueueCommand.ChangeLimits(OptionalInt.of(limits.maxQueues()), OptionalLong.empty(), OptionalLong.empty())
-: new QueueCommand.ChangeLimits(OptionalInt.empty(), OptionalLong.of(limits.maxItemsPerQueue()), OptionalLong.of(limits.maxBytesPerQueue()));
-} else if (command instanceof QueueCommand.Configure change && change.options().isPresent() && change.maxLeased().isEmpty()) {
-QueueOptions both = change.options().get();
-return change.withOptions(change.rate().isPresent() ? QueueOptions.Change.NONE.withMaxDeliveries(both.maxDeliveries()) : new QueueOptions.Change(OptionalInt.empty(), Optional.of(both.deadLetters().map(Label::toString).orElse(""))));
-}
-return command;
-}
+    /** Turns some changes of all limits or both options into a change of a part of them. */
+    private static QueueCommand sometimesSingle(QueueCommand command) {
+        if (command instanceof QueueCommand.SetLimits set && set.limits().maxBytesPerQueue() % 2 == 0) {
+            QueueLimits limits = set.limits();
+            return limits.maxItemsPerQueue() % 2 == 0
+                    ? new QueueCommand.ChangeLimits(
+                            OptionalInt.of(limits.maxQueues()), OptionalLong.empty(), OptionalLong.empty())
+                    : new QueueCommand.ChangeLimits(
+                            OptionalInt.empty(),
+                            OptionalLong.of(limits.maxItemsPerQueue()),
+                            OptionalLong.of(limits.maxBytesPerQueue()));
+        } else if (command instanceof QueueCommand.Configure change
+                && change.options().isPresent()
+                && change.maxLeased().isEmpty()) {
+            QueueOptions both = change.options().get();
+            return change.withOptions(
+                    change.rate().isPresent()
+                            ? QueueOptions.Change.NONE.withMaxDeliveries(both.maxDeliveries())
+                            : new QueueOptions.Change(
+                                    OptionalInt.empty(),
+                                    Optional.of(both.deadLetters()
+                                            .map(Label::toString)
+                                            .orElse(""))));
+        }
+        return command;
+    }
 
-private QueueCommand withWholeValues(Level level) {
+    private QueueCommand withWholeValues(Level level) {
         if (!level.isAbove(Level.FIRST)) {
             return ofFirstLevel();
         }

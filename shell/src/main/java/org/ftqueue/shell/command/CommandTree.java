@@ -27,6 +27,7 @@ import org.ftqueue.shell.command.cluster.StatusCommand;
 import org.ftqueue.shell.command.cluster.UseCommand;
 import org.ftqueue.shell.command.completion.CompleteWordsCommand;
 import org.ftqueue.shell.command.completion.CompletionCommand;
+import org.ftqueue.shell.command.definitions.DefinitionsCommands;
 import org.ftqueue.shell.command.doctor.DoctorCommand;
 import org.ftqueue.shell.command.group.GroupCommands;
 import org.ftqueue.shell.command.local.LocalCommands;
@@ -80,6 +81,7 @@ final class CommandTree {
             new TopLevel("access", AccessCommands.class),
             new TopLevel("session", SessionCommands.class),
             new TopLevel("schedule", ScheduleCommands.class),
+            new TopLevel("definitions", DefinitionsCommands.class),
             new TopLevel("batch", BatchCommands.class),
             new TopLevel("group", GroupCommands.class),
             new TopLevel("sqs", SqsCommands.class),

@@ -25,6 +25,7 @@ final class HelpGroups {
                             "schedule",
                             "batch",
                             "group",
+                            "definitions",
                             "sqs",
                             "outbox",
                             "qCreate",

@@ -100,7 +100,7 @@ public final class NeededLevel {
         }
     }
 
-    private static String remedy(String feature, Level level) {
+    static String remedy(String feature, Level level) {
         return feature + " needs a cluster at level " + level.number() + "; install FTQueue " + level.since()
                 + " on all nodes, then run 'ftq cluster upgrade'";
     }

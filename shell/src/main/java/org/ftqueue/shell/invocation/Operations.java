@@ -115,11 +115,20 @@ public final class Operations {
         }
         // An earlier version would use up the number for a form that it does not know.
         boolean known = !shell.cluster().isGroup()
-                && shell.view()
-                        .leaderOrFurthest()
-                        .filter(node -> node.levels().cluster().isAtLeast(Level.SEVENTH))
-                        .isPresent();
+                && level().filter(level -> level.isAtLeast(Level.SEVENTH)).isPresent();
         return Fallback.askAgain(newer, older, known, this::change);
+    }
+
+    /** Throws a {@link Failure} that names the feature if the nodes of a Raft cluster tell a lower level. */
+    public void requireLevel(String feature, Level needed) {
+        if (level().filter(needed::isAbove).isPresent()) {
+            throw new Failure(ExitCode.REJECTED, NeededLevel.remedy(feature, needed));
+        }
+    }
+
+    /** Returns the level of a Raft cluster; empty if no node answers. */
+    private Optional<Level> level() {
+        return shell.view().leaderOrFurthest().map(node -> node.levels().cluster());
     }
 
     /** Lists no queue, which needs no right. */

@@ -14,7 +14,7 @@ import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.wire.queue.QueueOps;
 
 /** Reads queues with their settings. All methods block. */
-final class QueueDescriptions {
+public final class QueueDescriptions {
     private QueueDescriptions() {}
 
     /** A queue with its settings, which are the defaults below level 3. */
@@ -41,7 +41,7 @@ final class QueueDescriptions {
     }
 
     /** Reads every queue that the caller may list. */
-    static List<QueueDetails> allQueues(Operations operations) {
+    public static List<QueueDetails> allQueues(Operations operations) {
         List<QueueDetails> all = new ArrayList<>();
         QueueDetails.Page page = null;
         while (page == null || page.more()) {

@@ -51,11 +51,7 @@ final class QueueSet extends ShellCommand implements DashedWords {
     @Mixin
     private QueueArgument argument;
 
-    @Option(
-            names = "--visibility-timeout",
-            paramLabel = "DURATION",
-            description =
-                    "Lease for SQS programs that name none in a receive, up to 12h (default for a new queue: 30s).")
+    @Option(names = "--visibility-timeout", paramLabel = "DURATION", description = VisibilityTimeout.HELP)
     private @Nullable Duration visibilityTimeout;
 
     private final RowOptions given = new RowOptions(SettingTable.rows());

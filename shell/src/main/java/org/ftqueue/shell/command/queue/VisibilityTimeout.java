@@ -7,10 +7,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.SqsAttribute;
 import org.ftqueue.api.SqsCommands;
+import org.ftqueue.api.SqsReplies;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
@@ -19,6 +21,7 @@ import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.text.Durations;
+import org.ftqueue.wire.queue.OptionRow;
 import org.ftqueue.wire.queue.SqsOps;
 
 /**
@@ -26,9 +29,24 @@ import org.ftqueue.wire.queue.SqsOps;
  *
  * @param seconds as the attribute is stored; empty for the default
  */
-record VisibilityTimeout(String seconds) {
+public record VisibilityTimeout(String seconds) {
     private static final SqsAttribute ATTRIBUTE = SqsAttribute.VISIBILITY_TIMEOUT;
-    private static final VisibilityTimeout DEFAULT = new VisibilityTimeout("");
+
+    /** That of a new queue. */
+    public static final VisibilityTimeout DEFAULT = new VisibilityTimeout("");
+
+    /** Its row beside those of the {@link SettingTable}. It has no tag. */
+    public static final OptionRow ROW = new OptionRow(
+            0,
+            Level.THIRD,
+            "visibilityTimeoutMillis",
+            "visibility",
+            OptionRow.Kind.MILLIS,
+            SqsCommands.MAX_VISIBILITY_SECONDS * 1_000L,
+            List.of(new OptionRow.Flag("--visibility-timeout", VisibilityTimeout.HELP)));
+
+    static final String HELP =
+            "Lease for SQS programs that name none in a receive, up to 12h (default for a new queue: 30s).";
 
     /** @throws Failure if SQS has no such timeout */
     static VisibilityTimeout of(Duration typed) {
@@ -45,13 +63,26 @@ record VisibilityTimeout(String seconds) {
         }
         Operations.Done done =
                 read.apply(new SqsCommands.SqsDescribe(queue.details().summary().label()));
-        Map<String, String> stored =
-                SqsOps.DESCRIBE.decodeReply(done.applied().reply()).definition().attributes();
-        return new VisibilityTimeout(stored.getOrDefault(ATTRIBUTE.title(), ""));
+        return of(SqsOps.DESCRIBE.decodeReply(done.applied().reply()));
+    }
+
+    /** Returns that of a described queue. */
+    public static VisibilityTimeout of(SqsReplies.Description queue) {
+        return new VisibilityTimeout(queue.definition().attributes().getOrDefault(ATTRIBUTE.title(), ""));
+    }
+
+    /** Returns the timeout of so many milliseconds, which must be whole seconds. The default is not stored. */
+    public static VisibilityTimeout ofMillis(long millis) {
+        return millis == DEFAULT.millis() ? DEFAULT : of(Duration.ofMillis(millis));
+    }
+
+    /** Returns its length, also if it is the default. */
+    public long millis() {
+        return Long.parseLong(seconds.isEmpty() ? ATTRIBUTE.in(Map.of()) : seconds) * 1_000;
     }
 
     /** Returns the command that sets it and nothing else. */
-    QueueCommand commandFor(Label queue) {
+    public QueueCommand commandFor(Label queue) {
         return new SqsCommands.SqsSetQueue(
                 queue, "", false, Map.of(ATTRIBUTE.title(), seconds), Optional.empty(), Map.of(), List.of());
     }
@@ -79,9 +110,8 @@ record VisibilityTimeout(String seconds) {
 
     /** Returns its column, which a table has only if it was set. */
     Field field() {
-        String name = "visibilityTimeoutMillis";
+        String name = ROW.name();
         Column column = seconds.isEmpty() ? Column.onlyData(name) : Column.notPlain(name);
-        long millis = Long.parseLong(seconds.isEmpty() ? ATTRIBUTE.in(Map.of()) : seconds) * 1_000;
-        return new Field(column.titled("visibility").rank(1), new Cell.Millis(millis));
+        return new Field(column.titled(ROW.title()).rank(1), new Cell.Millis(millis()));
     }
 }

@@ -1,0 +1,265 @@
+package org.ftqueue.it.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.ftqueue.Dice;
+import org.ftqueue.Tier;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.NodeAddress;
+import org.ftqueue.it.process.ClusterSpec;
+import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.process.TestCluster;
+import org.ftqueue.it.terminal.FtqCommand.Ended;
+import org.ftqueue.wire.queue.QueueOps;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** {@code ftq definitions} on a node with access control. Each test has labels of its own. */
+class DefinitionsIT {
+    @TempDir
+    private static Path home;
+
+    private static TestCluster cluster;
+    private static InProcessFtq ftq;
+
+    @BeforeAll
+    static void start() {
+        cluster = TestCluster.start(
+                Distribution.ofSystemProperty(), ClusterSpec.inThisJvm(1).with(ClusterSpec.Own.CERTIFICATE));
+        ftq = new InProcessFtq(user().with("FTQ_CERTIFICATE", certificate().toString()));
+        done("access grant tester admin");
+        done("access enable");
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    private static Path certificate() {
+        return cluster.directory().resolve("certs/tester.pem");
+    }
+
+    private static UserEnvironment user() {
+        return UserEnvironment.at(home).with("FTQ_CONNECT", NodeAddress.join(cluster.addresses()));
+    }
+
+    /** Returns the shell of a client with an access key. */
+    private static InProcessFtq as(String client) throws IOException {
+        String pem = Files.readString(certificate());
+        return new InProcessFtq(user().with("FTQ_CERTIFICATE", file(pem.substring(pem.lastIndexOf("-----BEGIN"))))
+                .with("FTQ_ACCESS_KEY", done("access key " + client).strip()));
+    }
+
+    private static String done(String line) {
+        return ftq.done(line.split(" "));
+    }
+
+    private static String file(String text) throws IOException {
+        return Files.writeString(Files.createTempFile(home, "", ".yaml"), text).toString();
+    }
+
+    private static Ended run(InProcessFtq caller, String command, String yaml) throws IOException {
+        return caller.run(Stream.concat(Stream.of(("definitions " + command).split(" ")), Stream.of(file(yaml)))
+                .toList());
+    }
+
+    private static String done(String command, String yaml) throws IOException {
+        Ended ended = run(ftq, command, yaml);
+        assertThat(ended.code()).as("%s%s", yaml, ended).isZero();
+        return ended.out();
+    }
+
+    private static String prune(String yaml) throws IOException {
+        return done("apply --prune --yes", yaml);
+    }
+
+    private static void refused(InProcessFtq caller, String command, String yaml, int code, String why)
+            throws IOException {
+        String before = done("definitions export");
+        Ended ended = run(caller, command, yaml);
+        assertThat(ended.err()).contains(why);
+        assertThat(ended.code()).isEqualTo(code);
+        assertThat(done("definitions export")).isEqualTo(before);
+    }
+
+    private static void refused(String yaml, String why) throws IOException {
+        refused(ftq, "apply --prune --yes", yaml, 1, why);
+    }
+
+    static LongStream seeds() {
+        return LongStream.of(Tier.seeds(Tier.sized(6, 60)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void anyTwoFilesLeaveTheSecondAndEveryJob(long seed) throws IOException {
+        Dice dice = new Dice(seed);
+        String prefix = "r" + seed + ".";
+        RandomDefinitions first = RandomDefinitions.draw(prefix, dice);
+        RandomDefinitions second = RandomDefinitions.draw(prefix, dice);
+        RandomDefinitions expected = second.after(first);
+        prune(first.yaml());
+        assertThat(done("definitions export " + prefix + "*")).isEqualTo(first.yaml());
+        try (FtqClient client = FtqClient.connect(ClientOptions.of(cluster.addresses()))) {
+            // Fairness ends only in an empty queue.
+            List<QueueRef> filled = first.queues().keySet().stream()
+                    .filter(label -> !first.isFair(label) || expected.isFair(label))
+                    .<QueueRef>map(label -> QueueRef.of(Label.of(label)))
+                    .toList();
+            for (QueueRef queue : filled) {
+                client.push(queue, List.of(Item.of("leased"), Item.of("ready"))).join();
+                client.call(QueueOps.TAKE, new QueueCommand.Take(List.of(queue), 1, 3_600_000))
+                        .join();
+            }
+            done("apply --prune --force --yes", second.yaml());
+            assertThat(done("definitions export " + prefix + "*")).isEqualTo(expected.yaml());
+            assertThat(prune(second.yaml())).startsWith("No changes.");
+            for (QueueRef queue : filled) {
+                assertThat(client.query(QueueOps.ITEMS, new Query.Items(queue, ItemFilter.ALL, Optional.empty(), 9, 9))
+                                .join()
+                                .items())
+                        .extracting(item -> item.state().word() + " " + Item.text(item.body()))
+                        .containsExactlyInAnyOrder("leased leased", "ready ready");
+            }
+        }
+    }
+
+    @Test
+    void theExampleOfTheManualPrintsItsPlan() throws IOException {
+        Path root = Path.of(System.getProperty("ftq.repository"));
+        String page = Files.readString(root.resolve("ratis-node/docs/operating/definitions.md"));
+        String yaml = Files.readString(root.resolve("conf/definitions/shop.yaml"));
+        assertThat(done("check -o json", yaml)).isEqualTo("{\"queues\":1,\"schedules\":1,\"grants\":1}\n");
+        prune(yaml.replace("nightly", "daily").replace("[push]", "[push, take]"));
+        done("queue set shop.mail --rate 1/s");
+        Ended diff = run(ftq, "diff --exit-code", yaml);
+        assertThat(diff.code()).isEqualTo(1);
+        assertThat(page).contains(yaml.substring(yaml.indexOf("scope")), "queues.yaml\n" + diff.out() + "```");
+        assertThat(done("diff -o json", yaml))
+                .contains(
+                        "{\"action\":\"change\",\"kind\":\"queue\",\"name\":\"shop.mail\",\"values\":[{\"key\":\"rate\",\"from\":\"1/s\",\"to\":\"100/s\"}]}",
+                        "\"refusals\":[]");
+
+        refused(ftq, "apply", yaml, 2, "add --yes");
+        refused(ftq, "apply --yes", yaml.replace("0 3", "0 25"), 7, ":6: cron: ");
+        refused(ftq, "apply --prune --yes", yaml.replace("scope", "#"), 2, "--prune needs a scope");
+        done("queue set shop.mail --max-leased 3");
+        assertThat(done("apply --yes", yaml))
+                .contains("keeps 'maxLeased: 3'", "'daily' is not in the file", "keeps take on 'shop.*'");
+        assertThat(prune(yaml)).contains("Plan: 0 to add, 2 to change, 1 to remove.");
+        assertThat(done("diff --exit-code", yaml)).isEqualTo("No changes.\n");
+    }
+
+    @Test
+    void itLeavesAloneWhatItDoesNotOwn() throws IOException {
+        String yaml = "scope: own.*\nqueues: {own.a: {fair: true}}\n";
+        prune(yaml);
+        prune("scope: other\nqueues: {other: {rate: 1/s}}\nschedules: {others: {every: 366d, queue: other, item: x}}");
+        List.of(
+                        "queue create own.left",
+                        "queue pause own.a",
+                        "group set own.a acme --max-leased 7",
+                        "access grant wide push own*",
+                        "schedule add spring --every 366d own.a x",
+                        "schedule add django --every 366d own.a x --attr ftqueue.declared=1")
+                .forEach(DefinitionsIT::done);
+        assertThat(prune(yaml))
+                .startsWith("No changes.")
+                .contains("queue 'own.left' is not in the file", "no file has declared it");
+        prune(yaml.replace("true", "true, groupMaxLeased: 1"));
+        assertThat(done("queue show own.a -o json")).contains("\"paused\":true");
+        assertThat(done("group list own.a")).contains("acme");
+        assertThat(done("definitions export")).contains("spring:").doesNotContain("django", "tester");
+        assertThat(done("diff", "scope: '*'")).contains("- grant wide").doesNotContain("tester", "- schedule spring");
+
+        String schedule = yaml + "schedules: {NAME: {every: 366d, queue: own.a, item: y}}";
+        refused(schedule.replace("NAME", "others"), "outside the scope");
+        refused(schedule.replace("NAME", "django"), "periodic task");
+        refused(schedule.replace("NAME", "spring"), "add --force");
+        refused(yaml.replace("true", "false"), "removes the overrides");
+        assertThat(prune(done("definitions export own.*"))).contains("~ schedule spring (belongs to the file");
+        done("schedule add spring --every 365d own.a x --replace");
+        assertThat(prune(yaml)).contains("- schedule spring");
+    }
+
+    @Test
+    void aLossNeedsForceAndDeadLettersStay() throws IOException {
+        String yaml = "scope: loss*\nqueues: {loss: {keepDone: 1h}}";
+        prune(yaml);
+        done("queue push loss a b c");
+        done("queue ack loss " + done("queue take loss").split("\t")[0]);
+        done("queue reject loss " + done("queue take loss").split("\t")[0]);
+        assertThat(prune(yaml)).isEqualTo("No changes.\n");
+        assertThat(prune(yaml.replace("}}", "}, loss.dead: {}}"))).isEqualTo("No changes.\n");
+        refused(yaml.replace("keepDone: 1h", ""), "drops results of queue 'loss'; add --force");
+        refused(yaml.replace("1h", "1h, fair: true"), "strict order ends");
+        assertThat(done("apply --yes --force", yaml.replace("1h", "1h, fair: true, deadLetters: all.dead")))
+                .contains("(1) stay in queue 'loss.dead'");
+        refused(ftq, "apply --prune --yes --force", yaml, 1, "fairness ends only while it is empty");
+    }
+
+    @Test
+    void aRightThatAScheduleOrBatchNeedsStays() throws IOException {
+        String yaml = "scope: need*\nqueues: {need: {}}\n";
+        prune(yaml + "grants: {app: {need: [push, manage]}}");
+        InProcessFtq app = as("app");
+        app.done("schedule", "add", "needy", "--every", "366d", "need", "x");
+        app.done("batch", "open", "needy", "--then", "need", "x");
+        prune(yaml + "grants: {app: {need*: [push, manage]}}");
+        refused(yaml, "schedule 'needy' needs the right 'push' of client 'app'");
+        done("schedule remove needy --yes");
+        refused(yaml, "batch 'needy' needs the right 'push'");
+        refused(yaml + "grants: {app: {need*: push}}", "batch 'needy' needs the right 'manage'");
+        app.done("batch", "close", "needy");
+        assertThat(prune(yaml)).contains("- grant app");
+    }
+
+    @Test
+    void aTeamAppliesItsFileWithoutAdminAndKeepsItsOwnRights() throws IOException {
+        done("access grant team read,manage team.*");
+        InProcessFtq team = as("team");
+        String yaml = "scope: team.*\nqueues: {team.a: {maxDeliveries: 3}}\n";
+        String apply = "apply --prune --yes";
+        refused(
+                team,
+                apply,
+                yaml + "schedules: {t: {every: 1d, queue: team.a, item: x}}",
+                1,
+                "you need the right 'push'");
+        refused(team, apply, yaml + "grants: {team: {team.*: read}}", 1, "only an admin");
+        refused(team, apply, yaml.replace("team.*", "t*"), 1, "on the whole scope");
+        assertThat(run(team, apply, yaml).out()).contains("rights are not compared", "Applied 1 change.");
+    }
+
+    @Test
+    void anApplyThatStopsHasGrantedAndNotRevokedAndCanBeRepeated() throws IOException {
+        prune("scope: stop.*\ngrants: {former: {stop.*: push}}");
+        String yaml = "scope: stop.*\nqueues: {stop.a: {rate: 1/s}, stop.b: {}}\ngrants: {next: {stop.*: push}}";
+        done("queue limits --max-queues " + (done("queue list").lines().count() + 1));
+        Ended stopped = run(ftq, "apply --prune --yes", yaml);
+        done("queue limits --max-queues 100000");
+        assertThat(stopped.err()).contains("queue stop.b: ", "3 of 5 requests were applied; run the command again");
+        assertThat(done("definitions export stop.*")).contains("former:", "next:");
+        assertThat(prune(yaml)).contains("Plan: 1 to add, 0 to change, 1 to remove.");
+        done("diff --exit-code", yaml);
+    }
+}

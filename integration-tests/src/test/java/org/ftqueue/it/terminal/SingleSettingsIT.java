@@ -1,0 +1,114 @@
+package org.ftqueue.it.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.NodeAddress;
+import org.ftqueue.config.RaftConfig;
+import org.ftqueue.it.process.ClusterSpec;
+import org.ftqueue.it.process.TestCluster;
+import org.ftqueue.it.upgrade.Release;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** One setting never changes another, and a change says what it leaves behind. */
+class SingleSettingsIT {
+    @RegisterExtension
+    static final Desk DESK = new Desk();
+
+    private static String done(String line) {
+        return DESK.inProcess().done(line.split(" "));
+    }
+
+    private static String warning(String line) {
+        return DESK.inProcess().run(line.split(" ")).err();
+    }
+
+    private static void atOnce(String first, String second) {
+        CompletableFuture<String> other = CompletableFuture.supplyAsync(() -> done(first));
+        done(second);
+        other.join();
+    }
+
+    @Test
+    void concurrentChangesInJavaAreBothKept() {
+        try (FtqClient client =
+                FtqClient.connect(ClientOptions.of(DESK.cluster().addresses()))) {
+            QueueRef queue = QueueRef.of(client.create(Label.of("java")).join());
+            for (int pair = 1; pair <= 50; pair++) {
+                CompletableFuture.allOf(
+                                client.settings(queue).maxDeliveries(pair).apply(),
+                                client.settings(queue)
+                                        .deadLetters(Label.of(pair))
+                                        .apply())
+                        .join();
+                assertThat(client.details(queue).join().options())
+                        .isEqualTo(new QueueOptions(pair, Optional.of(Label.of(pair))));
+            }
+        }
+    }
+
+    @Test
+    void concurrentCommandsAreBothKept() {
+        done("queue create pairs");
+        String[] limits = done("queue limits").strip().split("\t");
+        for (int value = 9_000; value < 9_008; value++) {
+            atOnce("queue set pairs --max-deliveries " + value, "queue set pairs --dead-letters " + value);
+            assertThat(done("queue list pairs -o json"))
+                    .contains("\"maxDeliveries\":" + value + ",\"deadLetters\":\"" + value + "\"");
+            atOnce("queue limits --max-queues " + value, "queue limits --max-items " + value);
+            assertThat(done("queue limits")).isEqualTo(value + "\t" + value + "\t" + limits[2] + "\n");
+        }
+        done("queue limits --max-queues " + limits[0] + " --max-items " + limits[1]);
+    }
+
+    @Test
+    void aChangeSaysWhatItLeavesBehind() {
+        done("queue create left");
+        assertThat(warning("queue set left --keep-done 1h --dead-letters first"))
+                .isEmpty();
+        done("queue push left a b c d");
+        done("queue ack left " + done("queue take left").split("\t")[0]);
+        done("queue reject left " + done("queue take left").split("\t")[0]);
+        assertThat(warning("queue set left --dead-letters second"))
+                .contains("(1) stay in queue 'first'", "ftq queue items first");
+        assertThat(warning("queue set left --dead-letters none"))
+                .contains("a queue named 'none'", "--max-deliveries none --dead-letters second");
+        assertThat(warning("queue set left --keep-done none")).contains("drops its done items (1)");
+        assertThat(warning("queue set left --max-items 1")).contains("holds more than its new limit");
+    }
+
+    @Test
+    void aClusterOfTheLastReleaseGetsTheOlderForms() throws IOException {
+        try (TestCluster old = TestCluster.start(
+                        Release.PREVIOUS.distribution(System.out::println),
+                        new ClusterSpec(1, RaftConfig.DEFAULT, Set.of(), 0, 0));
+                FtqClient client = FtqClient.connect(ClientOptions.of(old.addresses()))) {
+            InProcessFtq ftq =
+                    new InProcessFtq(DESK.environment().with("FTQ_CONNECT", NodeAddress.join(old.addresses())));
+            QueueRef queue = QueueRef.of(client.create(Label.of("old")).join());
+            ftq.done("queue", "set", "old", "--dead-letters", "failed", "--rate", "1/s");
+            client.settings(queue).maxDeliveries(3).apply().join();
+            assertThat(client.details(queue).join().options())
+                    .isEqualTo(new QueueOptions(3, Optional.of(Label.of("failed"))));
+            ftq.done("queue", "limits", "--max-queues", "7");
+            assertThat(ftq.done("queue", "limits", "--max-items", "8")).startsWith("7\t8\t");
+
+            Path file = Files.writeString(
+                    DESK.home().resolve("f.yaml"),
+                    ftq.done("definitions", "export").replace("1/s", "2/s"));
+            assertThat(ftq.run("definitions", "apply", file.toString(), "--yes").err())
+                    .contains("needs a cluster at level 7");
+        }
+    }
+}

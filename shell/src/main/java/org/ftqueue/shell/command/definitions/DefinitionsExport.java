@@ -1,0 +1,92 @@
+package org.ftqueue.shell.command.definitions;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.ScheduleInfo;
+import org.ftqueue.shell.command.definitions.file.Definitions;
+import org.ftqueue.shell.command.definitions.file.DefinitionsReader;
+import org.ftqueue.shell.command.definitions.file.DefinitionsWriter;
+import org.ftqueue.shell.command.definitions.file.QueueDefaults;
+import org.ftqueue.shell.command.definitions.file.Scope;
+import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.render.Output;
+import org.ftqueue.wire.queue.SettingValues;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "export",
+        description = {
+            "Print the cluster's queues, schedules and rights as a YAML file.",
+            "It omits defaults, pauses, access keys, admins, and the periodic tasks of Python."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ftq definitions export > queues.yaml",
+            "  ftq definitions export 'shop.*' 'billing.*'"
+        })
+final class DefinitionsExport extends ShellCommand {
+    @Parameters(
+            paramLabel = "GLOB",
+            description = "Patterns for queue labels, which become the file's scope (default: *).")
+    private List<String> patterns = new ArrayList<>();
+
+    @Override
+    protected ExitCode run(Invocation shell) {
+        Scope scope = Invocation.checked(() -> new Scope(patterns.isEmpty() ? List.of("*") : patterns));
+        ClusterDefinitions cluster = ClusterDefinitions.read(shell, scope);
+        List<ScheduleInfo> listed = cluster.schedules().values().stream()
+                .filter(each ->
+                        scope.allows(each.definition().queue()) && !Definitions.isPeriodicTask(each.definition()))
+                .toList();
+        SortedMap<String, ScheduleDefinition> schedules = new TreeMap<>();
+        SortedMap<Label, SettingValues> queues = queues(cluster);
+        for (ScheduleInfo each : listed) {
+            schedules.put(each.definition().name(), each.definition());
+            queues.putIfAbsent(each.definition().queue(), SettingValues.NONE);
+        }
+        byte[] yaml = DefinitionsWriter.yaml(new Definitions(
+                        scope, queues, schedules, cluster.callerIsAdmin() ? cluster.grants(scope) : new TreeMap<>()))
+                .getBytes(StandardCharsets.UTF_8);
+        Output output = shell.output();
+        output.write(yaml);
+        List<String> undeclared = listed.stream()
+                .filter(each -> !each.fromFile())
+                .map(each -> each.definition().name())
+                .toList();
+        if (!undeclared.isEmpty()) {
+            output.remark(
+                    "ftq: warning: an apply takes over these schedules; delete from the file those that a Spring or other application declares: "
+                            + String.join(", ", undeclared));
+        }
+        if (!cluster.callerIsAdmin()) {
+            output.remark(
+                    "ftq: warning: without the right 'admin', the file has no grants, and only the queues that you may read");
+        }
+        if (yaml.length > DefinitionsReader.MAX_BYTES) {
+            output.remark("ftq: warning: the file is too large to be applied; export it in parts, by patterns");
+        }
+        return ExitCode.APPLIED;
+    }
+
+    private static SortedMap<Label, SettingValues> queues(ClusterDefinitions cluster) {
+        Map<Label, SettingValues> all = cluster.settings(cluster.queues().keySet());
+        QueueDefaults defaults = new QueueDefaults(all);
+        SortedMap<Label, SettingValues> queues = new TreeMap<>();
+        all.forEach((label, values) -> {
+            if (!defaults.isImplied(label, values)) {
+                queues.put(label, values.differingFrom(defaults.of(label)));
+            }
+        });
+        return queues;
+    }
+}

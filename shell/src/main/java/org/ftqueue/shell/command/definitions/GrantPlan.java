@@ -1,0 +1,141 @@
+package org.ftqueue.shell.command.definitions;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.AccessGrant;
+import org.ftqueue.api.AccessRules;
+import org.ftqueue.api.BatchInfo;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Right;
+import org.ftqueue.api.Rights;
+import org.ftqueue.api.ScheduleInfo;
+import org.ftqueue.shell.command.definitions.file.Definitions;
+import org.ftqueue.shell.command.definitions.file.Definitions.Holder;
+import org.ftqueue.shell.command.definitions.file.DefinitionsWriter;
+import org.ftqueue.shell.command.definitions.file.Written;
+
+/** Plans the grants of a file. Only an admin changes rights, and no file touches {@code admin}, so an apply cannot lock itself out. */
+record GrantPlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
+
+    /** {@code schedules} are those that go on using the rights of their creators. */
+    void add(Collection<ScheduleInfo> schedules) {
+        if (!cluster.callerIsAdmin()) {
+            if (file.grants().isEmpty()) {
+                plan.notes().add("rights are not compared, and stay, since that needs the right 'admin'");
+            } else {
+                plan.refusals()
+                        .add(
+                                "the file has grants, and only an admin can compare or change them; use an admin's certificate or key");
+            }
+            return;
+        }
+        SortedMap<Holder, Rights> current = cluster.grants(file.scope());
+        Set<Holder> holders = new TreeSet<>(file.grants().keySet());
+        if (file.scope().isGiven()) {
+            holders.addAll(current.keySet());
+        }
+        Map<Holder, Rights> revoked = new TreeMap<>();
+        for (Holder holder : holders) {
+            Rights now = current.getOrDefault(holder, Rights.NONE);
+            Rights wanted = file.grants().getOrDefault(holder, Rights.NONE);
+            Rights extra = now.minus(wanted);
+            if (!extra.isEmpty() && plan.prunes()) {
+                revoked.put(holder, extra);
+            } else if (!extra.isEmpty()) {
+                plan.notes()
+                        .add("client '" + holder.client() + "' keeps " + extra + " on '" + holder.pattern()
+                                + "', which is not in the file; --prune revokes it");
+            }
+            change(holder, now, plan.prunes() ? wanted : wanted.plus(now));
+        }
+        checkCount();
+        if (!revoked.isEmpty()) {
+            protectCreators(schedules, grantsAfter(revoked));
+        }
+    }
+
+    private void change(Holder holder, Rights now, Rights after) {
+        if (now.equals(after)) {
+            return;
+        }
+        Change.Action action =
+                now.isEmpty() ? Change.Action.ADD : after.isEmpty() ? Change.Action.REMOVE : Change.Action.CHANGE;
+        Change change = Change.of(action, "grant", holder.client(), written(holder, now), written(holder, after));
+        plan.changes().add(change);
+        if (!after.minus(now).isEmpty()) {
+            plan.send(
+                    Plan.Phase.GRANT,
+                    change,
+                    new AccessCommand.Grant(new AccessGrant(holder.client(), after.minus(now), holder.pattern())));
+        }
+        if (!now.minus(after).isEmpty()) {
+            plan.send(
+                    Plan.Phase.REVOKE,
+                    change,
+                    new AccessCommand.Revoke(holder.client(), now.minus(after), Optional.of(holder.pattern())));
+        }
+    }
+
+    private static Map<String, Written> written(Holder holder, Rights rights) {
+        return rights.isEmpty() ? Map.of() : Map.of(holder.pattern(), DefinitionsWriter.written(rights));
+    }
+
+    private void checkCount() {
+        int most = grantsAfter(Map.of()).size();
+        if (most > AccessRules.MAX_GRANTS) {
+            plan.refusals()
+                    .add("the cluster would have " + most + " grants before any is revoked, and the limit is "
+                            + AccessRules.MAX_GRANTS + "; revoke some first");
+        }
+    }
+
+    private List<AccessGrant> grantsAfter(Map<Holder, Rights> revoked) {
+        Map<Holder, Rights> all = new TreeMap<>(file.grants());
+        cluster.access()
+                .grants()
+                .forEach(grant -> all.merge(new Holder(grant.name(), grant.pattern()), grant.rights(), Rights::plus));
+        revoked.forEach((holder, rights) -> all.merge(holder, rights, Rights::minus));
+        return all.entrySet().stream()
+                .filter(each -> !each.getValue().isEmpty())
+                .map(each -> new AccessGrant(
+                        each.getKey().client(), each.getValue(), each.getKey().pattern()))
+                .toList();
+    }
+
+    private void protectCreators(Collection<ScheduleInfo> schedules, List<AccessGrant> after) {
+        for (ScheduleInfo schedule : schedules) {
+            lost(schedule.creator(), Right.PUSH, schedule.definition().queue(), after)
+                    .ifPresent(right -> plan.refusals()
+                            .add("schedule '" + schedule.definition().name() + "' needs " + right
+                                    + "; keep it in the file, or remove the schedule first"));
+        }
+        for (BatchInfo batch : cluster.unfinishedBatches()) {
+            // The creator of an open batch must still close it.
+            lost(batch.creator(), Right.PUSH, batch.queue(), after)
+                    .or(() -> batch.state() == BatchInfo.State.OPEN
+                            ? lost(batch.creator(), Right.MANAGE, batch.queue(), after)
+                            : Optional.empty())
+                    .ifPresent(right -> plan.refusals()
+                            .add("batch '" + batch.name() + "' needs " + right
+                                    + "; keep it in the file until the batch has finished"));
+        }
+    }
+
+    /** Names the right if the client has it now, and would lose it. */
+    private Optional<String> lost(String client, Right right, Label queue, List<AccessGrant> after) {
+        Predicate<AccessGrant> gives =
+                grant -> grant.name().equals(client) && ClusterDefinitions.gives(grant, right, queue);
+        return cluster.access().grants().stream().anyMatch(gives)
+                        && after.stream().noneMatch(gives)
+                ? Optional.of("the right '" + right.word() + "' of client '" + client + "' on queue '" + queue + "'")
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,130 @@
+package org.ftqueue.shell.command.definitions;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Right;
+import org.ftqueue.shell.command.definitions.file.Definitions;
+import org.ftqueue.shell.command.definitions.file.QueueDefaults;
+import org.ftqueue.shell.command.definitions.file.QueueKeys;
+import org.ftqueue.shell.command.queue.VisibilityTimeout;
+import org.ftqueue.wire.queue.SettingEffects;
+import org.ftqueue.wire.queue.SettingTable;
+import org.ftqueue.wire.queue.SettingValues;
+
+/** Plans the queues of a file. It sends only the settings that differ, and removes no queue. */
+record QueuePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
+
+    void add() {
+        QueueDefaults defaults = new QueueDefaults(file.queues());
+        Map<Label, SettingValues> current = cluster.settings(file.queues().keySet());
+        file.queues().forEach((label, given) -> {
+            SettingValues now = current.get(label);
+            if (now != null) {
+                update(label, now, given, defaults.of(label).with(given));
+            } else if (plan.require(cluster, Right.READ, label)) {
+                // Without that right, a queue that exists would look like a missing one.
+                create(label, defaults.of(label).with(given));
+            }
+        });
+        cluster.queues().forEach((label, queue) -> {
+            if (file.scope().isGiven()
+                    && !file.queues().containsKey(label)
+                    && !defaults.isImplied(label, SettingValues.of(queue))) {
+                plan.notes()
+                        .add("queue '" + label
+                                + "' is not in the file, and stays; only 'ftq queue destroy' removes a queue");
+            }
+        });
+    }
+
+    private void create(Label label, SettingValues wanted) {
+        SettingValues differing = wanted.differingFrom(QueueDefaults.OF_NEW_QUEUE);
+        Change change = Change.of(Change.Action.ADD, "queue", label.toString(), Map.of(), QueueKeys.written(differing));
+        plan.send(Plan.Phase.QUEUE, change, new QueueCommand.Create(label));
+        configure(change, label, differing, QueueOptions.DEFAULT);
+    }
+
+    private void update(Label label, SettingValues now, SettingValues given, SettingValues whole) {
+        if (now.equals(whole)) {
+            return;
+        }
+        QueueDetails queue = Objects.requireNonNull(cluster.queues().get(label));
+        boolean used = queue.summary().pushed() > 0;
+        // An interrupted apply can leave a new queue without its settings.
+        boolean isNew = !used && now.equals(QueueDefaults.OF_NEW_QUEUE);
+        SettingValues differing = (plan.prunes() || isNew ? whole : given).differingFrom(now);
+        QueueCommand.Configure command = command(label, differing);
+        // The end of fairness also lifts the limits of groups.
+        SettingValues after = now.with(differing)
+                .with(SettingTable.values(command.optionsAfter(queue.options()), command.appliedTo(queue.settings())));
+        QueueKeys.written(after.differingFrom(whole))
+                .forEach((key, value) -> plan.notes()
+                        .add("queue '" + label + "' keeps '" + key + ": " + value.yaml()
+                                + "', which is not in the file; --prune resets it"));
+        if (!after.equals(now)) {
+            configure(
+                    Change.of(
+                            Change.Action.CHANGE,
+                            "queue",
+                            label.toString(),
+                            QueueKeys.written(now),
+                            QueueKeys.written(after)),
+                    label,
+                    differing,
+                    queue.options());
+            checkEffects(label, new SettingEffects(queue, command), used);
+        }
+    }
+
+    private void checkEffects(Label label, SettingEffects effects, boolean used) {
+        String queue = "queue '" + label + "'";
+        plan.warnings().addAll(effects.warnings());
+        if (effects.dropsResults()) {
+            plan.losses().add("a shorter keepDone drops results of " + queue);
+        }
+        if (effects.endsStrictOrder() && used) {
+            plan.losses()
+                    .add("strict order ends in " + queue
+                            + ": in a fair queue, items of one group can run at the same time");
+        } else if (effects.endsFairness() && effects.items() > 0) {
+            plan.refusals()
+                    .add(queue
+                            + " has items, and fairness ends only while it is empty; drain it, or write 'fair: true'");
+        } else if (effects.endsFairness() && cluster.hasGroups(label)) {
+            plan.losses().add("the end of fairness removes the overrides and pauses of the groups of " + queue);
+        }
+    }
+
+    private void configure(Change change, Label label, SettingValues differing, QueueOptions before) {
+        plan.changes().add(change);
+        plan.require(cluster, Right.MANAGE, label);
+        QueueCommand.Configure command = command(label, differing);
+        if (differing.has(SettingTable.DEAD_LETTERS)) {
+            QueueOptions after = command.optionsAfter(before);
+            after.deadLetters().ifPresent(target -> plan.require(cluster, Right.PUSH, target));
+            Optional<Label> target = after.deadLettersOf(label);
+            if (!target.equals(before.deadLettersOf(label)) && !target.equals(Optional.of(label))) {
+                plan.require(cluster, Right.TAKE, label);
+            }
+        }
+        if (SettingTable.rows().stream().anyMatch(differing::has)) {
+            plan.send(Plan.Phase.QUEUE, change, command);
+        }
+        differing
+                .number(VisibilityTimeout.ROW)
+                .ifPresent(millis -> plan.send(
+                        Plan.Phase.QUEUE,
+                        change,
+                        VisibilityTimeout.ofMillis(millis).commandFor(label)));
+    }
+
+    private static QueueCommand.Configure command(Label label, SettingValues values) {
+        return SettingTable.change(QueueRef.of(label), Optional.empty(), values);
+    }
+}

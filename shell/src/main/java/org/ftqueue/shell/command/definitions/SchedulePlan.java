@@ -1,0 +1,120 @@
+package org.ftqueue.shell.command.definitions;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.Right;
+import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.ScheduleInfo;
+import org.ftqueue.shell.command.definitions.file.Definitions;
+import org.ftqueue.shell.command.definitions.file.ScheduleKeys;
+import org.ftqueue.shell.command.definitions.file.Written;
+
+/** Plans the schedules of a file. The cluster marks those that a file has declared, and only those are ever removed. */
+record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
+
+    /** Returns the schedules that are neither replaced nor removed, and so go on using the rights of their creators. */
+    Collection<ScheduleInfo> add() {
+        Map<String, ScheduleInfo> untouched = new TreeMap<>(cluster.schedules());
+        int count = untouched.size();
+        for (ScheduleDefinition wanted : file.schedules().values()) {
+            ScheduleInfo now = cluster.schedules().get(wanted.name());
+            if (now == null) {
+                count++;
+                declare(Change.Action.ADD, Map.of(), wanted);
+            } else if (!now.fromFile() || !now.definition().equals(wanted)) {
+                untouched.remove(wanted.name());
+                replace(now, wanted);
+            }
+        }
+        for (ScheduleInfo other : cluster.schedules().values()) {
+            ScheduleDefinition omitted = other.definition();
+            if (!file.scope().isGiven()
+                    || !file.scope().allows(omitted.queue())
+                    || file.schedules().containsKey(omitted.name())
+                    || Definitions.isPeriodicTask(omitted)) {
+                continue;
+            }
+            if (other.fromFile() && plan.prunes()) {
+                remove(
+                        omitted,
+                        count-- > ScheduleDefinition.MAX_SCHEDULES
+                                ? Plan.Phase.FREE_SCHEDULE
+                                : Plan.Phase.REMOVE_SCHEDULE);
+                untouched.remove(omitted.name());
+            } else {
+                plan.notes()
+                        .add("schedule '" + omitted.name() + "' is not in the file, and keeps running"
+                                + (other.fromFile() ? "; --prune removes it" : ", since no file has declared it"));
+            }
+        }
+        if (!file.scope().isGiven()) {
+            noteWithoutScope(untouched.values());
+        }
+        if (count > ScheduleDefinition.MAX_SCHEDULES) {
+            plan.refusals()
+                    .add("the cluster would have " + count + " schedules, and the limit is "
+                            + ScheduleDefinition.MAX_SCHEDULES + "; remove some first");
+        }
+        return untouched.values();
+    }
+
+    /** Even without a scope, a renamed schedule must not run twice in silence. */
+    private void noteWithoutScope(Collection<ScheduleInfo> untouched) {
+        untouched.stream()
+                .filter(ScheduleInfo::fromFile)
+                .map(ScheduleInfo::definition)
+                .filter(other -> file.queues().containsKey(other.queue())
+                        && !file.schedules().containsKey(other.name()))
+                .forEach(other -> plan.notes()
+                        .add("schedule '" + other.name()
+                                + "' is not in the file, and keeps running; with a scope, --prune removes it"));
+    }
+
+    private void replace(ScheduleInfo now, ScheduleDefinition wanted) {
+        ScheduleDefinition old = now.definition();
+        String schedule = "schedule '" + old.name() + "'";
+        if (!file.scope().allows(old.queue())) {
+            plan.refusals()
+                    .add(schedule + " exists for queue '" + old.queue()
+                            + "', which is outside the scope; choose another name");
+        } else if (Definitions.isPeriodicTask(old)) {
+            plan.refusals()
+                    .add(
+                            schedule
+                                    + " is a periodic task of a Python application; choose another name, or remove it there first");
+        } else {
+            if (!now.fromFile() && !old.equals(wanted)) {
+                plan.losses()
+                        .add("the file replaces a different " + schedule
+                                + ", which an application or a command has added");
+            } else if (!file.scope().isGiven() && !file.queues().containsKey(old.queue())) {
+                plan.losses()
+                        .add("the file replaces " + schedule + " of queue '" + old.queue()
+                                + "', which may belong to another file");
+            }
+            plan.require(cluster, Right.MANAGE, old.queue());
+            declare(now.fromFile() ? Change.Action.CHANGE : Change.Action.ADOPT, ScheduleKeys.written(old), wanted);
+        }
+    }
+
+    private void declare(Change.Action action, Map<String, Written> before, ScheduleDefinition wanted) {
+        Change change = Change.of(action, "schedule", wanted.name(), before, ScheduleKeys.written(wanted));
+        plan.changes().add(change);
+        plan.require(cluster, Right.MANAGE, wanted.queue());
+        plan.require(cluster, Right.PUSH, wanted.queue());
+        plan.send(
+                Plan.Phase.ADD_SCHEDULE,
+                change,
+                new QueueCommand.AddSchedule(wanted, action != Change.Action.ADD, true));
+    }
+
+    private void remove(ScheduleDefinition schedule, Plan.Phase phase) {
+        Change change =
+                Change.of(Change.Action.REMOVE, "schedule", schedule.name(), ScheduleKeys.written(schedule), Map.of());
+        plan.changes().add(change);
+        plan.require(cluster, Right.MANAGE, schedule.queue());
+        plan.send(phase, change, new QueueCommand.RemoveSchedule(schedule.name()));
+    }
+}

@@ -1,0 +1,163 @@
+package org.ftqueue.shell.command.definitions.file;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.ftqueue.api.AccessGrant;
+import org.ftqueue.api.AccessRules;
+import org.ftqueue.api.Fairness;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Right;
+import org.ftqueue.api.Rights;
+import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.config.ConfigText;
+import org.ftqueue.config.YamlTree;
+import org.ftqueue.config.YamlValue;
+import org.ftqueue.config.YamlValue.Pair;
+import org.ftqueue.wire.queue.OptionRow;
+import org.ftqueue.wire.queue.SettingTable;
+import org.ftqueue.wire.queue.SettingValues;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a file of definitions, and checks everything that needs no cluster. */
+public final class DefinitionsReader {
+    /** The largest file, in bytes. */
+    public static final int MAX_BYTES = 8 << 20;
+
+    static final List<String> KEYS = List.of("scope", "queues", "schedules", "grants", "$schema");
+
+    private static final String EXAMPLE = "'ftq definitions export' prints one";
+    private static final String OUTSIDE =
+            "it is not wholly inside the scope; widen the scope, or move it to another file";
+
+    private final Mistakes mistakes;
+    private final Map<String, Pair> top;
+    private final Scope scope;
+
+    private DefinitionsReader(String file, YamlValue root) {
+        mistakes = new Mistakes(file);
+        top = mistakes.fields(new Pair(root.line(), "the file", root), KEYS, "queues: {jobs: {}}");
+        scope = scope(top.get("scope"), mistakes);
+    }
+
+    /** Reads a file; throws a {@link ConfigException} with a line for each mistake. */
+    public static Definitions read(Path file) {
+        return parse(file.toString(), ConfigText.read(file, EXAMPLE, MAX_BYTES));
+    }
+
+    static Definitions parse(String file, String yaml) {
+        return new DefinitionsReader(file, YamlTree.read(file, yaml).orElse(new YamlValue.Mapping(1, List.of())))
+                .definitions();
+    }
+
+    private Definitions definitions() {
+        if (top.isEmpty() && mistakes.count() == 0) {
+            mistakes.add(1, "the file is empty; it needs scope, queues, schedules or grants, and " + EXAMPLE);
+        }
+        SortedMap<Label, SettingValues> queues = queues();
+        SortedMap<String, ScheduleDefinition> schedules = new TreeMap<>();
+        for (Pair entry : mistakes.pairs(top.get("schedules"), "cleanup: {" + ScheduleKeys.EXAMPLE + "}")) {
+            ScheduleKeys.read(entry, queues.keySet(), mistakes)
+                    .ifPresent(schedule -> schedules.put(entry.key(), schedule));
+        }
+        SortedMap<Definitions.Holder, Rights> grants = grants();
+        requireAtMost("schedules", schedules.size(), ScheduleDefinition.MAX_SCHEDULES);
+        requireAtMost("grants", grants.size(), AccessRules.MAX_GRANTS);
+        mistakes.throwIfAny();
+        return new Definitions(scope, queues, schedules, grants);
+    }
+
+    private void requireAtMost(String key, int count, int most) {
+        if (count > most) {
+            mistakes.add(
+                    Objects.requireNonNull(top.get(key)), "a cluster has at most " + most + ", and these are " + count);
+        }
+    }
+
+    private static Scope scope(@Nullable Pair given, Mistakes mistakes) {
+        Scope none = new Scope(List.of());
+        return given == null
+                ? none
+                : mistakes.checked(given, () -> {
+                            Scope scope = new Scope(Mistakes.texts(given.value()));
+                            if (!scope.isGiven()) {
+                                throw new IllegalArgumentException(
+                                        "give at least one pattern of labels, such as [\"shop.*\"]");
+                            }
+                            return scope;
+                        })
+                        .orElse(none);
+    }
+
+    private SortedMap<Label, SettingValues> queues() {
+        SortedMap<Label, SettingValues> queues = new TreeMap<>();
+        for (Pair entry : mistakes.pairs(top.get("queues"), "jobs: {maxDeliveries: 5}")) {
+            SettingValues values = settings(entry);
+            mistakes.checked(entry, () -> Label.of(entry.key())).ifPresent(label -> {
+                queues.put(label, values);
+                if (!scope.allows(label)) {
+                    mistakes.add(entry, OUTSIDE);
+                }
+            });
+        }
+        return queues;
+    }
+
+    private SettingValues settings(Pair queue) {
+        int before = mistakes.count();
+        Map<String, Object> byName = new HashMap<>();
+        mistakes.fields(queue, QueueKeys.ROWS.keySet(), "maxDeliveries: 5").forEach((key, pair) -> {
+            OptionRow row = Objects.requireNonNull(QueueKeys.ROWS.get(key));
+            mistakes.checked(pair, () -> QueueKeys.parse(row, Mistakes.scalar(pair.value())))
+                    .ifPresent(value -> byName.put(row.name(), value));
+        });
+        SettingValues values = new SettingValues(byName);
+        Fairness fairness = SettingTable.change(QueueRef.of(1), Optional.empty(), values)
+                .fairness()
+                .appliedTo(Fairness.NONE);
+        if (!fairness.fair() && !fairness.equals(Fairness.NONE) && mistakes.count() == before) {
+            mistakes.add(queue, "only a fair queue has limits for groups; add 'fair: true'");
+        } else if (fairness.fair() && queue.key().endsWith(".fifo")) {
+            mistakes.add(queue, "a FIFO queue of SQS cannot be fair; use a label without .fifo");
+        }
+        return values;
+    }
+
+    private SortedMap<Definitions.Holder, Rights> grants() {
+        SortedMap<Definitions.Holder, Rights> grants = new TreeMap<>();
+        String example = "\"shop.*\": [push]";
+        for (Pair client : mistakes.pairs(top.get("grants"), "billing: {" + example + "}")) {
+            for (Pair pattern : mistakes.pairs(client, example)) {
+                mistakes.checked(pattern, () -> new AccessGrant(client.key(), rights(pattern.value()), pattern.key()))
+                        .ifPresent(grant -> {
+                            grants.put(new Definitions.Holder(grant.name(), grant.pattern()), grant.rights());
+                            if (!scope.allowsPattern(grant.pattern())) {
+                                mistakes.add(pattern, OUTSIDE);
+                            }
+                        });
+            }
+        }
+        return grants;
+    }
+
+    private static Rights rights(YamlValue list) {
+        Rights rights = Rights.NONE;
+        for (String word : Mistakes.texts(list)) {
+            rights = rights.plus(
+                    Rights.of(
+                            Right.ofWord(word)
+                                    .filter(right -> right != Right.ADMIN)
+                                    .orElseThrow(
+                                            () -> new IllegalArgumentException(
+                                                    "'" + Mistakes.name(word)
+                                                            + "' is no right on queues; list some of [read, push, take, manage], and use 'ftq access grant' for admin and chat"))));
+        }
+        return rights;
+    }
+}

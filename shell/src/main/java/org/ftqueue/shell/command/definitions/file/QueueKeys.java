@@ -1,0 +1,70 @@
+package org.ftqueue.shell.command.definitions.file;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.config.YamlValue;
+import org.ftqueue.shell.command.queue.RowOptions;
+import org.ftqueue.shell.command.queue.VisibilityTimeout;
+import org.ftqueue.text.Durations;
+import org.ftqueue.wire.queue.OptionRow;
+import org.ftqueue.wire.queue.SettingTable;
+import org.ftqueue.wire.queue.SettingValues;
+
+/** The keys of a queue in a file: the rows of the {@link SettingTable}, and the visibility timeout. Thread-safe. */
+public final class QueueKeys {
+    /** The rows by their keys, in the order in which they are printed. */
+    public static final Map<String, OptionRow> ROWS = rows();
+
+    private QueueKeys() {}
+
+    /** A value has its unit, so its key has none. */
+    private static Map<String, OptionRow> rows() {
+        Map<String, OptionRow> rows = new LinkedHashMap<>();
+        Stream.concat(SettingTable.rows().stream(), Stream.of(VisibilityTimeout.ROW))
+                .forEach(row -> rows.put(row.name().replace("Millis", ""), row));
+        return Collections.unmodifiableMap(rows);
+    }
+
+    /** Returns the given values by their keys, in the form that a file has. */
+    public static Map<String, Written> written(SettingValues values) {
+        Map<String, Written> written = new LinkedHashMap<>();
+        ROWS.forEach((key, row) -> {
+            if (values.has(row)) {
+                boolean isZeroTimeout = isVisibility(row) && values.numberOrZero(row) == 0;
+                written.put(
+                        key, new Written(isZeroTimeout ? "0s" : values.text(row), row.kind() == OptionRow.Kind.LABEL));
+            }
+        });
+        return written;
+    }
+
+    /** Returns the value of a row; throws {@link IllegalArgumentException} with the right form if the text is wrong. */
+    static Object parse(OptionRow row, YamlValue.Scalar given) {
+        if (isVisibility(row)) {
+            long millis = Durations.parse(given.text()).toMillis();
+            if (millis % 1_000 != 0 || millis > row.most()) {
+                throw new IllegalArgumentException("it is whole seconds from 0s to 12h");
+            }
+            return millis;
+        } else if (row.kind() == OptionRow.Kind.LABEL
+                && !given.quoted()
+                && List.of("none", "off", "false").contains(given.text().toLowerCase(Locale.ROOT))) {
+            throw new IllegalArgumentException("this would be a queue named '" + given.text()
+                    + "'; to retry forever, write 'maxDeliveries: none'; for such a queue, put its label in quotes");
+        }
+        Object value = RowOptions.parseSetting(row, given.text());
+        // The command checks the bounds.
+        var unused = SettingTable.change(QueueRef.of(1), Optional.empty(), SettingValues.NONE.with(row, value));
+        return value;
+    }
+
+    private static boolean isVisibility(OptionRow row) {
+        return row.name().equals(VisibilityTimeout.ROW.name());
+    }
+}
