@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 @Slow
 class AccessModelTest {
-    /** One seed in 20 meets the rarest case, so random seeds must be many. */
+    /** Few seeds meet the rarest cases, so random seeds must be many. */
     private static final int SEEDS = Tier.sized(40, 200);
 
     @Test

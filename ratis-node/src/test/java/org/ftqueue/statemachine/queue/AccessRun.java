@@ -460,7 +460,8 @@ final class AccessRun {
 
     private void changeRules(Set<String> seen) throws IOException {
         Identity caller = CALLERS.get(random.nextInt(CALLERS.size()));
-        AccessCommand command = change();
+        AccessCommand command =
+                batches.changeForCreator().filter(aimed -> random.nextBoolean()).orElseGet(this::change);
         Reason expected = expected(caller, command);
         Outcome outcome = access.apply(at, 0, Optional.of(caller), AccessCodec.encode(command));
         Reason reason = outcome instanceof Outcome.Rejected refusal ? refusal.reason() : null;

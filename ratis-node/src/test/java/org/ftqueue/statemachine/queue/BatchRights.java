@@ -2,6 +2,7 @@ package org.ftqueue.statemachine.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Identity;
@@ -27,6 +30,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
+import org.ftqueue.api.Rights;
 import org.ftqueue.wire.queue.BatchCodec;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
@@ -125,7 +129,8 @@ final class BatchRights {
         batches = listed(reading.apply(new Query.ListBatches(Optional.empty())))
                 .collect(Collectors.toMap(BatchInfo::name, batch -> batch));
         batches.forEach((name, batch) -> {
-            if ((batch.followUp().isPresent() || !batch.failure().isEmpty()) && !batch.equals(before.get(name))) {
+            if ((batch.followUp().isPresent() || !batch.failure().isEmpty())
+                    && !hasSameEnding(batch, before.get(name))) {
                 assertThat(isDenied(batch))
                         .as("seed %s: %s of %s", seed, batch, creators.get(name))
                         .isEqualTo(!Identity.UNKNOWN.equals(creators.get(name))
@@ -136,6 +141,24 @@ final class BatchRights {
                                 : isDenied(before.get(name)) ? "follow-up allowed again" : "follow-up");
             }
         });
+    }
+
+    private static boolean hasSameEnding(BatchInfo batch, BatchInfo before) {
+        return before != null
+                && batch.followUp().equals(before.followUp())
+                && batch.failure().equals(before.failure());
+    }
+
+    /** Returns a change that takes the right to push from the creator of an unfinished batch, or gives it back after a denial. */
+    Optional<AccessCommand> changeForCreator() {
+        return batches.values().stream()
+                .filter(batch ->
+                        batch.followUp().isEmpty() && creators.get(batch.name()).kind() == Identity.Kind.CLIENT)
+                .min(Comparator.comparing(BatchInfo::name))
+                .map(batch -> isDenied(batch)
+                        ? new AccessCommand.Grant(new AccessGrant(batch.creator(), Rights.of(Right.PUSH), "*"))
+                        : new AccessCommand.Revoke(
+                                batch.creator(), Rights.of(Right.PUSH, Right.ADMIN), Optional.empty()));
     }
 
     private static boolean isDenied(BatchInfo batch) {
