@@ -135,8 +135,10 @@ class ConsoleIT {
 
         page.click("events");
         page.await("#figures dd", "100/s");
-        assertThat(page.texts("#figures dt")).contains("Rate limit", "Max leased", "Max bytes", "Drop expired");
-        assertThat(page.texts("#figures dd")).contains("1.5 MiB", "yes");
+        assertThat(page.texts("#figures dt"))
+                .contains(
+                        "Rate limit", "Max leased", "Max bytes", "Drop expired", "Max deliveries", "Dead-letter queue");
+        assertThat(page.texts("#figures dd")).contains("1.5 MiB", "yes", "20", "events.dead");
         page.click("Ready");
         page.click(ids.get(0).toString());
         page.await("#item-record", "<b>ann</b>");

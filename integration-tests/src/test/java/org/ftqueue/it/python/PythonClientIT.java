@@ -51,6 +51,7 @@ class PythonClientIT {
                 userOf(SharedCluster.THREE_NODES),
                 "tests.cluster.test_operations",
                 "tests.cluster.test_jobs",
+                "tests.cluster.test_single_settings",
                 "tests.cluster.test_long_jobs",
                 "tests.cluster.test_tasks",
                 "tests.cluster.test_groups",

@@ -16,6 +16,7 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.it.process.ClusterSpec;
+import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.upgrade.Release;
 import org.junit.jupiter.api.Test;
@@ -90,9 +91,8 @@ class SingleSettingsIT {
 
     @Test
     void aClusterOfTheLastReleaseGetsTheOlderForms() throws IOException {
-        try (TestCluster old = TestCluster.start(
-                        Release.PREVIOUS.distribution(System.out::println),
-                        new ClusterSpec(1, RaftConfig.DEFAULT, Set.of(), 0, 0));
+        Distribution release = Release.PREVIOUS.distribution(System.out::println);
+        try (TestCluster old = TestCluster.start(release, new ClusterSpec(1, RaftConfig.DEFAULT, Set.of(), 0, 0));
                 FtqClient client = FtqClient.connect(ClientOptions.of(old.addresses()))) {
             InProcessFtq ftq =
                     new InProcessFtq(DESK.environment().with("FTQ_CONNECT", NodeAddress.join(old.addresses())));

@@ -46,7 +46,7 @@ import org.ftqueue.wire.queue.SqsOps;
  * @param operations for the reads that only some plans need; the methods that use it block
  */
 record ClusterDefinitions(
-        SortedMap<Label, QueueDetails> queues,
+        Map<Label, QueueDetails> queues,
         SortedMap<String, ScheduleInfo> schedules,
         AccessRules access,
         Operations operations) {
