@@ -89,7 +89,9 @@ class ConsoleJsonTest {
                 .contains(
                         "\"queues\":[{\"id\":3,\"label\":\"<img src=x onerror=alert(1)>\",\"size\":4,\"leased\":1,\"delayed\":2,"
                                 + "\"dead\":5,\"oldestReadyMillis\":6,\"bytes\":40,\"waiting\":2,\"pushesPerSecond\":1.3,"
-                                + "\"popsPerSecond\":null,\"paused\":false,\"forDeadLetters\":false,"
+                                + "\"popsPerSecond\":null,\"paused\":false,"
+                                + "\"options\":[{\"title\":\"max deliveries\",\"text\":\"20\"},"
+                                + "{\"title\":\"dead-letter queue\",\"text\":\"<img src=x onerror=alert(1)>.dead\"}],\"forDeadLetters\":false,"
                                 + "\"acknowledged\":0,\"failed\":0,\"deadLettered\":0,\"dropped\":0,\"done\":0,\"doneEvicted\":0,"
                                 + "\"cancelled\":0,\"waitP50Millis\":null,\"waitP95Millis\":null,\"waitP99Millis\":null,"
                                 + "\"runP50Millis\":null,\"runP95Millis\":null,\"runP99Millis\":null,\"drainMillis\":null,\"recentAttempts\":0,"

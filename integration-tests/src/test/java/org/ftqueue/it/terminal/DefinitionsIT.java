@@ -206,6 +206,7 @@ class DefinitionsIT {
         String yaml = "scope: loss*\nqueues: {loss: {keepDone: 1h}}";
         prune(yaml);
         done("queue push loss a b c");
+        done("queue import loss --key first " + Files.writeString(home.resolve("jobs.jsonl"), "{\"item\":\"d\"}\n"));
         done("queue ack loss " + done("queue take loss").split("\t")[0]);
         done("queue reject loss " + done("queue take loss").split("\t")[0]);
         assertThat(prune(yaml)).isEqualTo("No changes.\n");

@@ -25,7 +25,6 @@ public final class QueueJson {
     static String of(QueueDetails queue) {
         return JsonText.object(json -> {
             fields(json, queue, queue.isForDeadLetters());
-            options(json, queue);
             RecentJobsJson.tasksAndWorkers(json, queue.traffic().jobs());
         });
     }
@@ -54,6 +53,7 @@ public final class QueueJson {
         json.writeNumberField("bytes", queue.bytes());
         traffic(json, details.traffic());
         json.writeBooleanField("paused", details.settings().paused());
+        options(json, details);
         settings(json, details.settings());
         if (details.settings().fairness().fair()) {
             json.writeNumberField("groups", details.groups());

@@ -1,8 +1,10 @@
 package org.ftqueue.wire.queue;
 
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.StringJoiner;
 import org.ftqueue.api.QueueCommand.ChangeLimits;
+import org.ftqueue.api.QueueLimits;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
 
@@ -30,6 +32,13 @@ final class LimitsCodec {
                         .orElse(OptionalInt.empty()),
                 tags.number(ITEMS, "max items"),
                 tags.number(BYTES, "max bytes"));
+    }
+
+    static String text(QueueLimits all) {
+        return text(new ChangeLimits(
+                OptionalInt.of(all.maxQueues()),
+                OptionalLong.of(all.maxItemsPerQueue()),
+                OptionalLong.of(all.maxBytesPerQueue())));
     }
 
     static String text(ChangeLimits change) {

@@ -68,7 +68,7 @@ public final class ManagementOps {
             in -> new SetLimits(limits(in)),
             Rows.NOTHING,
             always(KEEPS, 0),
-            (set, payload) -> "");
+            (set, payload) -> LimitsCodec.text(set.limits()));
 
     public static final Op<QueueCommand.ChangeLimits, QueueLimits> CHANGE_LIMITS = ROWS.command(
             new Op.Id(0x37, "set-limits", " for single limits", Level.SEVENTH),

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import org.ftqueue.api.Label;
 import org.ftqueue.shell.command.queue.VisibilityTimeout;
+import org.ftqueue.wire.queue.ImportKeys;
 import org.ftqueue.wire.queue.SettingTable;
 import org.ftqueue.wire.queue.SettingValues;
 
@@ -33,9 +34,9 @@ public final class QueueDefaults {
                 : OF_NEW_QUEUE;
     }
 
-    /** Returns whether the cluster creates such a queue on demand, so that a file need not name it. */
+    /** Returns whether the cluster or an import creates such a queue on demand, so that a file need not name it. */
     public boolean isImplied(Label queue, SettingValues values) {
-        return isForDeadLetters(queue)
+        return (isForDeadLetters(queue) || queue.toString().endsWith(ImportKeys.SUFFIX))
                 && values.differingFrom(of(queue)).byName().isEmpty();
     }
 
