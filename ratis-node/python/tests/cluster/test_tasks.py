@@ -111,5 +111,6 @@ class TasksTest(WithNodes):
                         printed = subprocess.check_output([sys.executable, "-c", producer], timeout=LIMIT, **where)
                     finally:
                         worker.terminate()
-                    self.assertRegex(worker.stderr.read(), f"^.* INFO ftqueue: the worker takes jobs from {self.label}\n$")
+                    first = ".* INFO ftqueue: the worker has changed queue .* to 1:00:00\n" if words == command else ""
+                    self.assertRegex(worker.stderr.read(), f"^{first}.* INFO ftqueue: the worker takes jobs from {self.label}\n$")
                 self.assertEqual((printed, worker.returncode), ("sent order 7\n", 0))
