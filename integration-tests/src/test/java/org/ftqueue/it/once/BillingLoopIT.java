@@ -1,0 +1,108 @@
+package org.ftqueue.it.once;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.ftqueue.it.once.BillingRun.Job;
+import org.ftqueue.it.upgrade.Release;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A job calls once for each unbilled order, so its next run never repeats a call that has committed. Each bill must still get its receipt. */
+class BillingLoopIT {
+    private static final Optional<Release> NEW = Optional.empty();
+    private static final Optional<Release> OLD = Optional.of(Release.V0_6_0);
+    private static final int SOME = 12;
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    enum Stack {
+        DJANGO_ON_POSTGRES(true, true),
+        DJANGO_ON_MARIADB(true, false),
+        JDBC_ON_POSTGRES(false, true),
+        JDBC_ON_MARIADB(false, false);
+
+        private final boolean django;
+        private final boolean postgres;
+
+        Stack(boolean django, boolean postgres) {
+            this.django = django;
+            this.postgres = postgres;
+        }
+
+        BillingRun in(Path directory) throws Exception {
+            return new BillingRun(django ? DjangoBiller.in(directory) : new JdbcBiller(), postgres, directory);
+        }
+    }
+
+    @Test
+    void aKillAndACancellationLoseNoReceipt() throws Exception {
+        try (BillingRun run = Stack.DJANGO_ON_POSTGRES.in(directory)) {
+            run.startWorker(NEW);
+            run.assertExact(killAndFinish(run, SOME, false, NEW));
+            killAndCancel(run);
+            run.assertNoDoubles();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("full")
+    void eachStackIsExactThroughKillsAndCancellations(Stack stack) throws Exception {
+        try (BillingRun run = stack.in(directory)) {
+            run.startWorker(NEW);
+            run.assertExact(killAndFinish(run, SOME, false, NEW));
+            // The next run finds nothing to bill, and so calls no once.
+            run.awaitExactBesideLaterJobs(killAndFinish(run, BillingRun.ORDERS, false, NEW));
+
+            Job running = run.billUntil(SOME, false);
+            run.cancel(running);
+            run.resumeWorker();
+            run.awaitExactBesideLaterJobs(running);
+
+            killAndCancel(run);
+            run.assertNoDoubles();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("full")
+    void eachStackDoublesNothingBesideWorkersOf060(Stack stack) throws Exception {
+        try (BillingRun run = stack.in(directory)) {
+            run.startWorker(NEW);
+            Job rereadByOld = killAndFinish(run, SOME, true, OLD);
+            run.assertExact(killAndFinish(run, SOME, true, NEW));
+            Job continuedByOld = killAndFinish(run, SOME, false, OLD);
+            // Rows of 0.6.0 are only replayed, so this job lacks the receipts of its first run.
+            killAndFinish(run, SOME, false, NEW);
+
+            killAndCancel(run);
+            run.assertReceiptsInAnyOrder(rereadByOld);
+            run.assertReceiptsInAnyOrder(continuedByOld);
+            run.assertNoDoubles();
+        }
+    }
+
+    private static Job killAndFinish(BillingRun run, int billed, boolean rereads, Optional<Release> next)
+            throws Exception {
+        Job job = run.billUntil(billed, rereads);
+        run.killWorker();
+        run.startWorker(next);
+        run.awaitDone(job);
+        return job;
+    }
+
+    /** When this job has its receipts, the cleanup has also seen the rows of all earlier jobs. */
+    private static void killAndCancel(BillingRun run) throws Exception {
+        Job job = run.billUntil(SOME, false);
+        run.killWorker();
+        run.cancel(job);
+        run.startWorker(NEW);
+        run.awaitExactBesideLaterJobs(job);
+    }
+}

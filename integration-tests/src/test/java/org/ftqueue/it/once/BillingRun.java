@@ -1,0 +1,191 @@
+package org.ftqueue.it.once;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import org.awaitility.core.ConditionFactory;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemPage;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.NodeAddress;
+import org.ftqueue.it.process.DatabaseServer;
+import org.ftqueue.it.process.SharedCluster;
+import org.ftqueue.it.process.SharedDatabases;
+import org.ftqueue.it.upgrade.Release;
+import org.ftqueue.outbox.Sql;
+
+/**
+ * Runs the jobs of a {@link Biller} on one worker process at a time, and compares bills and receipts. Each fault comes when the database has
+ * committed a known order, and the worker has not heard of that yet.
+ */
+final class BillingRun implements AutoCloseable {
+    static final int ORDERS = 20;
+
+    private static final QueueRef BILLING = QueueRef.of(Label.of("billing"));
+    private static final QueueRef RECEIPTS = QueueRef.of(Label.of("receipts"));
+    private static final Pattern ORDER = Pattern.compile("order-(\\d+)");
+
+    private final Biller biller;
+    private final Path log;
+    private final Connection database;
+    private final DatabaseProxy proxy;
+    private final BookingShop.Database address;
+    private final List<NodeAddress> nodes = SharedCluster.ONE_NODE.take().addresses();
+    private final FtqClient client = FtqClient.connect(ClientOptions.of(nodes));
+    private Process worker;
+    private int customers;
+
+    record Job(int customer, ItemId id) {}
+
+    /** The directory gets the workers' log. */
+    BillingRun(Biller biller, boolean postgres, Path directory) throws Exception {
+        DatabaseServer server = postgres ? SharedDatabases.postgres() : SharedDatabases.mariaDb();
+        this.biller = biller;
+        this.log = directory.resolve("workers.log");
+        this.database = server.dataSource().getConnection();
+        this.proxy = new DatabaseProxy(server);
+        this.address = new BookingShop.Database(postgres, proxy.port());
+        biller.prepare(address);
+        sql("CREATE TABLE orders (id INT PRIMARY KEY, customer INT, bills INT)");
+        SharedCluster.ONE_NODE.destroyQueues();
+        client.create(Label.of("billing")).join();
+        client.create(Label.of("receipts")).join();
+        client.settings(BILLING).keepDone(Duration.ofHours(1)).apply().join();
+    }
+
+    /** Starts a worker of this release, or of this build. */
+    void startWorker(Optional<Release> release) throws IOException {
+        ProcessBuilder command = biller.worker(address, release)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        command.environment().put("FTQ_CONNECT", NodeAddress.join(nodes));
+        worker = command.start();
+    }
+
+    /** Pushes the job of a new customer, and returns when so many orders are billed. The worker waits until it is resumed or killed. */
+    Job billUntil(int billed, boolean rereads) throws SQLException {
+        int customer = customers + 1;
+        Callable<Boolean> reached = () -> billed(customer).size() >= billed;
+        proxy.holdRepliesWhile(reached);
+        Job job = push(ORDERS, rereads);
+        until(billed + " orders are billed").until(reached);
+        return job;
+    }
+
+    void resumeWorker() {
+        proxy.holdRepliesWhile(() -> false);
+    }
+
+    void killWorker() {
+        assertThat(worker.destroyForcibly().onExit().join().exitValue())
+                .as("the exit code after kill -9")
+                .isEqualTo(137);
+        resumeWorker();
+    }
+
+    void cancel(Job job) {
+        client.cancel(BILLING, List.of(job.id)).join();
+        assertThat(client.status(BILLING, job.id).join().cancelled()).isTrue();
+    }
+
+    /** Waits until the job is done, and requires a bill for each order. */
+    void awaitDone(Job job) throws SQLException {
+        until(job + " is done")
+                .until(() -> client.status(BILLING, job.id).join().state() == ItemState.DONE);
+        assertThat(sql("SELECT bills FROM orders WHERE customer = ?", job.customer))
+                .containsOnly("1");
+    }
+
+    /** Requires one receipt for each bill of the job, in their order. */
+    void assertExact(Job job) throws SQLException {
+        List<String> receipts = new ArrayList<>(receipts());
+        receipts.retainAll(sql("SELECT id FROM orders WHERE customer = ?", job.customer));
+        assertThat(receipts)
+                .as("the receipts of %s; see %s", job, log)
+                .isNotEmpty()
+                .isEqualTo(billed(job.customer));
+    }
+
+    /** Bills other customers until that holds. */
+    void awaitExactBesideLaterJobs(Job job) {
+        until("a later once has sent the receipts")
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> {
+                    awaitDone(push(1, false));
+                    assertExact(job);
+                });
+    }
+
+    void assertReceiptsInAnyOrder(Job job) throws SQLException {
+        assertThat(receipts()).as("the receipts of %s; see %s", job, log).containsAll(billed(job.customer));
+    }
+
+    void assertNoDoubles() throws SQLException {
+        assertThat(sql("SELECT id FROM orders WHERE bills > 1")).isEmpty();
+        assertThat(receipts()).doesNotHaveDuplicates().isSubsetOf(sql("SELECT id FROM orders WHERE bills = 1"));
+    }
+
+    private Job push(int orders, boolean rereads) throws SQLException {
+        customers++;
+        for (int i = 0; i < orders; i++) {
+            sql("INSERT INTO orders VALUES (?, ?, 0)", customers * ORDERS + i, customers);
+        }
+        return new Job(
+                customers,
+                client.pushForIds(BILLING, List.of(biller.job(customers, rereads)), PushOptions.NONE)
+                        .join()
+                        .ids()
+                        .get(0));
+    }
+
+    private List<String> billed(int customer) throws SQLException {
+        return sql("SELECT id FROM orders WHERE customer = ? AND bills > 0 ORDER BY id", customer);
+    }
+
+    private List<String> receipts() {
+        ItemPage page =
+                client.items(RECEIPTS, ItemFilter.ALL, Optional.empty(), 1_000).join();
+        assertThat(page.next()).as("a second page").isEmpty();
+        return page.items().stream()
+                .flatMap(item -> ORDER.matcher(Item.text(item.body())).results())
+                .map(order -> order.group(1))
+                .toList();
+    }
+
+    /** The proxy's threads call it too. */
+    private synchronized List<String> sql(String statement, Object... parameters) throws SQLException {
+        return Sql.run(database, statement, parameters);
+    }
+
+    private ConditionFactory until(String what) {
+        return await(what + "; see " + log).failFast("the worker has exited; see " + log, () -> !worker.isAlive());
+    }
+
+    @Override
+    public void close() throws IOException, SQLException {
+        try (client;
+                database;
+                proxy) {
+            if (worker != null) {
+                worker.destroyForcibly().onExit().join();
+            }
+        }
+    }
+}
