@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.WorkHandler;
+import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkOptions;
 import org.ftqueue.client.Worker;
 import org.ftqueue.it.process.DatabaseServer;
@@ -29,7 +31,10 @@ import org.ftqueue.it.process.MySql;
 import org.ftqueue.it.process.Postgres;
 import org.ftqueue.outbox.Once;
 
-/** A job that inserts one row in a transaction, with and without once, in pairs whose order alternates. Then the size of the table. */
+/**
+ * A job that inserts one row in a transaction, with and without once, in pairs whose order alternates; also one that pushes a job.
+ * Then the size of the table.
+ */
 final class OnceSpeed {
     private static final int PAIRS = 5;
     private static final int WORKERS = 16;
@@ -39,6 +44,7 @@ final class OnceSpeed {
     private static final Duration STEADY_KEEP = Duration.ofSeconds(2);
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final String QUEUE = "bookings";
+    private static final String RECEIPTS = "receipts";
 
     private final DataSource pool;
     private final FtqClient client;
@@ -65,9 +71,11 @@ final class OnceSpeed {
                     pool.setMaximumPoolSize(WORKERS + 1);
                     Once.createTable(pool);
                     client.create(Label.of(QUEUE)).join();
+                    client.create(Label.of(RECEIPTS)).join();
                     OnceSpeed speed = new OnceSpeed(pool, client);
                     sizes.add(name + ", rows every " + STEADY_KEEP.toSeconds() + " s: " + speed.rowsUnderSteadyLoad());
-                    speed.pairs(name, count);
+                    speed.pairs(name, count, item -> {});
+                    speed.pairs(name + ", with a push", count, item -> item.push(RECEIPTS, item.text()));
                 }
             }
         }
@@ -76,7 +84,7 @@ final class OnceSpeed {
 
     private List<Long> rowsUnderSteadyLoad() throws Exception {
         List<Long> rows = new ArrayList<>();
-        WorkHandler handler = once(Once.in(pool).withKeep(STEADY_KEEP));
+        WorkHandler handler = once(Once.in(pool).withKeep(STEADY_KEEP), item -> {});
         // Cold JVMs would fall behind the pushes, and then run faster than the steady rate.
         rate(handler, WARM_UP_JOBS);
         awaitNoRows();
@@ -96,13 +104,13 @@ final class OnceSpeed {
     }
 
     /** Leaves out a first pair, which warms up. */
-    private void pairs(String name, int count) throws Exception {
+    private void pairs(String name, int count, Consumer<WorkItem> pushes) throws Exception {
         List<Pair> all = new ArrayList<>();
         for (int i = 0; i <= PAIRS; i++) {
-            Optional<Run> before = i % 2 == 0 ? Optional.of(rate(item -> plain(), count)) : Optional.empty();
-            Run once = rate(once(Once.in(pool)), count);
-            Run plain = before.isPresent() ? before.get() : rate(item -> plain(), count);
-            all.add(new Pair(plain, once, cleanupMicros()));
+            Optional<Run> before = i % 2 == 0 ? Optional.of(rate(plain(pushes), count)) : Optional.empty();
+            Run once = rate(once(Once.in(pool), pushes), count);
+            Run plain = before.isPresent() ? before.get() : rate(plain(pushes), count);
+            all.add(new Pair(plain, once, cleanupMicros(count)));
         }
         List<Pair> pairs = all.subList(1, all.size());
         Spread ratio =
@@ -147,16 +155,16 @@ final class OnceSpeed {
         return run;
     }
 
-    /** Makes all rows due, and returns the CPU time for each until they are gone. Since the steady load, the cleanup runs each second. */
-    private double cleanupMicros() throws SQLException {
-        int rows;
+    /** Makes all rows due, and returns the CPU time for each job until they are gone. Since the steady load, the cleanup runs each second. */
+    private double cleanupMicros(int jobs) throws SQLException {
         try (Connection connection = pool.getConnection();
                 Statement statement = connection.createStatement()) {
-            rows = statement.executeUpdate("UPDATE ftq_once SET check_at_ms = 0, keep_ms = 0");
+            // Bit 62 marks pushes whose arrival the cleanup must still confirm.
+            statement.executeUpdate("UPDATE ftq_once SET check_at_ms = check_at_ms & " + (1L << 62) + ", keep_ms = 0");
         }
         long cpuNanos = ServerProcesses.allCpuNanos();
         awaitNoRows();
-        return (ServerProcesses.allCpuNanos() - cpuNanos) / 1e3 / rows;
+        return (ServerProcesses.allCpuNanos() - cpuNanos) / 1e3 / jobs;
     }
 
     /** Uses the pool, since a new connection would add to the CPU time. */
@@ -178,19 +186,23 @@ final class OnceSpeed {
         }
     }
 
-    private static WorkHandler once(Once settings) {
+    private static WorkHandler once(Once settings, Consumer<WorkItem> pushes) {
         return item -> settings.run(item, "book", connection -> {
             insert(connection);
+            pushes.accept(item);
             return null;
         });
     }
 
-    private void plain() throws SQLException {
-        try (Connection connection = pool.getConnection()) {
-            connection.setAutoCommit(false);
-            insert(connection);
-            connection.commit();
-        }
+    private WorkHandler plain(Consumer<WorkItem> pushes) {
+        return item -> {
+            try (Connection connection = pool.getConnection()) {
+                connection.setAutoCommit(false);
+                insert(connection);
+                connection.commit();
+            }
+            pushes.accept(item);
+        };
     }
 
     private static void insert(Connection connection) throws SQLException {
