@@ -58,6 +58,7 @@
     <!-- For the tests of the outbox. -->
     <hibernate.version>6.6.53.Final</hibernate.version>
     <h2.version>2.3.232</h2.version>
+    <sqlite.version>3.53.4.0</sqlite.version>
     <mysql-connector.version>9.7.0</mysql-connector.version>
     <!-- The JDBC drivers of 'ftq outbox'. MariaDB's also serves MySQL, whose own driver is under the GPL. -->
     <postgresql.version>42.7.13</postgresql.version>

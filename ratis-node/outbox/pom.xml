@@ -50,7 +50,7 @@
     <dependency>
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
-      <version>3.53.4.0</version>
+      <version>${sqlite.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
