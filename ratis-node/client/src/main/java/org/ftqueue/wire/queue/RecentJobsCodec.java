@@ -17,8 +17,6 @@ final class RecentJobsCodec {
     private static final int TASKS = 42;
     private static final int WORKERS = 43;
 
-    static final int LAST_TAG = WORKERS;
-
     /** A rate is sent as the number of items in so many seconds. */
     private static final double RATE_SECONDS = 1_000_000;
 

@@ -157,6 +157,9 @@ public final class SettingTable {
     /** The tag of the number of cancelled items in a description. */
     private static final int CANCELLED = 40;
 
+    /** The tag of the number of unconverted items, which is the last of a description. */
+    private static final int UNCONVERTED = 44;
+
     private SettingTable() {}
 
     /** Returns the command that changes the given values; throws {@link IllegalArgumentException} if one is out of bounds. */
@@ -290,13 +293,14 @@ public final class SettingTable {
         Tags.putNonZero(out, GROUPS, queue.groups());
         Tags.putNonZero(out, CANCELLED, outcomes.cancelled());
         RecentJobsCodec.write(out, queue.traffic().jobs());
+        Tags.putNonZero(out, UNCONVERTED, queue.unconverted());
         return Tags.end(out);
     }
 
     /** Returns the queue with the settings and outcomes that follow it. */
     static QueueDetails readDescribed(WireReader in, QueueDetails queue) {
         QueueSettings flags = new QueueSettings(in.flag("paused"), in.flag("drop expired"), 0, 0, Rate.NONE, 0);
-        Tags tags = Tags.ofReply(in, RecentJobsCodec.LAST_TAG, DROP_EXPIRED.tag());
+        Tags tags = Tags.ofReply(in, UNCONVERTED, DROP_EXPIRED.tag());
         return new QueueDetails(
                 queue.summary(),
                 queue.leased(),
@@ -309,7 +313,8 @@ public final class SettingTable {
                         .appliedTo(flags),
                 tags.get(OUTCOMES, "outcomes", counts -> outcomes(counts, tags.nonZero(CANCELLED, "cancelled")))
                         .orElse(QueueOutcomes.NONE),
-                tags.nonZero(GROUPS, "groups"));
+                tags.nonZero(GROUPS, "groups"),
+                tags.nonZero(UNCONVERTED, "unconverted"));
     }
 
     private static QueueOutcomes outcomes(WireReader in, long cancelled) {
