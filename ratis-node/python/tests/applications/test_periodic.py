@@ -3,7 +3,7 @@
 import time
 
 from ftqueue._tasks._periodic import ABANDONED_AFTER_ROUNDS, Periodic, Schedules
-from tests import eventually
+from tests import LIMIT, eventually
 from tests.applications.project import WithProject
 
 
@@ -74,6 +74,17 @@ class PeriodicTest(WithProject):
             ours = self.worker(cleanup=1)
         self.assertEqual(self.rounds(theirs, ours), [{}])
         self.assertEqual(self.rounds(ours), [{}, {"cleanup": 1}])
+
+    def test_a_run_without_overlap_waits_for_the_previous_one_also_when_its_queue_becomes_fair(self):
+        worker = Schedules(self.client, [self.queue], [Periodic(f"{self.queue}.a", self.queue, b"", "", "", 1, overlap=False)])
+        worker.declare()
+        for _ in ("ordered", "fair"):
+            (running,) = self.client.take(self.queue, lease=1000, wait=LIMIT)
+            eventually(lambda: len(list(self.client.items(self.queue))) == 2)
+            self.assertEqual(self.client.take(self.queue), [])
+            self.client.ack(running)
+            self.client.configure(self.queue, fair=True)
+            worker.run_round()
 
     def test_the_digest_of_a_definition_is_that_of_0_6_0(self):
         self.assertEqual(Periodic("report", "q", b"{}", "0 3 * * *", "", 0).digest, "f6cc879a2f")

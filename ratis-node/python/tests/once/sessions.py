@@ -1,6 +1,7 @@
 """Checkpoints and `once` beside the transactions of SQLAlchemy."""
 
 import threading
+from contextlib import suppress
 
 from sqlalchemy import insert, orm, select
 
@@ -56,13 +57,17 @@ class SessionCases:
                 self.load(item, reached, lambda line: connection.execute(insert(Line).values(balance=line)))
             eventually(lambda: self.client.status(self.queue, item.id).checkpoints == {"line": 11})
 
+        def with_both(item, reached):
+            with self.engine().begin() as connection, orm.Session(connection) as session:
+                self.load(item, reached, lambda line: session.add(Line(balance=line)), session.commit)
+
         def with_steps(item, reached):
             with orm.Session(self.engine()) as session, session.begin():
                 for line in range(1, 11):
                     item.step(str(line), lambda line=line: session.add(Line(balance=line)) or item.push("next", str(line)))
                     reached(line)
 
-        for handler in (with_session, with_connection, with_steps):
+        for handler in (with_session, with_connection, with_both, with_steps):
             self.assertEqual((self.run_with_a_stop(handler), self.run_with_a_stop(handler, fails=True)), (1, 2))
 
     def test_a_job_that_commits_after_each_checkpoint_still_stops(self):
@@ -78,13 +83,28 @@ class SessionCases:
                 session.execute(select(Line)).all()
                 item.checkpoint("read", 1)
                 session.add(Line(balance=1))
-                if item.text:
-                    item.push("next", "")
+                item.push("next", "plain")
                 item.checkpoint("written", 1)
+                item.step("step", lambda: item.push("next", "dropped"))
+            with orm.Session(self.engine()) as session, session.begin(), suppress(OSError), session.begin_nested():
+                item.step("in a savepoint", lambda: session.add(Line(balance=1)))
+                raise OSError
 
         with self.assertLogs("ftqueue"):
-            self.assertEqual(testing.call(handler, "").checkpoints, {"read": 1})
-            self.assertRaisesRegex(RuntimeError, "rolled back", testing.call, handler, "with a push")
+            output = testing.call(handler, "")
+        self.assertEqual((output.checkpoints, [each.body for each in output]), ({"read": 1}, [b"plain"]))
+
+    def test_a_stop_repeats_no_step_that_precedes_its_commit(self):
+        calls = []
+
+        def handler(item, reached):
+            with orm.Session(self.engine()) as session:
+                for line in range(1, 11):
+                    session.merge(Line(balance=line))
+                    item.step(str(line), lambda line=line: calls.append(line) or reached(line) or item.push("next", str(line)))
+                    session.commit()
+
+        self.assertEqual((self.run_with_a_stop(handler), calls), (2, list(range(1, 11))))
 
     def test_once_refuses_a_session_that_drops_its_changes(self):
         def write(connection):
@@ -113,5 +133,6 @@ class SessionCases:
         self.step_queue("gone")
         self.step_run("a job(book=5 push=x) crash")
         self.step_queue("back")
-        self.step_run("a")
-        self.step_expect("done next=x")
+        self.client.retry(self.queue, self.jobs["a"])
+        self.client.work(self.queue, lambda item: None, count=1, processes=1)
+        self.step_expect("next=x")

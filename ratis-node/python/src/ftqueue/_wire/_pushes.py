@@ -69,7 +69,7 @@ def needed_batch(step: Command[Any]) -> bytes:
 
 
 def _has_member(steps: Sequence[Command[Any]], batch: bytes) -> bool:
-    return any(each.encoded[0] in _TAGGED_PUSHES and needed_batch(each) == batch for each in steps)
+    return any(each.encoded[0] != CLOSE_BATCH and needed_batch(each) == batch for each in steps)
 
 
 def _opened(step: Command[Any]) -> bytes:

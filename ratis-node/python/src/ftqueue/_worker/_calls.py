@@ -45,6 +45,7 @@ async def await_handler(handler: Callable[[WorkItem], object], item: WorkItem) -
     exit_is_success, returned = ExitIsSuccess(run), None
     try:
         _sqlalchemy_writes.watch()
+        await known.engines.adopt_in_task(run)
         with exit_is_success:
             returned = await _awaited(handler(item))
         for result in _parts(returned):

@@ -1,4 +1,7 @@
-"""Holds back checkpoints and steps until the writes before them have committed. A rollback drops them with those writes."""
+"""Holds back checkpoints and steps until the writes before them have committed.
+
+After a rollback, a checkpoint is as if it had not been called, and a step as if it had raised.
+"""
 
 import logging
 import threading
@@ -9,13 +12,16 @@ from concurrent.futures import Future
 from contextlib import suppress
 from typing import NamedTuple
 
+from .._wire import _serials
 from ._messages import Verdict
-from ._output import Scope
+from ._output import Entry, Scope, commands_of
 from ._run import Run
-from ._sqlalchemy_writes import Transaction
+from ._sqlalchemy_writes import Writes
 
 #: A connection has no event after its commit.
 _POLL_SECONDS = 0.02
+#: Checkpoints of one transaction are joined while their pushes stay well within one request.
+_MOST_JOINED = _serials.MOST_STEPS // 2
 
 log = logging.getLogger("ftqueue")
 
@@ -23,9 +29,10 @@ log = logging.getLogger("ftqueue")
 class _Waiting(NamedTuple):
     name: str
     value: bytes
-    #: Owns its pushes, if it has any.
-    scope: Scope | None
-    writes: frozenset[Transaction]
+    is_step: bool
+    entries: list[Entry]
+    size: int
+    writes: Writes
 
 
 class DeferredSaves:
@@ -38,23 +45,25 @@ class DeferredSaves:
         self._waiting: deque[_Waiting] = deque()
         #: The newest value of each name that has waited, once it is with the worker.
         self._released: dict[str, bytes] = {}
-        self._warned = self._polls = False
-        #: One has been stored, so a stop would keep that work.
-        self.has_advanced = False
+        self._warned = self._polls = self._has_advanced = False
 
-    def hold(self, name: str, value: bytes, owners: Sequence[Scope], writes: frozenset[Transaction]) -> bool:
+    def allows_stop(self, but: int = 0) -> bool:
+        """Tells whether a stop keeps work of this run, and drops at most `but` checkpoints."""
+        return self._has_advanced and len(self._waiting) <= but
+
+    def hold(self, name: str, value: bytes, is_step: bool, owners: Sequence[Scope], writes: Writes) -> bool:
         """Returns False if nothing keeps the caller from storing this checkpoint itself."""
+        self.release()
         with self._output.lock:
-            self.release()
             if not writes and not self._waiting:
                 self._released.pop(name, None)
                 return False
-            scope, entries = Scope(), self._output.plain_of(owners)
-            for each in entries:
-                each.owner = scope
-            if self._waiting and (last := self._waiting[-1]).name == name and last.writes == writes and not last.scope:
-                self._waiting.pop()
-            self._waiting.append(_Waiting(name, value, scope if entries else None, writes))
+            self._output.remove(entries := [each for each in self._output.going_with(owners) if not each.is_owed])
+            size, last = _serials.size_of(commands_of(entries)), self._waiting[-1] if self._waiting else None
+            fits = last and last.size + size < _serials.MOST_BYTES and len(commands_of(last.entries + entries)) <= _MOST_JOINED
+            if last and fits and (last.name, last.writes) == (name, writes):
+                entries, size = self._waiting.pop().entries + entries, last.size + size
+            self._waiting.append(_Waiting(name, value, is_step, entries, size, writes))
             if not self._polls:
                 self._polls = True
                 threading.Thread(target=self._poll, name="ftqueue-commits", daemon=True).start()
@@ -66,37 +75,59 @@ class DeferredSaves:
 
     def values(self) -> dict[str, bytes]:
         """Returns the values that the run has set and the cluster may not have yet."""
+        self.release()
         with self._output.lock:
-            self.release()
             return self._released | {each.name: each.value for each in self._waiting}
 
     def release(self) -> None:
         """Stores or drops, in their order, those whose transactions have ended. It does not wait for the cluster."""
-        with self._output.lock:
-            while self._waiting and not any(each.is_open for each in self._waiting[0].writes):
-                name, value, scope, writes = self._waiting.popleft()
-                if not all(each.committed for each in writes):
-                    self._forget(name)
-                    if scope:
-                        self._output.incomplete = f"the writes before {name!r} were rolled back, but not its pushes; commit first"
-                elif not self._output.incomplete and not self._run.interrupted and not self._run.raising:
-                    self._store(name, value, [scope] if scope else [])
+        while self._waiting:
+            with self._output.lock:
+                if not self._waiting or any(each.is_open for each in self._waiting[0].writes):
+                    return
+                first = self._waiting.popleft()
+                (self._store if all(each.committed for each in first.writes) else self._drop)(first)
 
-    def _store(self, name: str, value: bytes, owners: Sequence[Scope]) -> None:
+    def close(self) -> None:
+        """Leaves the pushes of those that still wait to the acknowledgement."""
+        with self._output.lock:
+            self._put_back([entry for each in self._waiting for entry in each.entries])
+            self._waiting.clear()
+
+    def _put_back(self, entries: list[Entry]) -> None:
+        """The next save takes them, after those that were put back before."""
+        ended, all_entries = Scope(), self._output.entries
+        ended.ended = True
+        for each in entries:
+            each.owner = ended
+        place = next((at for at, each in enumerate(all_entries) if not each.owner.ended), len(all_entries))
+        all_entries[place:place] = entries
+
+    def _drop(self, waiting: _Waiting) -> None:
+        self._forget(waiting.name)
+        self._put_back(kept := [each for each in waiting.entries if each.committed or not waiting.is_step])
+        if waiting.entries and not self._run.abandoned:
+            fate = "stay with the job" if len(kept) == len(waiting.entries) else "are dropped"
+            log.warning("%r of item %s is rolled back with its writes, and its pushes %s", waiting.name, self._run.id, fate)
+
+    def _store(self, waiting: _Waiting) -> None:
+        self._put_back(waiting.entries)
+        if self._output.incomplete or self._run.interrupted or self._run.raising:
+            return
         try:
-            self._save(name, value, owners)
-        except Exception as error:
+            self._save(waiting.name, waiting.value, [])
+        except BaseException as error:
             # The call that would have raised it has returned long ago.
             with suppress(BaseException):
                 self._run.end_here(error)
         else:
-            self._released[name], self.has_advanced = value, True
+            self._released[waiting.name], self._has_advanced = waiting.value, True
 
     def _poll(self) -> None:
         while True:
             time.sleep(_POLL_SECONDS)
+            self.release()
             with self._output.lock:
                 if not self._waiting or not self._run.is_live:
                     self._polls = False
                     return
-                self.release()

@@ -7,9 +7,11 @@ from collections.abc import Callable
 from concurrent.futures import Future, wait
 
 from ._output import Scope
+from ._presence import warn_once
 
 #: An interrupt wakes no thread.
 _POLL_SECONDS = 0.1
+_POLLS_UNTIL_WARNING = 100
 
 
 class Effects:
@@ -49,8 +51,13 @@ class Effects:
             self._calls[call] = loop, turn
         if turn and suspends:
             await asyncio.shield(asyncio.wrap_future(turn))
+        holder, polls = None, 0
         while turn and not wait([turn], _POLL_SECONDS).done:
             require_going_on()
+            with self._lock:
+                holder, polls = (first := next(iter(self._calls))), polls + 1 if first is holder else 0
+            if polls == _POLLS_UNTIL_WARNING:
+                warn_once("a once waits for another of its job; if that one waits for this thread, both last until the timeout")
         require_going_on()
 
     def leave(self, call: object) -> None:

@@ -81,16 +81,16 @@ def _has_context() -> bool:
 class PendingOutput:
     """Any thread may add a command, which goes to the innermost scope that it has open."""
 
-    #: The scopes that are open, oldest first. Like the two sets, it is replaced and never changed.
+    #: The scopes that are open, oldest first. It is replaced and never changed.
     open: Sequence[Scope] = ()
     #: Why the job must not be acknowledged: a push that it may need was dropped.
     incomplete = ""
-    _with_own_effects: frozenset[threading.Thread] = frozenset()
-    _taken_for_helpers: frozenset[threading.Thread | None] = frozenset()
 
     def __init__(self) -> None:
         self.whole, self.lock = Scope(), threading.RLock()
         self.entries: list[Entry] = []
+        self._with_own_effects: set[threading.Thread] = set()
+        self._taken_for_helpers: set[threading.Thread | None] = set()
 
     def commands(self) -> list[Command[Any]]:
         return commands_of(self.entries)

@@ -80,6 +80,8 @@ class StepsOfRun(Protocol):
 
     def wind_down(self) -> Any: ...
 
+    def close(self) -> None: ...
+
 
 class Unstarted(NamedTuple):
     """A call that has returned a coroutine, and where it was made."""
@@ -207,6 +209,8 @@ class Run:
 
     def close(self) -> None:
         """Notes that the handler has returned or raised."""
+        if self.steps:
+            self.steps.close()
         self._advance(State.RETURNED)
         if self._effects and (skipped := self._effects.skipped):
             log.info("item %s has skipped %d of its calls of once, whose effects had committed before", self.id, skipped)

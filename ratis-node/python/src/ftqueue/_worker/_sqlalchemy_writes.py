@@ -7,8 +7,8 @@ import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import Any
-from weakref import WeakKeyDictionary, ref
+from typing import Any, NamedTuple
+from weakref import WeakKeyDictionary, WeakSet, ref
 
 from ._output import Scope
 from ._run import Run, current_run, inside_once
@@ -24,6 +24,7 @@ _lock = threading.Lock()
 _watched: set[str] = set()
 #: The newest transaction of each Connection and Session that a job has used.
 _newest: WeakKeyDictionary[Any, "Transaction"] = WeakKeyDictionary()
+_rolled_back_savepoints: WeakSet[Any] = WeakSet()
 #: The sessions that the function of `once` has begun, and whether each was closed with changes.
 _sessions_in_once: ContextVar[dict[Any, bool] | None] = ContextVar("ftqueue sessions", default=None)
 
@@ -32,20 +33,35 @@ class Transaction:
     """Of a Connection that has written, or of a Session. Any thread may read it."""
 
     def __init__(self, owner: Any) -> None:
-        self._owner, self._begun = ref(owner), ref(owner.get_transaction())
+        self.owner, self._begun = ref(owner), ref(owner.get_transaction())
         #: Is final only when it is no longer open.
         self.committed = False
 
     @property
     def is_open(self) -> bool:
-        owner, begun = self._owner(), self._begun()
+        owner, begun = self.owner(), self._begun()
         return owner is not None and begun is not None and owner.get_transaction() is begun
 
     @property
     def has_writes(self) -> bool:
         """What a session has flushed is a write of its connection."""
-        owner = self._owner()
+        owner = self.owner()
         return self.is_open and (not hasattr(owner, "identity_map") or _has_changes(owner))
+
+
+class _Savepoint(NamedTuple):
+    """It is decided when its transaction is."""
+
+    begun: Any
+    is_open: bool = False
+
+    @property
+    def committed(self) -> bool:
+        return self.begun not in _rolled_back_savepoints
+
+
+#: What must commit before a checkpoint.
+Writes = frozenset[Transaction | _Savepoint]
 
 
 def watch() -> bool:
@@ -54,8 +70,22 @@ def watch() -> bool:
         return False
     with _lock:
         before = len(_watched)
-        _listen("sqlalchemy", "Engine", after_cursor_execute=_executed, commit=_commits, handle_error=_failed)
-        _listen("sqlalchemy.orm", "Session", after_transaction_create=_used, after_attach=_used, after_commit=_has_committed)
+        _listen(
+            "sqlalchemy",
+            "Engine",
+            after_cursor_execute=_executed,
+            commit=_commits,
+            handle_error=_failed,
+            rollback_savepoint=_rolls_back,
+        )
+        _listen(
+            "sqlalchemy.orm",
+            "Session",
+            after_transaction_create=_used,
+            after_attach=_used,
+            after_commit=_has_committed,
+            after_rollback=_rolls_back,
+        )
         return len(_watched) > before
 
 
@@ -66,7 +96,7 @@ def _listen(module: str, name: str, **listeners: object) -> None:
             sys.modules["sqlalchemy.event"].listen(target, event, listener)
 
 
-def uncommitted(run: Run, scope: Scope) -> frozenset[Transaction]:
+def uncommitted(run: Run, scope: Scope) -> Writes:
     """Returns the transactions with writes on which a checkpoint in this scope may rely. Steps that run beside it don't count."""
     if watch():
         # The handler itself has imported it, so no event has told of its first writes.
@@ -76,7 +106,14 @@ def uncommitted(run: Run, scope: Scope) -> frozenset[Transaction]:
                 _note(run, each)
     with run.output.lock:
         own = [each for each, users in run.transactions.items() if any(user.ended or user in scope.chain() for user in users)]
-    return frozenset(each for each in own if each.has_writes)
+    writes: set[Transaction | _Savepoint] = set()
+    for each in own:
+        if (owner := each.owner()) is not None and each.has_writes:
+            # A session on a connection leaves the commit to that.
+            bind = getattr(owner, "bind", None)
+            writes.add((_note(run, bind) if isinstance(bind, sys.modules["sqlalchemy"].Connection) else None) or each)
+            writes.update(map(_Savepoint, filter(None, [owner.get_nested_transaction()])))
+    return frozenset(writes)
 
 
 @contextmanager
@@ -111,14 +148,15 @@ def _has_changes(session: Any) -> bool:
     return bool(session.new or session.deleted) or any(map(session.is_modified, session.dirty))
 
 
-def _note(run: Run, owner: Any) -> None:
+def _note(run: Run, owner: Any) -> Transaction | None:
     if owner.get_transaction() is None:
-        return
+        return None
     with run.output.lock:
         if not (transaction := _newest.get(owner)) or not transaction.is_open:
             transaction = _newest[owner] = Transaction(owner)
             run.transactions = {each: users for each, users in run.transactions.items() if each.is_open}
         run.transactions.setdefault(transaction, set()).add(run.output.by_context())
+    return transaction
 
 
 def _used(session: Any, detail: object) -> None:
@@ -141,6 +179,11 @@ def _commits(owner: Any, committed: bool = True) -> None:
 
 def _has_committed(session: Any) -> None:
     _commits(session, not session.in_nested_transaction())
+
+
+def _rolls_back(owner: Any, *details: object) -> None:
+    if owner in _newest and (savepoint := owner.get_nested_transaction()):
+        _rolled_back_savepoints.add(savepoint)
 
 
 def _failed(context: Any) -> None:

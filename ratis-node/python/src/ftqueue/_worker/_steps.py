@@ -66,6 +66,9 @@ class Steps:
         self._require_complete()
         self._require_finished_within(self._output.whole)
 
+    def close(self) -> None:
+        self.deferred.close()
+
     def wind_down(self) -> Any:
         """For a handler that has raised: lets running steps finish, as those that `gather` leaves behind. In a task, await it."""
 
@@ -127,7 +130,7 @@ class Steps:
         scope = self._output.current()
         if not all(each.step for each in scope.chain()[1:]):
             raise _in_transaction(name)
-        answer, may_stop = self._save_or_defer(name, value, scope.chain())
+        answer, may_stop = self._save_or_defer(name, value, False, scope.chain())
         await self._stop_if(await self._await(answer) and may_stop, scope)
 
     async def _step(self, name: str, function: Callable[[], object]) -> Any:
@@ -144,12 +147,13 @@ class Steps:
         with self._run.scope(name) as scope:
             if self._run.abandoned and scope.outer is self._output.whole:
                 raise JobInterrupted("the handler has failed")
-            await self._stop_if(await self._await(self._run.ask(MayGoOn())) and not self._uncommitted(scope), scope)
+            stops = await self._await(self._run.ask(MayGoOn()))
+            await self._stop_if(stops and (self.deferred.allows_stop() or not self._uncommitted(scope)), scope)
             value = await self._call(name, function)
             self._require_finished_within(scope)
             self._checked(name)
             encoded = _value_of_step(name, value)
-            self._storing[name], may_stop = self._save_or_defer(name, encoded, [scope])
+            self._storing[name], may_stop = self._save_or_defer(name, encoded, True, [scope])
             scope.sent = True
             stops = await self._await(self._storing[name])
             del self._storing[name]
@@ -177,16 +181,16 @@ class Steps:
         inner = [each for each in self._output.open if each is not scope and scope in each.chain()]
         _refuse_unfinished(f"step {each.step!r}" if each.step else "once" for each in inner)
 
-    def _save_or_defer(self, name: str, value: bytes, owners: Sequence[Scope]) -> tuple[Future[Verdict], bool]:
-        """Also returns whether a stop may end the run here. It may not if it would only roll back all of the run's work."""
+    def _save_or_defer(self, name: str, value: bytes, is_step: bool, owners: Sequence[Scope]) -> tuple[Future[Verdict], bool]:
+        """Also returns whether a stop may end the run here. It may not if that would drop a step, or all of its work."""
         self._run.require_going_on()
         if excess := _checkpoints.excess({name: value}):
             self._run.end_here(PermanentFailureError(excess))
-        if self.deferred.hold(name, value, owners, self._uncommitted(owners[-1])):
-            return self._run.ask(MayGoOn(restarts_timeout=True)), self.deferred.has_advanced
+        if self.deferred.hold(name, value, is_step, owners, self._uncommitted(owners[-1])):
+            return self._run.ask(MayGoOn(restarts_timeout=True)), not is_step and self.deferred.allows_stop(but=1)
         return self._save(name, value, owners), True
 
-    def _uncommitted(self, scope: Scope) -> frozenset[_sqlalchemy_writes.Transaction]:
+    def _uncommitted(self, scope: Scope) -> _sqlalchemy_writes.Writes:
         return _sqlalchemy_writes.uncommitted(self._run, scope) if self._run.receive else frozenset()
 
     def _save(self, name: str, value: bytes, owners: Sequence[Scope]) -> Future[Verdict]:

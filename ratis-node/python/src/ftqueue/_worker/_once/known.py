@@ -9,14 +9,18 @@ import os
 import time
 import weakref
 from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import dataclass
 from typing import Any
 
+from ..._connection._failures import describe
+from ...errors import FtqError, WorkerFaultError
 from .._run import Run
 from . import drivers, owed
 
 _MOST = 8
-#: A database that is down or has no table must not slow the jobs that do not use it.
-_PAUSE_SECONDS = 60
+#: A database that hangs or has no table must not slow the jobs that do not use it.
+_SLOW_SECONDS, _PAUSE_SECONDS = 1, 60
 
 log = logging.getLogger("ftqueue")
 
@@ -33,18 +37,37 @@ class KnownDatabases:
         for oldest in list(self._sources)[:-_MOST]:
             self._sources.pop(oldest, None)
 
-    def clear(self) -> None:
-        self._sources.clear()
-
     def adopt(self, run: Run) -> None:
         """Blocks."""
         for source, usable_from in list(self._sources.items()) if self._sources else ():
             try:
-                if time.monotonic() >= usable_from:
+                if (began := time.monotonic()) >= usable_from:
                     drivers.finish(None, _adopt(run, source))
             except Exception as error:
-                self._sources[source] = time.monotonic() + _PAUSE_SECONDS
-                log.debug("item %s cannot look for owed pushes: %s", run.id, error)
+                has_no_table = isinstance(error, WorkerFaultError)
+                if has_no_table or time.monotonic() > began + _SLOW_SECONDS:
+                    self._sources[source] = time.monotonic() + _PAUSE_SECONDS
+                if not has_no_table:
+                    log.warning("any pushes that item %s owes wait for a later once or a relay: %s", run.id, describe(error))
+
+    async def adopt_in_task(self, run: Run) -> None:
+        with suppress(FtqError):
+            if self._sources and (report := await owed.recent_report(run, suspends=True, named=False)):
+                await owed.blocking(owed.may_be_repeat(run, report), self.adopt, run)
+
+
+@dataclass(frozen=True)
+class _Engine:
+    """A source that does not keep its engine alive."""
+
+    reference: "weakref.ref[Any]"
+
+    def __call__(self) -> Any:
+        engine = self.reference()
+        if engine is None or _users.get(engine) == os.getpid():
+            return engine
+        # A fork must not use the pooled connections of its parent. This pool ends with its engine.
+        return type(engine)(engine.pool.recreate(), engine.dialect, engine.url)
 
 
 async def _adopt(run: Run, source: Callable[[], Any]) -> None:
@@ -56,8 +79,8 @@ async def _adopt(run: Run, source: Callable[[], Any]) -> None:
 
 
 engines = KnownDatabases()
-# A fork must not use the pooled connections of its parent.
-os.register_at_fork(after_in_child=engines.clear)
+#: The last process that has given each engine to `once`.
+_users: weakref.WeakKeyDictionary[Any, int] = weakref.WeakKeyDictionary()
 
 
 def note_engine(source: Any) -> None:
@@ -70,4 +93,5 @@ def note_engine(source: Any) -> None:
         and type(engine.pool).__name__ in ("QueuePool", "NullPool")
         and not engine.dialect.is_async
     ):
-        engines.add(weakref.ref(engine))
+        _users[engine] = os.getpid()
+        engines.add(_Engine(weakref.ref(engine)))

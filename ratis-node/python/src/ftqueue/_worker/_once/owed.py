@@ -127,9 +127,13 @@ async def insert(run: Run, report: SentReport, effect: Row, steps: Sequence[Any]
     """Adds the row in the transaction of its effect."""
     assert run.cluster
     serial = next(_shared(run.cluster).serials)
-    name = f"{FIRST}{run.taken_millis:016x} {run.item.lease.delivery:08x} {serial:016x} {report.set_id:016x}"
+    name = f"{_prefix(run)}{serial:016x} {report.set_id:016x}"
     await effect.insert_beside(run.item.idempotency_key, name, Outcome(b"null", None, steps, serial).encode(None), UNCONFIRMED)
     return Committed(serial, _serials.guarded(serial, steps))
+
+
+def _prefix(run: Run) -> str:
+    return f"{FIRST}{run.taken_millis:016x} {run.item.lease.delivery:08x} "
 
 
 async def heads(database: Database, condition: str, *parameters: object) -> list[Head]:
@@ -146,9 +150,11 @@ async def heads(database: Database, condition: str, *parameters: object) -> list
     ]
 
 
-async def unsent(database: Database, cluster: Cluster, key: str, after: str) -> AsyncIterator[tuple[str, Committed | None]]:
+async def unsent(
+    database: Database, cluster: Cluster, key: str, after: str, before: str = _LAST
+) -> AsyncIterator[tuple[str, Committed | None]]:
     """Yields what a job owes, in order, each with the name up to which all is yielded. It holds no lock meanwhile."""
-    while page := await heads(database, "job_key = ? AND name > ? AND name < ? ORDER BY name", key, after, _LAST):
+    while page := await heads(database, "job_key = ? AND name > ? AND name < ? ORDER BY name", key, after, before):
         report = await blocking(database.is_async, cluster._execute, _serials.sent([each.serial for each in page]))
         missing = [each for each, sent in zip(page, report.sent, strict=True) if not sent and each.is_decidable_by(report)]
         for at in range(0, len(missing), _CLAIMED_AT_ONCE):
@@ -173,7 +179,7 @@ async def _claim(database: Database, rows: Sequence[Head]) -> list[tuple[str, Co
 
 
 async def adopt(run: Run, database: Database, again: bool = False) -> None:
-    """Adds what earlier runs owe to this one. For the same database it looks only `again`, and then at newer rows."""
+    """Adds what earlier runs owe to this one. For the same database it looks only `again`, and then at their newer rows."""
     assert run.cluster
     effects, through = run.effects, run.effects.adopted_through
     origin = getattr(getattr(database.connection, "bind", database.connection), "engine", database.connection)
@@ -182,8 +188,8 @@ async def adopt(run: Run, database: Database, again: bool = False) -> None:
             effects.last_database = origin, tuple((await database.execute(database.dialect.identity)).rows[0])
     place = effects.last_database[1]
     if again or place not in through:
-        last = through.get(place, FIRST)
-        async for name, committed in unsent(database, run.cluster, run.item.idempotency_key, last):
+        last, before = through.get(place, FIRST), _prefix(run) if place in through else _LAST
+        async for name, committed in unsent(database, run.cluster, run.item.idempotency_key, last, before):
             last = name
             if committed:
                 await add(run, committed, database.is_async, adopted=True)

@@ -61,11 +61,13 @@ class Sweep:
     async def _settle(self, database: Database, cluster: Cluster, head: Head) -> bool:
         """Returns whether the row's job owes nothing any more."""
         try:
-            if await blocking(database.is_async, _will_run, cluster, head):
+            if will_run := await blocking(database.is_async, _will_run, cluster, head):
                 return False
             async for _, committed in owed.unsent(database, cluster, head.key, owed.FIRST):
                 if committed:
-                    await blocking(database.is_async, cluster._execute, commands.transaction(committed.commands))
+                    # A job that may still run keeps the members of its batch.
+                    steps = _serials.guarded(committed.serial, committed.commands[1:], late=will_run is False)
+                    await blocking(database.is_async, cluster._execute, commands.transaction(steps))
         except (RejectedError, RuntimeError, ValueError) as error:
             if isinstance(error, RejectedError) and error.reason is Reason.NO_SUCH_ITEM:
                 # They have probably run before the restore.
@@ -78,7 +80,8 @@ class Sweep:
         return True
 
 
-def _will_run(cluster: Cluster, head: Head) -> bool:
+def _will_run(cluster: Cluster, head: Head) -> bool | None:
+    """Returns None if that has been unknown for too long."""
     key, _, queue = head.job.partition(" ")
     try:
         return cluster._execute(commands.status(unquote_plus(queue), key.partition("@")[0])).state not in (
@@ -88,7 +91,7 @@ def _will_run(cluster: Cluster, head: Head) -> bool:
         )
     except RejectedError as error:
         if error.reason is Reason.ACCESS_DENIED or isinstance(error.detail, Moved):
-            return head.now - UNCONFIRMED - head.taken_millis < _UNKNOWN_JOB_MILLIS
+            return head.now - UNCONFIRMED - head.taken_millis < _UNKNOWN_JOB_MILLIS or None
         if error.reason in (Reason.ITEM_GONE, Reason.NO_SUCH_QUEUE):
             return False
         raise

@@ -60,7 +60,7 @@ final class BatchOrder {
 
     private static boolean hasMember(List<QueueCommand> commands, Label batch) {
         return commands.stream()
-                .anyMatch(command -> command instanceof QueueCommand.Push
+                .anyMatch(command -> !(command instanceof QueueCommand.CloseBatch)
                         && neededBatch(command).equals(Optional.of(batch)));
     }
 }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +22,7 @@ import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.SentReport;
 import org.ftqueue.env.Randomness;
+import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ public final class JobRun {
 
     private static final ClientLog LOG = new ClientLog(Worker.class);
     private static final long POLL_MILLIS = 20;
+    private static final int POLLS_UNTIL_WARNING = 500;
     private static volatile Consumer<WorkItem> atStart = item -> {};
 
     private final WorkItem item;
@@ -226,7 +229,13 @@ public final class JobRun {
         if (effects.isHeldByCurrentThread()) {
             return Optional.empty();
         }
-        if (!output.noteOwnEffects()) {
+        if (output.isClosed() && !interrupted) {
+            // The task's future is rarely read.
+            String line = "a once of item " + item.id()
+                    + " is refused, since its handler has ended; a handler must wait for its tasks";
+            LOG.log(System.Logger.Level.ERROR, line);
+            throw new IllegalStateException(line);
+        } else if (!output.noteOwnEffects()) {
             ClientLog.warn("a push of item " + item.id()
                     + " was taken for a part of another thread's once, so it can be lost or repeated;"
                     + " on several threads, push inside once or inside a step");
@@ -247,10 +256,19 @@ public final class JobRun {
     /** The worker interrupts only the handler's own thread, so the others poll. */
     private void awaitTurn() {
         boolean flagged = false;
+        Part holder = null;
+        int polls = 0;
         try {
             while (true) {
                 throwIfEnded();
                 steps.failIfInterrupted();
+                polls = Objects.equals(holder, open) ? polls + 1 : 0;
+                holder = open;
+                if (polls == POLLS_UNTIL_WARNING) {
+                    ClientLog.warn(
+                            "a once of item " + item.id()
+                                    + " waits for another of its job; if that one waits for this thread, both last until the timeout");
+                }
                 try {
                     if (effects.tryLock(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                         if (!interrupted && ending.get() == null) {
@@ -327,7 +345,13 @@ public final class JobRun {
                 return new Split(replayed, Optional.empty());
             }
             replayed = forReplay(waiting, List.of());
-            Output debt = new Output(free, Optional.empty(), states.nextSerial());
+            // A sweep does not know the item's trace.
+            List<QueueCommand> traced =
+                    QueueOps.steps(TraceContext.passOn(item.attributes(), new QueueCommand.Transaction(free)));
+            Output debt = new Output(
+                    traced.equals(free) || fitsWithGuard(traced) ? traced : free,
+                    Optional.empty(),
+                    states.nextSerial());
             owed = debt.guarded(false);
             return new Split(
                     shared ? new Output(recorded, replayed.result(), nextSerial()) : replayed, Optional.of(debt));

@@ -96,10 +96,10 @@ public final class JobStates {
         return remember(askForReport().join());
     }
 
-    /** Sends what a job that no longer runs owes. Blocks, and throws the client's exceptions. */
-    public void send(JobRun.Output owed) {
+    /** Sends what a job owes; {@code late} as in {@link SendOnce}. Blocks, and throws the client's exceptions. */
+    public void send(JobRun.Output owed, boolean late) {
         Answers.applied(
-                client.submit(new QueueCommand.Transaction(owed.guarded(true))).join());
+                client.submit(new QueueCommand.Transaction(owed.guarded(late))).join());
     }
 
     long nextSerial() {

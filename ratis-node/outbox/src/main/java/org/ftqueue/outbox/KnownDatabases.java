@@ -1,5 +1,6 @@
 package org.ftqueue.outbox;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkItem;
+import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.env.Clock;
 
 /**
@@ -16,7 +18,9 @@ import org.ftqueue.env.Clock;
  */
 final class KnownDatabases {
     private static final int MOST = 8;
-    /** A database that is down or has no table must not slow the jobs that do not use it. */
+    private static final RareWarning FAILURES = new RareWarning(Duration.ofMinutes(1));
+    private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** A database that hangs or has no table must not slow the jobs that do not use it. */
     private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
     /** When each may be asked again. Guarded by itself. Weak, since an application may make a DataSource for each job. */
     private static final Map<DataSource, Long> KNOWN = new WeakHashMap<>();
@@ -42,17 +46,27 @@ final class KnownDatabases {
     private static void adopt(WorkItem item) {
         JobRun run = JobRun.of(item);
         for (DataSource database : run.hasReliableKey() ? usable() : List.<DataSource>of()) {
+            long beganNanos = Clock.system().monotonicNanos();
             try {
                 if (run.states().recentReport().filter(run::mayBeRepeat).isPresent()) {
                     OwedPushes.adopt(item, database, new JdbcTransactions(database));
                 }
+            } catch (WorkerFaultException withoutTable) {
+                pause(database);
             } catch (Exception e) {
-                synchronized (KNOWN) {
-                    KNOWN.replace(database, Clock.system().monotonicNanos() + PAUSE_NANOS);
+                if (Clock.system().monotonicNanos() - beganNanos > SLOW_NANOS) {
+                    pause(database);
                 }
-                System.getLogger(Once.class.getName())
-                        .log(System.Logger.Level.DEBUG, "item " + item.id() + " cannot look for owed pushes", e);
+                FAILURES.accept(
+                        "any pushes that item " + item.id() + " owes wait for the cleanup of once: " + e.getMessage());
+                CleanupThread.watch(database, run.states(), Once.DEFAULT_KEEP);
             }
+        }
+    }
+
+    private static void pause(DataSource database) {
+        synchronized (KNOWN) {
+            KNOWN.replace(database, Clock.system().monotonicNanos() + PAUSE_NANOS);
         }
     }
 

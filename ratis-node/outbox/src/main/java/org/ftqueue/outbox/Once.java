@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * PostgreSQL, MySQL, MariaDB, SQLite or H2. Immutable.
  */
 public final class Once {
-    private static final Duration DEFAULT_KEEP = Duration.ofDays(7);
+    static final Duration DEFAULT_KEEP = Duration.ofDays(7);
     private static final Duration SHORTEST_KEEP = Duration.ofSeconds(1);
     private static final Duration LONGEST_KEEP = Duration.ofDays(3_650);
 

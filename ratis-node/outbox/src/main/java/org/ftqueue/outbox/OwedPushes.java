@@ -20,20 +20,26 @@ record OwedPushes(OnceTransactions transactions, JobStates cluster) {
     /** Each has up to 1 MiB. */
     private static final int CLAIMED_AT_ONCE = 16;
 
-    /** Adds them to a run of their job. A later call for the same database reads only rows that have come since. */
+    /** Adds them to a run of their job. A later call for the same database reads only the newer rows of earlier runs. */
     static void adopt(WorkItem item, DataSource database, OnceTransactions transactions) throws Exception {
         JobRun run = JobRun.of(item);
+        String before = run.adoptedThrough().containsKey(database)
+                ? new OwedName(run.takenMillis(), item.lease().delivery(), 0, 0).toString()
+                : OwedName.LAST;
         String after = run.adoptedThrough().getOrDefault(database, OwedName.FIRST);
         run.adoptedThrough()
-                .put(database, new OwedPushes(transactions, run.states()).forEach(Once.keyOf(item), after, run::adopt));
+                .put(
+                        database,
+                        new OwedPushes(transactions, run.states())
+                                .forEach(Once.keyOf(item), after, before, run::adopt));
     }
 
-    /** Passes them on in their order, from the row after this name. Returns the last name that it has read. */
-    String forEach(String jobKey, String after, Consumer<JobRun.Output> receiver) throws Exception {
+    /** Passes them on in their order, from the rows between these names. Returns the last name that it has read. */
+    String forEach(String jobKey, String after, String before, Consumer<JobRun.Output> receiver) throws Exception {
         String last = after;
         List<OnceTable.Due> page;
         do {
-            page = page(jobKey, last);
+            page = page(jobKey, last, before);
             List<Head> unsent = unsent(Head.among(page));
             for (int from = 0; from < unsent.size(); from += CLAIMED_AT_ONCE) {
                 claim(unsent.subList(from, Math.min(from + CLAIMED_AT_ONCE, unsent.size())))
@@ -44,12 +50,12 @@ record OwedPushes(OnceTransactions transactions, JobStates cluster) {
         return last;
     }
 
-    private List<OnceTable.Due> page(String jobKey, String after) throws Exception {
+    private List<OnceTable.Due> page(String jobKey, String after, String before) throws Exception {
         List<OnceTable.Due> rows = new ArrayList<>();
         transactions.commit(connection -> {
             OnceTable table = new OnceTable(connection);
             try {
-                rows.addAll(new OwedRows(table).ofJob(jobKey, after));
+                rows.addAll(new OwedRows(table).ofJob(jobKey, after, before));
             } catch (SQLException e) {
                 table.throwIfMissing(e);
                 throw e;

@@ -57,13 +57,9 @@ record OwedRows(OnceTable table) {
     }
 
     /** Returns the next page of the rows of one job, in their order. */
-    List<OnceTable.Due> ofJob(String key, String after) throws SQLException {
+    List<OnceTable.Due> ofJob(String key, String after, String before) throws SQLException {
         return table.select(
-                now(),
-                "job_key = ? AND name > ? AND name < ? ORDER BY name LIMIT " + PAGE_ROWS,
-                key,
-                after,
-                OwedName.LAST);
+                now(), "job_key = ? AND name > ? AND name < ? ORDER BY name LIMIT " + PAGE_ROWS, key, after, before);
     }
 
     /** Returns the unconfirmed rows of one cluster that have been due for longest. */

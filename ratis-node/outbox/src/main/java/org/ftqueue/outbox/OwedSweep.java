@@ -16,6 +16,7 @@ import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.api.SentReport;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.client.JobStates;
+import org.ftqueue.env.Clock;
 import org.ftqueue.outbox.OwedRows.Head;
 import org.ftqueue.wire.queue.JobOps;
 
@@ -31,9 +32,14 @@ record OwedSweep(DataSource database, JobStates cluster, long pauseMillis, Consu
     /** So long after its take, a job whose status cannot be read is no longer waited for. */
     private static final long UNKNOWN_JOB_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
+    /** A relay moves no rows of its outbox meanwhile. */
+    private static final long SENDING_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private enum Job {
         WILL_RUN,
         OVER,
+        /** It may still run, so it keeps the members of its batch. */
+        UNKNOWN_FOR_LONG,
         /** A restore has dropped it. Its pushes have probably run before that. */
         NOT_IN_BACKUP
     }
@@ -55,13 +61,15 @@ record OwedSweep(DataSource database, JobStates cluster, long pauseMillis, Consu
         List<OnceTable.Due> undecided = new ArrayList<>();
         List<OnceTable.Due> waiting = new ArrayList<>();
         Map<String, Boolean> settledJobs = new HashMap<>();
+        long endNanos = Clock.system().monotonicNanos() + SENDING_NANOS;
         for (int i = 0; i < due.size(); i++) {
             Head head = due.get(i);
             if (report.sent().get(i)) {
                 settled.add(head.row());
             } else if (!head.isDecidableBy(report)) {
                 undecided.add(head.row());
-            } else {
+            } else if (Clock.system().monotonicNanos() - endNanos < 0
+                    || settledJobs.containsKey(head.row().id().key())) {
                 (settledJobs.computeIfAbsent(head.row().id().key(), key -> settle(head)) ? settled : waiting)
                         .add(head.row());
             }
@@ -86,8 +94,9 @@ record OwedSweep(DataSource database, JobStates cluster, long pauseMillis, Consu
         String key = head.row().id().key();
         try {
             Job job = jobOf(head);
-            if (job == Job.OVER) {
-                new OwedPushes(new JdbcTransactions(database), cluster).forEach(key, OwedName.FIRST, cluster::send);
+            if (job == Job.OVER || job == Job.UNKNOWN_FOR_LONG) {
+                new OwedPushes(new JdbcTransactions(database), cluster)
+                        .forEach(key, OwedName.FIRST, OwedName.LAST, owed -> cluster.send(owed, job == Job.OVER));
             } else if (job == Job.NOT_IN_BACKUP) {
                 LOG.log(
                         System.Logger.Level.WARNING,
@@ -116,7 +125,7 @@ record OwedSweep(DataSource database, JobStates cluster, long pauseMillis, Consu
                 || refusal.detail().orElse(null) instanceof RejectionDetail.Moved) {
             long ageMillis =
                     head.row().nowMillis() - OwedRows.UNCONFIRMED - head.name().takenMillis();
-            return ageMillis > UNKNOWN_JOB_MILLIS ? Job.OVER : Job.WILL_RUN;
+            return ageMillis > UNKNOWN_JOB_MILLIS ? Job.UNKNOWN_FOR_LONG : Job.WILL_RUN;
         }
         return switch (refusal.reason()) {
             case ITEM_GONE, NO_SUCH_QUEUE -> Job.OVER;

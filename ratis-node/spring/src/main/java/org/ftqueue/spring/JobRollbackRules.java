@@ -67,8 +67,11 @@ final class JobRollbackRules implements BeanPostProcessor, PriorityOrdered {
                 return rules;
             }
             String name = ClassUtils.getQualifiedMethodName(method, type);
-            OnceAttempts.ofThisTransaction().ifPresent(once -> once.begins(name));
-            return new InJob(rules, name);
+            InJob inJob = new InJob(rules, name);
+            OnceAttempts.ofThisTransaction()
+                    .ifPresent(
+                            once -> once.begins(name, thrown -> !rules.rollbackOn(thrown) && inJob.isExempt(thrown)));
+            return inJob;
         }
     }
 

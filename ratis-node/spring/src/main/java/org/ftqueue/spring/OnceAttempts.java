@@ -4,12 +4,14 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.ftqueue.client.WorkItem;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -31,6 +33,10 @@ final class OnceAttempts implements TransactionSynchronization {
 
     private @Nullable IllegalStateException failure;
     private @Nullable Undone undone;
+    private @Nullable Begun lastBegun;
+
+    /** One call of a transactional method, and the exceptions that its {@code noRollbackFor} names. */
+    private record Begun(String method, Predicate<Throwable> keepsWritesAt) {}
 
     /** An attempt that was rolled back to its savepoint. */
     private record Undone(String method, Throwable thrown) {}
@@ -57,6 +63,10 @@ final class OnceAttempts implements TransactionSynchronization {
         throwIfFailed();
         Object savepoint = plainJdbc && !transaction.isRollbackOnly() ? transaction.createSavepoint() : null;
         long listeners = listeners();
+        String method = ClassUtils.getQualifiedMethodName(
+                attempt.getMethod(), AopUtils.getTargetClass(Objects.requireNonNullElse(attempt.getThis(), attempt)));
+        Begun begunBefore = lastBegun;
+        Begun own = begunBefore != null && begunBefore.method().equals(method) ? begunBefore : null;
         Set<String> failedBefore = Set.copyOf(failedMethods);
         try {
             Object value = attempt.proceed();
@@ -65,13 +75,18 @@ final class OnceAttempts implements TransactionSynchronization {
             }
             return value;
         } catch (Throwable thrown) {
+            if (own != null && own.keepsWritesAt().test(thrown)) {
+                throw thrown;
+            }
             if (savepoint != null && listeners == listeners() && rollsBackTo(savepoint)) {
-                undone = new Undone(
-                        ClassUtils.getQualifiedMethodName(
-                                attempt.getMethod(),
-                                AopUtils.getTargetClass(Objects.requireNonNullElse(attempt.getThis(), attempt))),
-                        thrown);
+                undone = new Undone(method, thrown);
                 failedMethods.retainAll(failedBefore);
+            } else if (own == null
+                    && Objects.equals(begunBefore, lastBegun)
+                    && !AnnotatedElementUtils.hasAnnotation(attempt.getMethod(), FtqWorker.class)) {
+                // Such as the client of a web service, whose fallback must not fail the job.
+                LOG.warn("an attempt of " + method + " has failed inside the once of job " + item.id()
+                        + "; any writes that it has made stay, unless it is @Transactional");
             } else if (failure == null) {
                 failure = new IllegalStateException(
                         "an attempt of " + attempt.getMethod().getName()
@@ -93,8 +108,9 @@ final class OnceAttempts implements TransactionSynchronization {
         failedMethods.add(method);
     }
 
-    /** Warns if this may be a retry that no annotation declares. It may also be a loop that has caught the exception on purpose. */
-    void begins(String method) {
+    /** Notes a transactional call. Only warns of a retry that no annotation declares, since a loop may catch exceptions on purpose. */
+    void begins(String method, Predicate<Throwable> keepsWritesAt) {
+        lastBegun = new Begun(method, keepsWritesAt);
         if (failedMethods.remove(method) && failure == null) {
             LOG.warn("job " + item.id() + " calls " + method
                     + " again after its checked exception, and once commits the writes of both calls;"

@@ -117,6 +117,23 @@ class DeploymentTest {
                 });
     }
 
+    @Test
+    void aStoredStepWithARenamedFieldFailsItsJob() {
+        withJackson(3).withPropertyValues("ftqueue.workers.strict-fields=true").run(context -> {
+            context.getBean(Mailer.class).also = item -> {
+                item.checkpoint("address", "{\"city\":\"a\",\"street\":\"b\"}");
+                context.getBean(FtqTemplate.class).readCheckpoint(item, "address", Address.class);
+            };
+            assertThat(run(context, "{'to':'a'}")
+                            .items("mail")
+                            .get(0)
+                            .failure()
+                            .orElseThrow()
+                            .reason())
+                    .contains("the value of 'address' has the unknown field 'city'");
+        });
+    }
+
     private static InMemoryFtq run(BeanFactory beans, String... bodies) {
         InMemoryFtq ftq = beans.getBean(InMemoryFtq.class);
         for (String body : bodies) {

@@ -2,14 +2,18 @@ package org.ftqueue.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Outcome;
 import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rate;
+import org.ftqueue.api.Timetable;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.Test;
@@ -39,6 +43,21 @@ class FairQueueTest {
                                 .groupRate("100/s")
                                 .groupMaxItems(3)
                                 .fair());
+    }
+
+    @Test
+    void aScheduleWithoutOverlapGetsOneLease() {
+        FtqSchedule sync =
+                new FtqSchedule("sync", Timetable.every(Duration.ofMinutes(1)), "imports", "all").withoutOverlap();
+        application().withBean(FtqSchedule.class, () -> sync).run(context -> {
+            InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
+            QueueCommand take = new QueueCommand.Take(List.of(QueueRef.of(Label.of("imports"))), 1, 3_600_000);
+            for (Class<?> outcome : List.of(Outcome.Applied.class, Outcome.Rejected.class)) {
+                ftq.advance(Duration.ofMinutes(1));
+                assertThat(ftq.client().submit(take).join().outcome()).isInstanceOf(outcome);
+            }
+            assertThat(ftq.items("imports")).hasSize(2);
+        });
     }
 
     private static Fairness fairness(InMemoryFtq ftq) {

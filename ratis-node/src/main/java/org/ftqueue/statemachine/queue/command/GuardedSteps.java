@@ -19,8 +19,7 @@ final class GuardedSteps {
     private static final Result MISPLACED = new Result.Rejected(
             Reason.MALFORMED,
             "send-once must stand in a transaction, before as many pushes and batch commands as it guards");
-    private static final Set<Reason> OF_A_BATCH =
-            EnumSet.of(Reason.NO_SUCH_BATCH, Reason.BATCH_CLOSED, Reason.BATCH_CONFLICT);
+    private static final Set<Reason> OF_A_BATCH = EnumSet.of(Reason.NO_SUCH_BATCH, Reason.BATCH_CLOSED);
 
     private final QueueTable queues;
     private final Handlers handlers;
@@ -102,7 +101,7 @@ final class GuardedSteps {
             return handlers.executeStep(call, withoutBatch(push));
         } else if (step instanceof QueueCommand.PushForIds forIds) {
             return handlers.executeStep(call, new QueueCommand.PushForIds(withoutBatch(forIds.push())));
-        } else if (step instanceof QueueCommand.OpenBatch open && refusal.reason() != Reason.BATCH_CONFLICT) {
+        } else if (step instanceof QueueCommand.OpenBatch open) {
             return handlers.executeStep(
                     call, new QueueCommand.OpenBatch(open.batch().withoutParent()));
         }
