@@ -41,6 +41,14 @@ class GeneratedJobsIT {
         }
     }
 
+    @Test
+    void pythonIsExact() throws Exception {
+        try (JobDatabase database = new JobDatabase(directory.resolve("jobs.db"));
+                Interpreter python = new PythonInterpreter(database, directory.resolve("python.log"))) {
+            assertExact(database, python);
+        }
+    }
+
     private void assertExact(JobDatabase database, Interpreter interpreter) throws IOException {
         List<JobCase> cases = LongStream.of(Tier.seeds(PROGRAMS))
                 .mapToObj(seed -> JobCase.of(seed, Tier.sized(false, seed % EXHAUSTIVE_EVERY == 0)))
