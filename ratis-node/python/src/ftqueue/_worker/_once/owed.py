@@ -12,8 +12,10 @@ import time
 from collections.abc import AsyncIterator, Callable, Sequence
 from itertools import count
 from typing import Any, NamedTuple, TypeVar
+from urllib.parse import unquote_plus
 from weakref import WeakKeyDictionary
 
+from ... import commands
 from ..._wire import _checkpoints, _replies, _serials
 from ..._wire._serials import SentReport
 from ...errors import FtqError, Reason, RejectedError
@@ -59,6 +61,11 @@ class Head(NamedTuple):
         """Tells whether the cluster would still know the serial if it had been sent."""
         seen_unsent = self.check_at - UNCONFIRMED - _MARGIN_MILLIS if UNCONFIRMED <= self.check_at < UNDECIDED else 0
         return not report.forgotten_millis or report.forgotten_millis < max(self.taken_millis, seen_unsent)
+
+    def read_state(self, cluster: Cluster) -> str:
+        """Returns that of the row's job. Blocks, and raises like `status`."""
+        key, _, queue = self.job.partition(" ")
+        return cluster._execute(commands.status(unquote_plus(queue), key.partition("@")[0])).state
 
 
 class _OfCluster:
@@ -134,6 +141,11 @@ async def insert(run: Run, report: SentReport, effect: Row, steps: Sequence[Any]
 
 def _prefix(run: Run) -> str:
     return f"{FIRST}{run.taken_millis:016x} {run.item.lease.delivery:08x} "
+
+
+def pattern_of(report: SentReport) -> str:
+    """Returns a pattern of SQL's LIKE for the names of one cluster."""
+    return f"{FIRST}% {report.set_id:016x}"
 
 
 async def heads(database: Database, condition: str, *parameters: object) -> list[Head]:

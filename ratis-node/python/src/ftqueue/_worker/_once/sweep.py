@@ -3,13 +3,12 @@
 import logging
 import math
 import time
-from urllib.parse import unquote_plus
 
 from ... import commands
 from ..._wire import _serials
 from ...errors import Moved, Reason, RejectedError
 from .._run import Cluster
-from . import owed
+from . import owed, restore
 from .database import Database
 from .owed import UNCONFIRMED, UNDECIDED, Head, blocking
 from .row import CHECKS_PER_KEEP, Change, change_rows
@@ -34,8 +33,12 @@ class Sweep:
         known = await blocking(database.is_async, owed.read_report, cluster)
         if not known or not known.set_id or time.monotonic() < self._rests_until:
             return False
+        scans_on = bool(known.era) and await restore.scan(database, cluster, known)
+        return await self._check_due(database, cluster, known, pause_millis) or scans_on
+
+    async def _check_due(self, database: Database, cluster: Cluster, known: _serials.SentReport, pause_millis: int) -> bool:
         ours = f"check_at_ms BETWEEN {UNCONFIRMED} AND {{now}} AND name LIKE ? ORDER BY check_at_ms"
-        if not (due := await owed.heads(database, ours, f"{owed.FIRST}% {known.set_id:016x}")):
+        if not (due := await owed.heads(database, ours, owed.pattern_of(known))):
             return False
         report = await blocking(database.is_async, cluster._execute, _serials.sent([each.serial for each in due]))
         if report.set_id != known.set_id:
@@ -82,13 +85,8 @@ class Sweep:
 
 def _will_run(cluster: Cluster, head: Head) -> bool | None:
     """Returns None if that has been unknown for too long."""
-    key, _, queue = head.job.partition(" ")
     try:
-        return cluster._execute(commands.status(unquote_plus(queue), key.partition("@")[0])).state not in (
-            "done",
-            "cancelled",
-            "dead",
-        )
+        return head.read_state(cluster) not in ("done", "cancelled", "dead")
     except RejectedError as error:
         if error.reason is Reason.ACCESS_DENIED or isinstance(error.detail, Moved):
             return head.now - UNCONFIRMED - head.taken_millis < _UNKNOWN_JOB_MILLIS or None

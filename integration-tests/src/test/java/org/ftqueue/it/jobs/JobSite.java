@@ -1,28 +1,17 @@
 package org.ftqueue.it.jobs;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.client.NodeAddress;
-import org.ftqueue.it.process.ClusterSpec;
-import org.ftqueue.it.process.Distribution;
-import org.ftqueue.it.process.FileTree;
-import org.ftqueue.it.process.TestCluster;
-import org.ftqueue.it.terminal.InProcessFtq;
-import org.ftqueue.it.terminal.UserEnvironment;
 
 /** The node, in this JVM, the database and the interpreter that all cases share. Thread-safe, but no job may run during a restore. */
 final class JobSite implements AutoCloseable {
-    private final TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), ClusterSpec.inThisJvm(1));
-    private final NodeId node = cluster.awaitLeader();
-    private final String backup = cluster.directory().resolve("backup.ftqb").toString();
-    private final InProcessFtq ftq =
-            new InProcessFtq(UserEnvironment.at(cluster.directory().resolve("home")));
+    private final RestorableNode node = new RestorableNode();
     private final AtomicInteger queues = new AtomicInteger();
     private final JobDatabase database;
     private final Interpreter interpreter;
@@ -34,7 +23,7 @@ final class JobSite implements AutoCloseable {
     }
 
     private FtqClient connect() {
-        return FtqClient.connect(ClientOptions.of(cluster.addresses()));
+        return FtqClient.connect(ClientOptions.of(List.of(node.address())));
     }
 
     /** Returns the operator's client, which no fault strikes. */
@@ -51,7 +40,7 @@ final class JobSite implements AutoCloseable {
     }
 
     WorkerLink newLink() {
-        return new WorkerLink(cluster.address(node));
+        return new WorkerLink(node.address());
     }
 
     /** Creates the queues for one job and its pushes, and returns the label of the first. */
@@ -67,22 +56,18 @@ final class JobSite implements AutoCloseable {
     }
 
     void backUp() {
-        ftq.done("--connect", NodeAddress.join(cluster.addresses()), "backup", "create", backup);
+        node.backUp();
     }
 
     void restore() {
         client.close();
-        cluster.terminate(node);
-        FileTree.delete(cluster.dataOf(node));
-        ftq.done("backup", "restore", backup, "--id=" + node, "--config=" + cluster.file());
-        cluster.restart(node);
-        cluster.awaitLeader();
+        node.restore();
         client = connect();
     }
 
     @Override
     public void close() {
-        try (cluster) {
+        try (node) {
             client.close();
         }
     }

@@ -19,8 +19,11 @@ public record Symptom(String claim, String reason) {
     /** Returns the symptom of a mutant. */
     public static Symptom of(Mutant mutant) {
         return switch (mutant) {
-            case ACKNOWLEDGES_EARLY, ACKNOWLEDGES_UNWRITTEN, SKIPS_THE_DISK ->
-                new Symptom(Recorded.QUEUES_CLAIM, LOST_ENTRY);
+            case ACKNOWLEDGES_EARLY -> new Symptom(Recorded.QUEUES_CLAIM, LOST_ENTRY);
+            case ACKNOWLEDGES_UNWRITTEN ->
+                new Symptom(Recorded.INCIDENTS_CLAIM, "it acknowledged entry .* for a log that ends at");
+            case SKIPS_THE_DISK ->
+                new Symptom(Recorded.INCIDENTS_CLAIM, "the log ends before entry .* but this node had applied");
             case READS_LOCALLY ->
                 new Symptom(Recorded.QUEUES_CLAIM, "^(real time|one position for two operations): .* (top|size|id) ");
             case FORGETS_SESSIONS, OWN_TIME ->

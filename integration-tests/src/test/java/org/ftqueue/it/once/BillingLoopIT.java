@@ -16,6 +16,7 @@ class BillingLoopIT {
     private static final Optional<Release> NEW = Optional.empty();
     private static final Optional<Release> OLD = Optional.of(Release.V0_6_0);
     private static final int SOME = 12;
+    private static final int MORE_THAN_A_PAGE = 510;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -84,6 +85,36 @@ class BillingLoopIT {
             killAndCancel(run);
             run.assertReceiptsInAnyOrder(rereadByOld);
             run.assertReceiptsInAnyOrder(continuedByOld);
+            run.assertNoDoubles();
+        }
+    }
+
+    @Test
+    void aRestoredJobThatNeverRunsGetsItsReceipts() throws Exception {
+        eachStackRepeatsTheReceiptsThatABackupLacks(Stack.JDBC_ON_MARIADB);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("full")
+    void eachStackRepeatsTheReceiptsThatABackupLacks(Stack stack) throws Exception {
+        try (BillingRun run = stack.in(directory)) {
+            run.startWorker(NEW);
+            run.awaitDone(run.push(1, false));
+            run.killWorker();
+            Job inBackup = run.push(MORE_THAN_A_PAGE, false);
+            run.backUp();
+            Job later = run.push(SOME, false);
+            run.startWorker(NEW);
+            run.awaitDone(inBackup);
+            run.awaitDone(later);
+
+            run.restoreWhenConfirmed(later);
+            run.cancel(inBackup);
+            run.startWorker(NEW);
+
+            run.awaitExactBesideLaterJobs(inBackup);
+            run.assertNoReceipts(later);
             run.assertNoDoubles();
         }
     }

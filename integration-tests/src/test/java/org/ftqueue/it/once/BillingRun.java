@@ -25,8 +25,8 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.it.jobs.RestorableNode;
 import org.ftqueue.it.process.DatabaseServer;
-import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.it.upgrade.Release;
 import org.ftqueue.outbox.Sql;
@@ -47,8 +47,8 @@ final class BillingRun implements AutoCloseable {
     private final Connection database;
     private final DatabaseProxy proxy;
     private final BookingShop.Database address;
-    private final List<NodeAddress> nodes = SharedCluster.ONE_NODE.take().addresses();
-    private final FtqClient client = FtqClient.connect(ClientOptions.of(nodes));
+    private final RestorableNode node = new RestorableNode();
+    private FtqClient client = connect();
     private Process worker;
     private int customers;
 
@@ -64,10 +64,37 @@ final class BillingRun implements AutoCloseable {
         this.address = new BookingShop.Database(postgres, proxy.port());
         biller.prepare(address);
         sql("CREATE TABLE orders (id INT PRIMARY KEY, customer INT, bills INT)");
-        SharedCluster.ONE_NODE.destroyQueues();
         client.create(Label.of("billing")).join();
         client.create(Label.of("receipts")).join();
         client.settings(BILLING).keepDone(Duration.ofHours(1)).apply().join();
+    }
+
+    private FtqClient connect() {
+        return FtqClient.connect(ClientOptions.of(List.of(node.address())));
+    }
+
+    void backUp() {
+        node.backUp();
+    }
+
+    /** Waits until the cleanup has confirmed the job's rows. Then it kills the worker, and restores the backup. */
+    void restoreWhenConfirmed(Job job) {
+        until("the rows are confirmed").pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
+            awaitDone(push(1, false));
+            assertThat(sql(
+                            "SELECT name FROM ftq_once WHERE job_key LIKE ? AND check_at_ms >= ?",
+                            job.id + "@%",
+                            1L << 62))
+                    .isEmpty();
+        });
+        killWorker();
+        client.close();
+        node.restore();
+        client = connect();
+    }
+
+    void assertNoReceipts(Job job) throws SQLException {
+        assertThat(receipts()).doesNotContainAnyElementsOf(billed(job.customer));
     }
 
     /** Starts a worker of this release, or of this build. */
@@ -75,7 +102,7 @@ final class BillingRun implements AutoCloseable {
         ProcessBuilder command = biller.worker(address, release)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        command.environment().put("FTQ_CONNECT", NodeAddress.join(nodes));
+        command.environment().put("FTQ_CONNECT", NodeAddress.join(List.of(node.address())));
         worker = command.start();
     }
 
@@ -142,10 +169,10 @@ final class BillingRun implements AutoCloseable {
         assertThat(receipts()).doesNotHaveDuplicates().isSubsetOf(sql("SELECT id FROM orders WHERE bills = 1"));
     }
 
-    private Job push(int orders, boolean rereads) throws SQLException {
+    Job push(int orders, boolean rereads) throws SQLException {
         customers++;
         for (int i = 0; i < orders; i++) {
-            sql("INSERT INTO orders VALUES (?, ?, 0)", customers * ORDERS + i, customers);
+            sql("INSERT INTO orders VALUES (?, ?, 0)", customers * 1_000 + i, customers);
         }
         return new Job(
                 customers,
@@ -180,7 +207,8 @@ final class BillingRun implements AutoCloseable {
 
     @Override
     public void close() throws IOException, SQLException {
-        try (client;
+        client.close();
+        try (node;
                 database;
                 proxy) {
             if (worker != null) {

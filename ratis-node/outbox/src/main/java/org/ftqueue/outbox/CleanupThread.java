@@ -65,6 +65,7 @@ final class CleanupThread {
         try {
             more = new OwedSweep(source, states, pauseMillis / 2, unsent).round();
             more |= new OnceCleanup(source, states, this::warn).round();
+            more |= new RestoreScan(source, states).round();
         } catch (SQLException | RuntimeException e) {
             warn(String.valueOf(e.getMessage()));
         } finally {

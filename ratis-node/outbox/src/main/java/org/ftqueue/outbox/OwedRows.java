@@ -71,6 +71,18 @@ record OwedRows(OnceTable table) {
                 OwedName.patternOf(setId));
     }
 
+    /** Returns the next page of the confirmed rows of one cluster. */
+    List<OnceTable.Due> confirmed(long setId, OnceTable.Id after) throws SQLException {
+        return table.select(
+                Long.toString(UNCONFIRMED - 1),
+                "job_key >= ? AND (job_key > ? OR name > ?) AND name LIKE ? AND check_at_ms + 0 < " + UNCONFIRMED
+                        + " ORDER BY job_key, name LIMIT " + PAGE_ROWS,
+                after.key(),
+                after.key(),
+                after.name(),
+                OwedName.patternOf(setId));
+    }
+
     /** Returns the commands of a row; empty if it is gone. They may be sent when this transaction has committed: see {@link OnceTable#touch}. */
     Optional<JobRun.Output> claim(Head head) throws SQLException {
         table.touch(head.row().id(), "TRUE");

@@ -111,16 +111,24 @@ record OwedSweep(DataSource database, JobStates cluster, long pauseMillis, Consu
         }
     }
 
-    private Job jobOf(Head head) {
+    /** Returns the status of the row's job, or its refusal. Blocks, and throws if the cluster does not answer. */
+    static Outcome statusOf(JobStates cluster, Head head) {
         RowJobs.Job job = head.row().jobs().list().get(0);
         Outcome outcome = cluster.of(job.queue(), job.id()).join().outcome();
+        if (outcome instanceof Outcome.Applied
+                || (outcome instanceof Outcome.Rejected refusal && refusal.reason() != Reason.NO_LEADER)) {
+            return outcome;
+        }
+        throw new UnavailableException("the cluster does not tell the status of jobs");
+    }
+
+    private Job jobOf(Head head) {
+        Outcome outcome = statusOf(cluster, head);
         if (outcome instanceof Outcome.Applied applied) {
             ItemState state = JobOps.STATUS.decodeReply(applied.reply()).state();
             return state == ItemState.DONE || state == ItemState.DEAD ? Job.OVER : Job.WILL_RUN;
         }
-        if (!(outcome instanceof Outcome.Rejected refusal) || refusal.reason() == Reason.NO_LEADER) {
-            throw new UnavailableException("the cluster does not tell the status of jobs");
-        }
+        Outcome.Rejected refusal = (Outcome.Rejected) outcome;
         if (refusal.reason() == Reason.ACCESS_DENIED
                 || refusal.detail().orElse(null) instanceof RejectionDetail.Moved) {
             long ageMillis =
