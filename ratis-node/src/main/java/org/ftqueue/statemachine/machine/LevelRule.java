@@ -120,6 +120,8 @@ public enum LevelRule {
     RESTORE_SKIPS_NUMBERS(Level.SEVENTH, "a second restore of one backup"),
     /** A retry from the start keeps the checkpoint that names the stored pushes of once. */
     RESTART_KEEPS_SENT_SERIALS(Level.SEVENTH, "the pushes of `once` after `retry --from-start`"),
+    /** When a queue becomes fair, the own group of each of its schedules keeps one lease at a time. */
+    FAIR_QUEUE_KEEPS_RUNS_APART(Level.SEVENTH, "the group `schedule:NAME` of a schedule at `--fair on`"),
     /** A conversion and a push to a fair queue take the group from the attribute of an SQS message, as a move does. */
     SQS_TENANT_KEPT(Level.SEVENTH, "SQS: `MessageGroupId` at `--fair on`");
 

@@ -164,7 +164,7 @@ public final class QueueStateMachine implements StateMachine {
                 new LostChunks(queues).handlers(),
                 new Transactions(queues, cursor, handlers, batches).handlers(),
                 batches.handlers(),
-                new Management(queues).handlers(),
+                new Management(queues, scheduled).handlers(),
                 new Queries(queues, scheduled, store, chunks, traffic).handlers()));
     }
 

@@ -1,8 +1,14 @@
 package org.ftqueue.statemachine.queue.command;
 
+import java.util.Collection;
+import java.util.Optional;
 import org.ftqueue.api.Fairness;
+import org.ftqueue.api.GroupOverrides;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.items.Unconverted;
@@ -68,6 +74,23 @@ final class FairSettings {
             queue.setTurns(turns.withLimitsInSteps(wanted, stampNanos).followingRate(FairSteps.MOST_STEPS, stampNanos));
         } else {
             queue.setTurns(turns.withLimits(wanted, stampNanos));
+        }
+    }
+
+    /** Gives one lease to the group of each schedule that forbids overlapping runs, if the queue has just lost its strict order. */
+    static void keepRunsApart(Queue queue, Collection<StoredSchedule> schedules, long stampNanos) {
+        Turns turns = queue.turns();
+        if (turns == null || !queue.follows(LevelRule.FAIR_QUEUE_KEEPS_RUNS_APART)) {
+            return;
+        }
+        for (StoredSchedule stored : schedules) {
+            ScheduleDefinition schedule = stored.definition();
+            Label own = Label.of("schedule:" + schedule.name());
+            if (schedule.queue().equals(queue.label())
+                    && schedule.options().group().equals(Optional.of(own))) {
+                turns = turns.withOverrides(own, GroupOverrides.NONE.withMaxLeased(1), stampNanos);
+                queue.setTurns(turns);
+            }
         }
     }
 }

@@ -30,8 +30,10 @@ import org.jspecify.annotations.Nullable;
 /** Handles the commands that create, configure, pause, empty and destroy queues. */
 public final class Management {
     private final QueueTable queues;
+    private final ScheduledPushes scheduled;
 
-    public Management(QueueTable queues) {
+    public Management(QueueTable queues, ScheduledPushes scheduled) {
+        this.scheduled = scheduled;
         this.queues = queues;
     }
 
@@ -162,7 +164,11 @@ public final class Management {
             queue.setOptions(change.optionsAfter(queue.options()));
         }
         queue.setSettings(settings);
+        boolean wasFair = queue.turns() != null;
         FairSettings.follow(queue, stampNanos);
+        if (!wasFair) {
+            FairSettings.keepRunsApart(queue, scheduled.all(), stampNanos);
+        }
         change.rate().ifPresent(rate -> queue.setPace(queue.pace().changedTo(rate, stampNanos)));
         change.keepDoneMillis().ifPresent(millis -> new DoneItems(queues).follow(queue));
         return Result.DONE;
