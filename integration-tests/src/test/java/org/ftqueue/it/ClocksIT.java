@@ -216,6 +216,7 @@ class ClocksIT {
     }
 
     @Test
+    @Tag("full")
     void machinesThatTakeTooLongAreNamedAndLeaveNothing() throws Exception {
         Path directory = directory("slow");
         Path err = directory("err");

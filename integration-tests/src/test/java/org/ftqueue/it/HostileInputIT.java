@@ -68,11 +68,13 @@ class HostileInputIT {
     }
 
     @Test
+    @Tag("full")
     void callsThatAreNone() {
         withstand(new HostileCalls(NodeAddress.parse(cluster.grpcAddress(node))), ChatServers.GRPC);
     }
 
     @Test
+    @Tag("full")
     void streamsThatAreNone() {
         withstand(new HostileStreams(NodeAddress.parse(cluster.grpcAddress(node))), ChatServers.GRPC);
     }

@@ -17,6 +17,7 @@ import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.tier.Smoke;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -61,6 +62,7 @@ class SequencerIT {
     }
 
     @Test
+    @Tag("full")
     void membersStartInAnyOrderAndTheMissingOneIsNamed() {
         TestGroup group = scenario.group(3, "--trace");
         group.start(2);
@@ -93,6 +95,7 @@ class SequencerIT {
 
     /** Each would otherwise take part in the order of the others, or hold it up. */
     @Test
+    @Tag("full")
     void whoIsNoMemberIsToldWhyAndTheOthersSayIt() {
         TestGroup group = scenario.group(3).start();
         String flags = " --members " + group.config().address().substring("udp://".length());

@@ -15,6 +15,7 @@ import org.ftqueue.it.process.OnProcesses;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -97,6 +98,7 @@ class ChatIT {
     }
 
     @Test
+    @Tag("full")
     void loggingInElsewhereEndsTheConversation() {
         accounts("gina");
         TerminalSession first = open("gina");
@@ -108,6 +110,7 @@ class ChatIT {
     }
 
     @Test
+    @Tag("full")
     void controlCLogsOutAtOnce() {
         accounts("hana");
         TerminalSession hana = open("hana");
@@ -118,6 +121,7 @@ class ChatIT {
     }
 
     @Test
+    @Tag("full")
     void theShellKeepsALogin() {
         accounts("iris", "jane");
         TerminalSession shell = DESK.shell();

@@ -10,6 +10,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.it.process.OnProcesses;
 import org.ftqueue.it.process.SharedCluster;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -151,6 +152,7 @@ class InteractiveShellIT {
     }
 
     @Test
+    @Tag("full")
     void watchRunsUntilControlC() {
         TerminalSession shell = DESK.shell();
         shell.awaitCursorAfter("> ");
@@ -189,6 +191,7 @@ class InteractiveShellIT {
 
     @ParameterizedTest
     @CsvSource({"200, 50", "20, 5"})
+    @Tag("full")
     void anySizeOfTerminalWillDo(int columns, int rows) {
         TerminalSession shell = DESK.terminal(columns, rows, Desk.XTERM, DESK.environment());
         shell.await("the prompt", screen -> screen.beforeCursor().endsWith("> "));
@@ -200,6 +203,7 @@ class InteractiveShellIT {
     }
 
     @Test
+    @Tag("full")
     void aWideTerminalShowsEveryNodeInOneLine() {
         TerminalSession shell = DESK.terminal(200, 50, Desk.XTERM, DESK.environment());
         shell.awaitCursorAfter("> ");
@@ -212,6 +216,7 @@ class InteractiveShellIT {
 
     /** Nothing but the launcher can tell such a command how wide the terminal is. */
     @Test
+    @Tag("full")
     void theTableOfASingleCommandFitsTheTerminalToo() {
         TerminalSession command = DESK.terminal(80, 24, Desk.XTERM, DESK.environment(), "cluster", "status");
         assertThat(command.awaitEnd()).isZero();
@@ -222,6 +227,7 @@ class InteractiveShellIT {
 
     /** The shell hears of the new size while it obeys Enter, now and then. */
     @Test
+    @Tag("full")
     void aTerminalMayChangeItsSizeAtAnyMoment() {
         TerminalSession shell = DESK.shell();
         DESK.awaitPrompt(shell);
@@ -248,6 +254,7 @@ class InteractiveShellIT {
     }
 
     @Test
+    @Tag("full")
     void coloursCanBeTurnedOff() {
         UserEnvironment nobodyThere = DESK.environment().with("FTQ_CONNECT", "127.0.0.1:1");
         TerminalSession colourful = DESK.terminal(80, 24, Desk.XTERM, nobodyThere);

@@ -31,6 +31,7 @@ import org.ftqueue.it.terminal.OutputContract.Kind;
 import org.ftqueue.it.terminal.OutputContract.Row;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -141,6 +142,7 @@ class OutputContractIT {
 
     @ParameterizedTest
     @MethodSource("answers")
+    @Tag("full")
     void plainIsBareValues(Row row) {
         assertThat(tried(row, List.of()).out()).matches(row.plain());
     }
@@ -157,6 +159,7 @@ class OutputContractIT {
 
     @ParameterizedTest
     @MethodSource("quickAnswers")
+    @Tag("full")
     void jsonHasWhatTablesShow(Row row) throws IOException {
         JsonFields json = JsonFields.of(tried(row, List.of("-o", "json")).out());
         run(row.before());
