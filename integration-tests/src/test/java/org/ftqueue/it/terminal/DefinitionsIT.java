@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code ftq definitions} on a node with access control. Each test has labels of its own. */
 class DefinitionsIT {
@@ -252,15 +253,52 @@ class DefinitionsIT {
     }
 
     @Test
-    void anApplyThatStopsHasGrantedAndNotRevokedAndCanBeRepeated() throws IOException {
-        prune("scope: stop.*\ngrants: {former: {stop.*: push}}");
-        String yaml = "scope: stop.*\nqueues: {stop.a: {rate: 1/s}, stop.b: {}}\ngrants: {next: {stop.*: push}}";
+    void theLimitOfQueuesRefusesAnApplyOrStopsItBeforeAnyRemoval() throws IOException {
+        prune("scope: stop.*\nqueues: {stop.old: {}}\nschedules: {former: {every: 366d, queue: stop.old, item: x}}");
+        done("queue create unseen");
+        done("access grant stopper read,manage stop*");
+        InProcessFtq seesFewer = as("stopper");
+        String yaml = "scope: stop.*\nqueues: {stop.a: {rate: 1/s}, stop.b: {}}";
         done("queue limits --max-queues " + (done("queue list").lines().count() + 1));
-        Ended stopped = run(ftq, "apply --prune --yes", yaml);
-        done("queue limits --max-queues 100000");
-        assertThat(stopped.err()).contains("queue stop.b: ", "3 of 5 requests were applied; run the command again");
-        assertThat(done("definitions export stop.*")).contains("former:", "next:");
+        try {
+            refused(yaml, "queues, and the limit is");
+            assertThat(run(seesFewer, "apply --prune --yes", yaml).err())
+                    .contains("queue stop.b: ", "2 of 4 requests were applied; run the command again");
+        } finally {
+            done("queue limits --max-queues 100000");
+        }
         assertThat(prune(yaml)).contains("Plan: 1 to add, 0 to change, 1 to remove.");
         done("diff --exit-code", yaml);
+    }
+
+    @Test
+    void theDeadLetterQueueOfAFairQueueIsFair() throws IOException {
+        String yaml = "scope: fair*\nqueues:\n fair: {fair: true}\n";
+        prune(yaml);
+        done("queue push fair a");
+        done("queue reject fair " + done("queue take fair").split("\t")[0]);
+        assertThat(prune(yaml)).isEqualTo("No changes.\n");
+        prune(yaml + " fair.dead: {maxItems: 9}\n fair2: {fair: true}\n fair2.dead: {}");
+        assertThat(done("queue show fair2.dead -o json")).contains("\"fair\":true");
+
+        done("queue set fair.dead --max-deliveries 3 --group-max-leased 1");
+        done("queue set fair2.dead --fair off");
+        assertThat(prune(done("definitions export fair*"))).isEqualTo("No changes.\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aScheduleOfTheFileOutlivesTheRightsOfItsCreator(boolean revokedBefore) throws IOException {
+        String name = "ci" + revokedBefore;
+        String yaml = "scope: @\nqueues: {@: {}}\nschedules: {@: {every: 366d, queue: @, item: x}}".replace("@", name);
+        done("access grant " + name + " read,push,manage " + name);
+        assertThat(run(as(name), "apply --yes", yaml).code()).isZero();
+        assertThat(done("apply --yes", yaml)).startsWith("No changes.");
+        if (revokedBefore) {
+            done("access revoke " + name + " push " + name);
+        }
+
+        assertThat(prune(yaml)).contains("~ creator: " + name + " -> (you)");
+        assertThat(prune(yaml)).isEqualTo("No changes.\n");
     }
 }

@@ -69,7 +69,7 @@ class RepairIT {
                 commands("jobs/when-a-job-fails.md", "--body").get(0).replace("emails 1-1", "mail " + id),
                 "mkfifo said",
                 recipe.get(2) + " 2> said &",
-                "read first < said; kill -9 $! || true; echo $first"));
+                "grep -m 1 reflect said; kill -9 $! || true"));
         assertThat(killed.out()).as(killed.err()).contains("reflect the old body");
         FtqCommand.Ended repeated = shell(recipe.get(2));
 
@@ -104,6 +104,19 @@ class RepairIT {
         assertThat(run(repair).err())
                 .contains("1 job was retried; left alone: 1 failed again (" + first + "), 1 waiting or running");
         assertThat(done("queue pop full --count 9")).isEqualTo("right\nright\n");
+    }
+
+    @Test
+    void aDryRunNamesTheEditsThatARepairCannotMake() throws IOException {
+        deadLetters("edits", 1);
+        String rest = done("queue export edits --state dead").substring(1);
+        String check = "queue import edits --retry --dry-run ";
+        Path grouped = save("group.jsonl", "{\"group\":\"acme\"," + rest);
+
+        assertThat(run(check + grouped).err()).contains("ignores any edit of: group");
+        assertThat(run(check + save("delay.jsonl", "{\"delay\":\"1h\"," + rest)).err())
+                .contains("line 1: a retry cannot have a delay");
+        assertThat(run(check.replace("edits", "missing") + grouped).err()).contains("there is no queue");
     }
 
     @Test

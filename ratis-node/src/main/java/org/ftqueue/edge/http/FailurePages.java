@@ -134,6 +134,7 @@ final class FailurePages {
             json.writeStartObject();
             json.writeStringField("text", reason.text());
             json.writeNumberField("count", reason.count());
+            json.writeStringField("hash", reason.hash().toString());
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -1,10 +1,12 @@
 package org.ftqueue.observe.failure;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.ftqueue.api.QueuedItem;
 
 /**
@@ -17,8 +19,8 @@ public final class ReasonSample {
     private static final int SHOWN_CHARS = 160;
     private static final int CHARS_BEFORE_DIFFERENCE = 80;
 
-    /** A part of a reason as one line, and how many jobs have that reason. */
-    public record Line(String text, long count) {}
+    /** A part of a reason as one line, how many jobs have that reason, and a hash of the whole reason. */
+    public record Line(String text, long count, UUID hash) {}
 
     private final Map<String, Long> counts = new LinkedHashMap<>();
 
@@ -33,7 +35,10 @@ public final class ReasonSample {
     /** Returns the few most frequent reasons. Long ones are cut around the first place at which they differ. */
     public List<Line> mostFrequent() {
         List<Line> top = counts.entrySet().stream()
-                .map(each -> new Line(each.getKey().strip().replaceAll("\\s+", " "), each.getValue()))
+                .map(each -> new Line(
+                        each.getKey().strip().replaceAll("\\s+", " "),
+                        each.getValue(),
+                        UUID.nameUUIDFromBytes(each.getKey().getBytes(StandardCharsets.UTF_8))))
                 .sorted(Comparator.comparingLong(line -> -line.count()))
                 .limit(MOST_SHOWN)
                 .toList();
@@ -43,7 +48,7 @@ public final class ReasonSample {
                 .min()
                 .orElse(0);
         return top.stream()
-                .map(line -> new Line(excerpt(points(line), shared), line.count()))
+                .map(line -> new Line(excerpt(points(line), shared), line.count(), line.hash()))
                 .toList();
     }
 

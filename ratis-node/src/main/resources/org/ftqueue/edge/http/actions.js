@@ -178,9 +178,9 @@ const differingReasons = async (group, signal) => {
   tell('Reading the reasons …', 'Stop');
   for await (const { jobs, reasons } of countedPages(group, signal)) {
     others += jobs.length;
-    reasons.forEach(({ text, count }) => counts.set(text, (counts.get(text) ?? 0) + count));
+    reasons.forEach(({ text, count, hash }) => counts.set(hash, [text, (counts.get(hash)?.[1] ?? 0) + count]));
   }
-  const top = [...counts].sort(([, one], [, other]) => other - one).slice(0, MOST_REASONS);
+  const top = [...counts.values()].sort(([, one], [, other]) => other - one).slice(0, MOST_REASONS);
   top.forEach(([, count]) => { others -= count; });
   return counts.size < 2 ? '' : `\n\nTheir reasons differ:${top.map(([text, count]) => `\n${whole(count)} with: ${visibleLine(text)}`).join('')}`
     + (others > 0 ? `\nand ${whole(others)} more` : '');

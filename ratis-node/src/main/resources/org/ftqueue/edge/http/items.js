@@ -7,7 +7,7 @@ import { CONFLICT, get, getItems, listItems, reportIn, upgradeNote } from './req
 import { $, counted, holderName, make, named, relative, say, timeOfDay, visibleLine, whole } from './text.js';
 
 const PAGE_ITEMS = 50;
-const ID = /^[1-9][0-9]{0,8}-[0-9]{1,18}(\.[0-9a-f]{1,8})?$/;
+const ID = /^[1-9][0-9]{0,9}-[0-9]{1,18}(\.[0-9a-f]{1,8})?$/;
 const STATES = [['all', 'All'], ['ready', 'Ready'], ['leased', 'Leased'], ['delayed', 'Delayed'], ['retrying', 'Retrying'],
   ['dead', 'Dead'], ['done', 'Done']];
 const STATES_OF_LEVEL_4 = ['retrying', 'done'];

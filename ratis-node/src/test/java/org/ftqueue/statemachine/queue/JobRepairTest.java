@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.statemachine.queue.PagedQueue.JOBS;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -21,6 +22,9 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.SeenJob;
+import org.ftqueue.api.SqsCommands;
+import org.ftqueue.observe.failure.ReasonSample;
+import org.ftqueue.ordering.Claim;
 import org.ftqueue.wire.queue.ItemOps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,5 +130,63 @@ class JobRepairTest extends LongJobScenario {
 
         assertThat(paged.machine.queueCount()).isEqualTo(left);
         assertThat(paged.machine.needsTime()).isEqualTo(left > 0);
+    }
+
+    @Test
+    void aQueueWithSettingsIsNotTakenForTheKeysOfImports() {
+        Label keys = Label.of("jobs.import-keys");
+        queue.apply(new QueueCommand.Create(keys));
+        queue.apply(QueueCommand.Configure.fairness(QueueRef.of(keys), Fairness.Change.NONE.withFair(true)));
+
+        queue.apply(new QueueCommand.Destroy(JOBS, false));
+
+        assertThat(details(QueueRef.of(keys)).settings().fairness().fair()).isTrue();
+    }
+
+    @Test
+    void aDeadLetterThatWasMovedCanBeDeleted() {
+        Repair deletion = repair(Repair.Action.DELETE_DEAD, "", dead("job", PushOptions.NONE));
+        Label all = Label.of("all.dead");
+        queue.apply(new QueueCommand.Create(all));
+        queue.apply(new QueueCommand.Move(QueueRef.of(Label.of("jobs.dead")), QueueRef.of(all), 1));
+
+        assertThat(apply(new Repair(QueueRef.of(all), deletion.action(), deletion.jobs())))
+                .containsExactly(Repair.Verdict.CHANGED);
+    }
+
+    @Test
+    void aMessageThatDiedBeforeFairnessReturnsToItsTenant() {
+        QueuedItem message = dead("job", PushOptions.NONE.withAttribute(SqsCommands.GROUP_ID, "acme"));
+        queue.apply(QueueCommand.Configure.fairness(JOBS, Fairness.Change.NONE.withFair(true)));
+        toDisk();
+
+        apply(repair(Repair.Action.RETRY, "fixed", message));
+
+        assertThat(deliver(JOBS).item().group()).contains(Label.of("acme"));
+    }
+
+    @Test
+    void newBodiesAreChargedToTheQueueThatGetsThem() {
+        Repair retry = repair(Repair.Action.RETRY, "fixed", dead("job", PushOptions.NONE));
+        Repair byDeadLetters = new Repair(QueueRef.of(Label.of("jobs.dead")), retry.action(), retry.jobs());
+
+        assertThat(queue.claims(byDeadLetters)).extracting(Claim::queueId).containsOnly(1);
+        toDisk();
+        assertThat(queue.claims(byDeadLetters)).extracting(Claim::queueId).containsOnly(1);
+    }
+
+    @Test
+    void reasonsThatAreCutAlikeHaveDifferentHashes() {
+        List<ReasonSample.Line> lines = new ArrayList<>();
+        for (String end : List.of("400", "503")) {
+            ItemId id = push("job", PushOptions.NONE);
+            queue.apply(new QueueCommand.GiveBack(take(), QueueCommand.GiveBack.How.REJECT, 0, "x".repeat(200) + end));
+            ReasonSample page = new ReasonSample();
+            page.add(status(id));
+            lines.addAll(page.mostFrequent());
+        }
+
+        assertThat(lines.get(0).text()).isEqualTo(lines.get(1).text());
+        assertThat(lines.get(0).hash()).isNotEqualTo(lines.get(1).hash());
     }
 }

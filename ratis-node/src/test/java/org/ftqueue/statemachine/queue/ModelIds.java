@@ -84,6 +84,8 @@ record ModelIds(QueueModel model, ModelState state, ModelQueue queue) {
             } else if (verdict == Repair.Verdict.CHANGED) {
                 ModelItem item = model.find(queue, id).orElseThrow().item();
                 item.setContent(job.body(), item.attributes);
+                ModelQueue origin = state.find(QueueRef.of(item.origin.orElse(queue.label)));
+                item.group = origin == null ? item.group : origin.turns.groupOfMoved(item);
                 Expected retried = retry(List.of(id), repair.action() == Repair.Action.RETRY_FROM_START);
                 if (retried.reason() != null) {
                     undo.run();
@@ -107,8 +109,12 @@ record ModelIds(QueueModel model, ModelState state, ModelQueue queue) {
             return Repair.Verdict.FAILED_AGAIN;
         }
         boolean dead = item.state != ItemState.LEASED && (item.origin.isPresent() || found.state() == ItemState.DEAD);
+        boolean moved = item.state == ItemState.READY
+                && item.failure
+                        .filter(last -> !last.queue().equals(found.queue().label))
+                        .isPresent();
         boolean retrying = found.state() == ItemState.DELAYED && item.failure.isPresent();
-        return (action == Repair.Action.DELETE_RETRYING ? retrying : dead)
+        return (action == Repair.Action.DELETE_RETRYING ? retrying : dead || (moved && action.deletes()))
                 ? Repair.Verdict.CHANGED
                 : Repair.Verdict.OTHER_STATE;
     }

@@ -14,12 +14,14 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Level;
+import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.PushOptions;
@@ -28,7 +30,10 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RequestId;
+import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.ordering.Claim;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.statemachine.machine.StateMachine.Reading;
 import org.ftqueue.statemachine.queue.state.QueueChanges;
@@ -231,5 +236,11 @@ final class PagedQueue implements QueueChanges {
 
     static int number(LeasedItem item) {
         return Item.asInt(item.item()).orElseThrow();
+    }
+
+    /** Returns what admission would charge for a command. */
+    List<Claim> claims(QueueCommand command) {
+        RequestId id = new RequestId(new SessionId(new Position(1, 0)), 1);
+        return machine.claims(Envelope.command(Machine.QUEUE, id, 0, QueueOps.encode(command)));
     }
 }

@@ -15,6 +15,7 @@ import org.ftqueue.api.Level;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.SqsCommands;
+import org.ftqueue.ordering.Claim;
 import org.ftqueue.wire.queue.GroupCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,5 +114,41 @@ class SqsTenantsTest extends FairScenario {
         send(2, of("acme"));
 
         assertThat(sizes()).isEqualTo(Map.of(seventh ? "acme" : "", 3L));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 100})
+    void admissionCountsTheTenantsOfDelayedMessages(int tenants) {
+        for (int i = 0; i < 100; i++) {
+            send(1, of("tenant" + i % tenants).delayedBy(HOUR_MILLIS));
+        }
+
+        assertThat(queue.claims(configuring(FAIR)))
+                .filteredOn(claim -> claim.purpose() == Claim.Purpose.CONVERSION)
+                .extracting(Claim::heapBytes)
+                .containsExactly(400L * tenants);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whenSpaceIsShortTrackedMessagesJoinOnlyWithTheConsumers(boolean onDisk) {
+        for (int i = 0; i < 12; i++) {
+            send(100, of("tenant" + i).expiringAfter(HOUR_MILLIS));
+        }
+        configure(FAIR);
+        queue.order(queue.machine.backlog().view().searchLimits(100, Long.MAX_VALUE));
+        if (onDisk) {
+            toDisk();
+        }
+
+        queue.runUntilQuiet();
+
+        assertThat(details(JOBS).unconverted()).isPositive();
+        int done = 0;
+        for (int round = 0; round < 10; round++) {
+            done += work(1_200).size();
+            queue.runUntilQuiet();
+        }
+        assertThat(done).isEqualTo(1_200);
     }
 }

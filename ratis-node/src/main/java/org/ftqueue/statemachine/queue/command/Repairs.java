@@ -7,11 +7,14 @@ import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.SeenJob;
 import org.ftqueue.statemachine.queue.command.ItemCommands.Found;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.store.SqsTenants;
 import org.ftqueue.statemachine.queue.store.StoredCheckpoints;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -86,8 +89,16 @@ record Repairs(QueueTable queues, ItemCommands items) {
         }
         boolean inState = action == Repair.Action.DELETE_RETRYING
                 ? failure != null && !found.isDeadLetter() && found.stateInItsQueue() == ItemState.DELAYED
-                : found.retryTarget() != null;
+                : found.retryTarget() != null || (action.deletes() && isMovedAfterFailure(found));
         return inState ? Repair.Verdict.CHANGED : Repair.Verdict.OTHER_STATE;
+    }
+
+    /** A dead letter that was moved has no queue to return to, but is still listed under its cause. */
+    private static boolean isMovedAfterFailure(Found found) {
+        StoredFailure failure = found.item().extras().failure();
+        return failure != null
+                && !failure.queue().equals(found.queue().label())
+                && found.stateInItsQueue() == ItemState.READY;
     }
 
     /** Returns null unless the new body does not fit. */
@@ -107,10 +118,10 @@ record Repairs(QueueTable queues, ItemCommands items) {
                             + " bytes, and its checkpoints and attributes leave " + freeBytes
                             + "; shorten it, or retry from the start");
         }
+        QueueRef target = Objects.requireNonNull(found.retryTarget());
+        QueueView to = queues.read(target);
+        StoredItem grouped = to == null || to.ordersGroups() ? kept : SqsTenants.grouped(kept, queues.store());
         return items.revive(
-                stampNanos,
-                found,
-                Objects.requireNonNull(found.retryTarget()),
-                StoredCheckpoints.withContent(kept, job.body(), queues.store()));
+                stampNanos, found, target, StoredCheckpoints.withContent(grouped, job.body(), queues.store()));
     }
 }

@@ -12,18 +12,18 @@ public final class Conversion {
     private final FreshList list;
     private final TrackedItems tracked;
     private final Lookahead<StoredItem> items;
-    private final Predicate<StoredItem> needsBody;
+    private final Predicate<StoredItem> stopsAt;
     private final UnaryOperator<StoredItem> grouped;
 
     /**
      * Begins a step.
      *
-     * @param needsBody whether it must stop at a tracked item, until the leader has loaded that
-     * @param grouped   returns an item with the group that it joins
+     * @param stopsAt whether it must stop at a tracked item, for lack of its body or of space
+     * @param grouped returns an item with the group that it joins
      */
     public Conversion(
-            FreshList list, TrackedItems tracked, Predicate<StoredItem> needsBody, UnaryOperator<StoredItem> grouped) {
-        this.needsBody = needsBody;
+            FreshList list, TrackedItems tracked, Predicate<StoredItem> stopsAt, UnaryOperator<StoredItem> grouped) {
+        this.stopsAt = stopsAt;
         this.grouped = grouped;
         this.list = list;
         this.tracked = tracked;
@@ -60,7 +60,7 @@ public final class Conversion {
         skipGap();
         for (int steps = 0; steps < most && !tracked.unconverted().isEmpty(); skipGap(), steps++) {
             StoredItem next = items.peek();
-            if (next != null && next.number() == tracked.unconverted().first() && needsBody.test(next)) {
+            if (next != null && next.number() == tracked.unconverted().first() && stopsAt.test(next)) {
                 break;
             } else if (!isAtList(list, tracked.unconverted())) {
                 convertTracked();

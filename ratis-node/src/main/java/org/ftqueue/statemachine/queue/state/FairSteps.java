@@ -60,7 +60,16 @@ public final class FairSteps {
 
     /** Returns whether the group of an unconverted item may be named on disk. A lost body holds no other item up. */
     public static boolean needsBody(QueueView queue, StoredItem item) {
-        return item.isOnDisk() && SqsTenants.mayLackGroup(item) && readsTenants(queue) && !queue.lacksChunkOf(item);
+        return item.isOnDisk() && mayAddGroup(queue, item) && !queue.lacksChunkOf(item);
+    }
+
+    private static boolean mayAddGroup(QueueView queue, StoredItem item) {
+        return SqsTenants.mayLackGroup(item) && readsTenants(queue);
+    }
+
+    /** Returns the test for the tracked items at which the step that begins now must stop. */
+    static Predicate<StoredItem> stopsAt(QueueView queue) {
+        return mayGrow(queue) ? item -> needsBody(queue, item) : item -> mayAddGroup(queue, item);
     }
 
     /** Returns whether a conversion waits for the body of its next item. Any thread, for a frozen queue. */
@@ -68,7 +77,7 @@ public final class FairSteps {
         StoredItem next = queue.isConverting()
                 ? queue.tracked().onDisk().get(queue.tracked().unconverted().first())
                 : null;
-        return next != null && needsBody(queue, next);
+        return next != null && needsBody(queue, next) && mayGrow(queue);
     }
 
     /** Returns whether a conversion waits for the leader to read a part or a body. */
@@ -100,7 +109,10 @@ public final class FairSteps {
 
     /** Returns whether a conversion waits for space. Any thread, for a frozen queue. */
     public static boolean lacksSpace(QueueView queue) {
-        return Conversion.isAtList(queue.fresh(), queue.tracked().unconverted()) && !mayGrow(queue);
+        Unconverted rest = queue.tracked().unconverted();
+        StoredItem next = rest.isEmpty() ? null : queue.tracked().get(rest.first());
+        boolean grows = Conversion.isAtList(queue.fresh(), rest) || (next != null && mayAddGroup(queue, next));
+        return grows && !mayGrow(queue);
     }
 
     /** Returns whether the next entry can carry a conversion on without a load. */
@@ -108,7 +120,7 @@ public final class FairSteps {
         Unconverted rest = queue.tracked().unconverted();
         return Conversion.isAtList(queue.fresh(), rest)
                 ? mayGrow(queue) && Conversion.awaitedPart(queue.fresh(), rest) == null
-                : !rest.isEmpty() && !awaitsBody(queue);
+                : !rest.isEmpty() && !awaitsBody(queue) && !lacksSpace(queue);
     }
 
     static void convert(Queue queue, int most) {

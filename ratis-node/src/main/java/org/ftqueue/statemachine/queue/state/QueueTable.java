@@ -15,6 +15,7 @@ import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueueSettings;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.ItemIds;
@@ -338,6 +339,9 @@ public final class QueueTable {
             ImportKeys.of(queue.label())
                     .map(label -> read(QueueRef.of(label)))
                     .filter(keys -> keys.itemCount() == 0)
+                    // An import changes no setting, so any other is the queue of a user.
+                    .filter(keys -> keys.options().equals(QueueOptions.DEFAULT)
+                            && keys.settings().equals(QueueSettings.DEFAULT))
                     .ifPresent(this::remove);
         }
     }

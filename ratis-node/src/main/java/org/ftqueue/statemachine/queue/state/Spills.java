@@ -241,10 +241,7 @@ public final class Spills {
     /** Returns one step of a conversion, which also changes only the form of items. */
     static Conversion conversionOf(Queue queue) {
         return new Conversion(
-                queue.freshToPage(),
-                queue.trackedToPage(),
-                item -> FairSteps.needsBody(queue, item),
-                item -> withTenant(queue, item));
+                queue.freshToPage(), queue.trackedToPage(), FairSteps.stopsAt(queue), item -> withTenant(queue, item));
     }
 
     private static StoredItem withTenant(Queue queue, StoredItem item) {

@@ -13,6 +13,7 @@ import org.ftqueue.api.GroupCommand;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Machine;
@@ -36,6 +37,7 @@ import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.SqsTenants;
 import org.ftqueue.statemachine.queue.store.StoredCheckpoints;
+import org.ftqueue.statemachine.queue.store.StoredFailure;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.WireException;
@@ -87,8 +89,32 @@ public final class Claims {
         this.schedules = schedules;
         this.nowNanos = nowNanos;
         this.steps = steps.stream().filter(step -> !exists(step)).toList();
-        this.operations = this.steps.stream().map(QueueOps::growth).toList();
+        this.operations = this.steps.stream().map(this::growthOf).toList();
         this.requestBytes = commandBytes;
+    }
+
+    private Growth growthOf(QueueCommand step) {
+        return QueueOps.growth(
+                step instanceof Repair repair && !repair.action().deletes()
+                        ? new Repair(targetOf(repair), repair.action(), repair.jobs())
+                        : step);
+    }
+
+    /** A repair may name a dead-letter queue, but its bodies go where the jobs failed. For jobs on disk, only the label tells that. */
+    private QueueRef targetOf(Repair repair) {
+        QueueView named = queues.read(repair.queue());
+        if (named == null) {
+            return repair.queue();
+        }
+        Label origin = repair.ids().stream()
+                .map(named::find)
+                .filter(Objects::nonNull)
+                .flatMap(item -> Optional.ofNullable(item.extras().failure()).stream())
+                .filter(StoredFailure::dead)
+                .map(StoredFailure::queue)
+                .findFirst()
+                .orElseGet(() -> Label.of(named.label().toString().replaceFirst("(?<=.)\\.dead$", "")));
+        return queues.read(QueueRef.of(origin)) == null ? repair.queue() : QueueRef.of(origin);
     }
 
     /** A redelivered job opens its batch again, and a restarted application adds its schedules again. That takes no space. */
@@ -369,7 +395,7 @@ public final class Claims {
                     && queue.kind() == QueueKind.ORDERED
                     && queue.itemCount() > 0
                     && queue.follows(LevelRule.FAIR_AT_ANY_TIME)) {
-                claims.add(GroupSpace.conversionOf(queue, queues.freeze().values()));
+                claims.add(GroupSpace.conversionOf(queue, queues.freeze().values(), queues.store()));
             }
         }
     }

@@ -70,9 +70,8 @@ public final class RestoreNotes {
     }
 
     private static String warning(EndingJobs jobs) {
-        String queue = ShellWord.of(jobs.queue());
-        String retry = "'ftq queue retry " + queue + " ID' brings one back";
-        String export = "'ftq queue export " + queue + "' saves them before that";
+        String retry = "'ftq queue retry " + ShellWord.operands(jobs.queue()) + " ID' brings one back";
+        String export = "'ftq queue export " + ShellWord.operands(jobs.queue()) + "' saves them before that";
         return switch (jobs.fate()) {
             case LAST_LEASE -> warning(jobs, "become dead letters when their last lease expires", retry);
             case EXPIRED -> warning(jobs, "become dead letters when their time to live ends", retry);

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.AccessRules;
@@ -24,6 +25,7 @@ import org.ftqueue.api.Rights;
 import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.Replies;
 import org.ftqueue.shell.command.definitions.file.Definitions;
 import org.ftqueue.shell.command.definitions.file.Scope;
 import org.ftqueue.shell.command.queue.QueueDescriptions;
@@ -42,13 +44,17 @@ import org.ftqueue.wire.queue.SqsOps;
  * The queues, schedules and grants of a cluster, as far as the caller may see them. Several strict reads make it, so it is no snapshot.
  *
  * @param queues    those that the scope allows
+ * @param queueCount also of those outside the scope
  * @param schedules also those outside the scope, since names are unique in the cluster
+ * @param nodes     reads the names of the nodes, whose certificates have all rights; blocks
  * @param operations for the reads that only some plans need; the methods that use it block
  */
 record ClusterDefinitions(
         Map<Label, QueueDetails> queues,
+        int queueCount,
         SortedMap<String, ScheduleInfo> schedules,
         AccessRules access,
+        Supplier<List<String>> nodes,
         Operations operations) {
     private static final int READS_AT_ONCE = 500;
 
@@ -59,7 +65,8 @@ record ClusterDefinitions(
         }
         Operations operations = new Operations(shell);
         SortedMap<Label, QueueDetails> queues = new TreeMap<>();
-        QueueDescriptions.allQueues(operations).stream()
+        List<QueueDetails> all = QueueDescriptions.allQueues(operations);
+        all.stream()
                 .filter(queue -> scope.allows(queue.summary().label()))
                 .forEach(queue -> queues.put(queue.summary().label(), queue));
         SortedMap<String, ScheduleInfo> schedules = new TreeMap<>();
@@ -68,7 +75,15 @@ record ClusterDefinitions(
                 .forEach(schedule -> schedules.put(schedule.definition().name(), schedule));
         AccessRules access = AccessCodec.decodeRules(
                 operations.read(new AccessCommand.Query.Show()).applied().reply());
-        return new ClusterDefinitions(queues, schedules, access, operations);
+        return new ClusterDefinitions(
+                queues,
+                all.size(),
+                schedules,
+                access,
+                () -> shell.view().members().stream()
+                        .map(member -> member.name())
+                        .toList(),
+                operations);
     }
 
     /** Returns all settings of those of these queues that exist. No listing has the visibility timeouts, so many are read at once. */
@@ -101,6 +116,10 @@ record ClusterDefinitions(
                 throw Failures.of(answer.request(), answer.outcome());
             }
         });
+    }
+
+    long maxQueues() {
+        return Replies.limits(operations.readNow(new Query.Limits()).applied()).maxQueues();
     }
 
     /** Returns the batches whose follow-up is still to be pushed. */

@@ -84,7 +84,7 @@ final class DefinitionsExport extends ShellCommand {
         SortedMap<Label, SettingValues> queues = new TreeMap<>();
         all.forEach((label, values) -> {
             if (!defaults.isImplied(label, values)) {
-                queues.put(label, values.differingFrom(defaults.of(label)));
+                queues.put(label, defaults.needed(label, values));
             }
         });
         return queues;

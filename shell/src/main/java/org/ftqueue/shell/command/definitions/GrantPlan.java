@@ -42,14 +42,11 @@ record GrantPlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
         if (file.scope().isGiven()) {
             holders.addAll(current.keySet());
         }
-        Map<Holder, Rights> revoked = new TreeMap<>();
         for (Holder holder : holders) {
             Rights now = current.getOrDefault(holder, Rights.NONE);
             Rights wanted = file.grants().getOrDefault(holder, Rights.NONE);
             Rights extra = now.minus(wanted);
-            if (!extra.isEmpty() && plan.prunes()) {
-                revoked.put(holder, extra);
-            } else if (!extra.isEmpty()) {
+            if (!extra.isEmpty() && !plan.prunes()) {
                 plan.notes()
                         .add("client '" + holder.client() + "' keeps " + extra + " on '" + holder.pattern()
                                 + "', which is not in the file; --prune revokes it");
@@ -57,9 +54,27 @@ record GrantPlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
             change(holder, now, plan.prunes() ? wanted : wanted.plus(now));
         }
         checkCount();
-        if (!revoked.isEmpty()) {
-            protectCreators(schedules, grantsAfter(revoked));
+        if (!revoked().isEmpty()) {
+            protectCreators(schedules, grantsAfter());
         }
+    }
+
+    /** Returns the grants after the apply, as far as the caller sees them. */
+    List<AccessGrant> grantsAfter() {
+        return grantsAfter(revoked());
+    }
+
+    private Map<Holder, Rights> revoked() {
+        Map<Holder, Rights> revoked = new TreeMap<>();
+        if (plan.prunes() && cluster.callerIsAdmin()) {
+            cluster.grants(file.scope()).forEach((holder, now) -> {
+                Rights extra = now.minus(file.grants().getOrDefault(holder, Rights.NONE));
+                if (!extra.isEmpty() && (file.scope().isGiven() || file.grants().containsKey(holder))) {
+                    revoked.put(holder, extra);
+                }
+            });
+        }
+        return revoked;
     }
 
     private void change(Holder holder, Rights now, Rights after) {

@@ -62,8 +62,9 @@ record Plan(
                     "--prune needs the right 'read' on the whole scope; ask an admin for it, or narrow the scope");
         }
         new QueuePlan(file, cluster, plan).add();
-        Collection<ScheduleInfo> untouched = new SchedulePlan(file, cluster, plan).add();
-        new GrantPlan(file, cluster, plan).add(untouched);
+        GrantPlan grants = new GrantPlan(file, cluster, plan);
+        Collection<ScheduleInfo> untouched = new SchedulePlan(file, cluster, plan).add(grants.grantsAfter());
+        grants.add(untouched);
         plan.requests.sort(Comparator.comparing(Request::phase));
         return plan;
     }

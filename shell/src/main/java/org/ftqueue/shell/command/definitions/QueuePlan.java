@@ -32,6 +32,7 @@ record QueuePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
                 create(label, defaults.of(label).with(given));
             }
         });
+        checkCount(file.queues().size() - current.size());
         cluster.queues().forEach((label, queue) -> {
             if (file.scope().isGiven()
                     && !file.queues().containsKey(label)
@@ -41,6 +42,16 @@ record QueuePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
                                 + "' is not in the file, and stays; only 'ftq queue destroy' removes a queue");
             }
         });
+    }
+
+    private void checkCount(int added) {
+        long most = added == 0 ? Long.MAX_VALUE : cluster.maxQueues();
+        int count = cluster.queueCount() + added;
+        if (count > most) {
+            plan.refusals()
+                    .add("the cluster would have " + count + " queues, and the limit is " + most
+                            + "; destroy some, or raise it with 'ftq queue limits --max-queues'");
+        }
     }
 
     private void create(Label label, SettingValues wanted) {

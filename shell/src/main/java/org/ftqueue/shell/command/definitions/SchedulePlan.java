@@ -1,9 +1,15 @@
 package org.ftqueue.shell.command.definitions;
 
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.ScheduleInfo;
@@ -15,8 +21,9 @@ import org.ftqueue.shell.command.definitions.file.Written;
 record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
 
     /** Returns the schedules that are neither replaced nor removed, and so go on using the rights of their creators. */
-    Collection<ScheduleInfo> add() {
+    Collection<ScheduleInfo> add(List<AccessGrant> grantsAfter) {
         Map<String, ScheduleInfo> untouched = new TreeMap<>(cluster.schedules());
+        Set<String> denied = withoutRight(grantsAfter);
         int count = untouched.size();
         for (ScheduleDefinition wanted : file.schedules().values()) {
             ScheduleInfo now = cluster.schedules().get(wanted.name());
@@ -26,6 +33,16 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
             } else if (!now.fromFile() || !now.definition().equals(wanted)) {
                 untouched.remove(wanted.name());
                 replace(now, wanted);
+            } else if (denied.contains(wanted.name())) {
+                untouched.remove(wanted.name());
+                send(
+                        Change.of(
+                                Change.Action.CHANGE,
+                                "schedule",
+                                wanted.name(),
+                                Map.of("creator", new Written(now.creator(), true)),
+                                Map.of("creator", new Written("(you)", false))),
+                        wanted);
             }
         }
         for (ScheduleInfo other : cluster.schedules().values()) {
@@ -58,6 +75,31 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
                             + ScheduleDefinition.MAX_SCHEDULES + "; remove some first");
         }
         return untouched.values();
+    }
+
+    /** Returns the names of the file's schedules that could not push. Those of nodes, and from before access control, need no grant. */
+    private Set<String> withoutRight(List<AccessGrant> grants) {
+        List<ScheduleInfo> lacking = cluster.schedules().values().stream()
+                .filter(each -> file.schedules().containsKey(each.definition().name()))
+                .filter(each -> !each.creator().isEmpty() && creatorCannotPush(each, grants))
+                .toList();
+        List<String> nodes = lacking.isEmpty() ? List.of() : cluster.nodes().get();
+        return lacking.stream()
+                .filter(each -> !nodes.contains(each.creator()))
+                .map(each -> each.definition().name())
+                .collect(Collectors.toSet());
+    }
+
+    /** Only an admin sees the grants of others. Any other caller goes by the last run. */
+    private boolean creatorCannotPush(ScheduleInfo schedule, List<AccessGrant> grants) {
+        boolean granted = grants.stream()
+                .anyMatch(grant -> grant.name().equals(schedule.creator())
+                        && ClusterDefinitions.gives(
+                                grant, Right.PUSH, schedule.definition().queue()));
+        boolean denied = schedule.last()
+                .filter(run -> run.failure().endsWith("(" + Reason.ACCESS_DENIED + ")"))
+                .isPresent();
+        return cluster.access().enabled() && !granted && (denied || cluster.callerIsAdmin());
     }
 
     /** Even without a scope, a renamed schedule must not run twice in silence. */
@@ -100,14 +142,17 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
     }
 
     private void declare(Change.Action action, Map<String, Written> before, ScheduleDefinition wanted) {
-        Change change = Change.of(action, "schedule", wanted.name(), before, ScheduleKeys.written(wanted));
+        send(Change.of(action, "schedule", wanted.name(), before, ScheduleKeys.written(wanted)), wanted);
+    }
+
+    private void send(Change change, ScheduleDefinition wanted) {
         plan.changes().add(change);
         plan.require(cluster, Right.MANAGE, wanted.queue());
         plan.require(cluster, Right.PUSH, wanted.queue());
         plan.send(
                 Plan.Phase.ADD_SCHEDULE,
                 change,
-                new QueueCommand.AddSchedule(wanted, action != Change.Action.ADD, true));
+                new QueueCommand.AddSchedule(wanted, change.action() != Change.Action.ADD, true));
     }
 
     private void remove(ScheduleDefinition schedule, Plan.Phase phase) {
@@ -116,5 +161,18 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
         plan.changes().add(change);
         plan.require(cluster, Right.MANAGE, schedule.queue());
         plan.send(phase, change, new QueueCommand.RemoveSchedule(schedule.name()));
+        file.schedules().values().stream()
+                .filter(other -> isNewNameOf(schedule, other))
+                .findFirst()
+                .ifPresent(other -> plan.warnings()
+                        .add("schedule '" + other.name() + "' replaces '" + schedule.name()
+                                + "'; a due time during the apply can be "
+                                + (phase == Plan.Phase.FREE_SCHEDULE ? "skipped" : "pushed twice")));
+    }
+
+    private boolean isNewNameOf(ScheduleDefinition old, ScheduleDefinition other) {
+        return !cluster.schedules().containsKey(other.name())
+                && other.queue().equals(old.queue())
+                && (Arrays.equals(other.item(), old.item()) || other.timetable().equals(old.timetable()));
     }
 }

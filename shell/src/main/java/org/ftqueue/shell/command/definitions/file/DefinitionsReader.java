@@ -97,15 +97,27 @@ public final class DefinitionsReader {
 
     private SortedMap<Label, SettingValues> queues() {
         SortedMap<Label, SettingValues> queues = new TreeMap<>();
+        Map<Label, Pair> correct = new TreeMap<>();
         for (Pair entry : mistakes.pairs(top.get("queues"), "jobs: {maxDeliveries: 5}")) {
+            int before = mistakes.count();
             SettingValues values = settings(entry);
             mistakes.checked(entry, () -> Label.of(entry.key())).ifPresent(label -> {
                 queues.put(label, values);
                 if (!scope.allows(label)) {
                     mistakes.add(entry, OUTSIDE);
+                } else if (mistakes.count() == before) {
+                    correct.put(label, entry);
                 }
             });
         }
+        QueueDefaults defaults = new QueueDefaults(queues);
+        correct.forEach((label, entry) -> {
+            if (defaults.lacksDeadLetters(label, Objects.requireNonNull(queues.get(label)))) {
+                mistakes.add(
+                        entry,
+                        "a dead-letter queue keeps its jobs, so maxDeliveries would end none; add 'deadLetters: LABEL', or remove the limit");
+            }
+        });
         return queues;
     }
 

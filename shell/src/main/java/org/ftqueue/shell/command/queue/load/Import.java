@@ -75,13 +75,19 @@ final class Import {
         if (plan.key().isPresent()) {
             shell.raftCluster("--key");
         }
+        int queueId = idOfQueue(plan, operations);
+        return result(work.run(this::position, () -> checkAndLoad(queueId)));
+    }
+
+    /** Throws a {@link Failure} if the queue does not exist. Any right on it is enough. Blocks. */
+    static int idOfQueue(Plan plan, Operations operations) {
         int queueId = (int)
                 operations.readNow(new QueueCommand.Query.Id(plan.queue())).number();
         if (queueId < 0) {
             throw Failures.of(
                     new RejectedException(Reason.NO_SUCH_QUEUE, "there is no queue with label '" + plan.queue() + "'"));
         }
-        return result(work.run(this::position, () -> checkAndLoad(queueId)));
+        return queueId;
     }
 
     private Load checkAndLoad(int queueId) throws IOException {

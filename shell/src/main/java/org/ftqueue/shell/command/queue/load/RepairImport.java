@@ -1,7 +1,11 @@
 package org.ftqueue.shell.command.queue.load;
 
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.ftqueue.api.JobCommand.Repair;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.shell.command.queue.repair.RepairSteps;
 import org.ftqueue.shell.environment.ExitCode;
@@ -20,6 +24,7 @@ final class RepairImport {
     private final Invocation shell;
     private final PartialWork work;
     private final InputFile input;
+    private final Set<String> ignored = new TreeSet<>();
 
     RepairImport(Import.Plan plan, boolean fromStart, Invocation shell) {
         this.plan = plan;
@@ -40,12 +45,21 @@ final class RepairImport {
                     "--retry reads an export, keeps each job's batch, and is safe to repeat; leave out --rows, --batch, --key, --skip and --request-id");
         }
         Failure.refuseDirectory(plan.file());
+        Import.idOfQueue(plan, work.operations());
+        if (!shell.cluster().isGroup()) {
+            work.operations().requireLevel("--retry", Level.SEVENTH);
+        }
         QueueRef queue = QueueRef.of(plan.queue());
         RepairSteps steps = new RepairSteps(queue, fromStart, shell, work.operations());
         long records = work.run(steps::position, () -> {
             try (Spool spool = new Spool(shell.temporaryDirectory())) {
                 input.read(job -> spool.add(
                         job.line(), QueueOps.encode(new Repair(queue, Repair.Action.RETRY, List.of(target(job))))));
+                if (!ignored.isEmpty()) {
+                    shell.output()
+                            .remark("ftq: --retry changes only the bodies, and ignores any edit of: "
+                                    + String.join(", ", ignored));
+                }
                 if (!plan.dryRun()) {
                     send(spool, steps);
                 }
@@ -60,6 +74,7 @@ final class RepairImport {
 
     private Repair.Target target(Job job) {
         try {
+            check(job.options());
             return new Repair.Target(job.past().seen(), job.body());
         } catch (IllegalArgumentException wrong) {
             throw input.format()
@@ -67,6 +82,24 @@ final class RepairImport {
                             job.line(),
                             wrong.getMessage()
                                     + "; --retry needs the records of 'ftq queue export --state dead', with only their items changed");
+        }
+    }
+
+    /** Refuses the fields that no export has, and notes those that may have been edited. */
+    private void check(PushOptions options) {
+        if (options.delayMillis() > 0 || options.unique().isPresent()) {
+            throw new IllegalArgumentException(
+                    options.delayMillis() > 0
+                            ? "a retry cannot have a delay, but 'ftq queue set --rate' spreads the jobs"
+                            : "a retry cannot have a unique key");
+        }
+        options.dueAt().ifPresent(time -> ignored.add("dueAt"));
+        options.group().ifPresent(group -> ignored.add("group"));
+        if (options.ttlMillis() > 0) {
+            ignored.add("ttl");
+        }
+        if (!options.attributes().values().isEmpty()) {
+            ignored.add("attributes");
         }
     }
 

@@ -87,6 +87,7 @@ class DefinitionsFileTest {
             queues:¶ a: {deadLetters: null}             | 2 | has no value
             queues:¶ a: {groupRate: 1/s}                | 2 | add 'fair: true'
             queues:¶ a.fifo: {fair: true}               | 2 | cannot be fair
+            queues:¶ a: {deadLetters: b}¶ b: {maxDeliveries: 3} | 3 | add 'deadLetters: LABEL'
             scope: []                                   | 1 | at least one pattern
             scope: [*]                                  | 1 | in quotes
             scope: [*.mail]                             | 1 | in quotes
