@@ -136,3 +136,18 @@ class SessionCases:
         self.client.retry(self.queue, self.jobs["a"])
         self.client.work(self.queue, lambda item: None, count=1, processes=1)
         self.step_expect("next=x")
+
+    def test_a_rollback_to_a_savepoint_drops_its_pushes(self):
+        def write(target):
+            for line in (1, 0, 2):
+                with suppress(OSError), target.begin_nested():
+                    ftqueue.current_item().push("next", str(line))
+                    if line == 0:
+                        raise OSError("on purpose")
+
+        with orm.Session(self.engine()) as session:
+            for target in (session, self.engine()):
+                self.reset()
+                self.client.push(self.queue, "")
+                self.client.work(self.queue, lambda item, target=target: item.once(target, "a", write), count=1)
+                self.assertEqual([int(each.body) for each in self.client.items("next")], [1, 2])

@@ -188,6 +188,20 @@ class PostgresTest(InDjango, PostgresCases, TestCase):
         self.work(credit, "postgresql")
         self.assertEqual([json.loads(row[0])["args"] for row in sql("DELETE FROM ftq_outbox RETURNING body")], [["kept"]])
 
+    def test_a_rollback_to_a_savepoint_drops_its_tasks_and_pushes(self):
+        def write():
+            receipt.enqueue("kept")
+            savepoint = transaction.savepoint()
+            receipt.enqueue("undone")
+            transaction.savepoint_rollback(savepoint)
+            with suppress(OSError), transaction.atomic():
+                current_item().push("next", "undone")
+                raise OSError("on purpose")
+
+        self.reset()
+        outcome = str(testing.call(lambda _: once("a", write), ""))
+        self.assertEqual(("kept" in outcome, "undone" in outcome), (True, False))
+
     def run_twice_with(self, hook):
         """Returns the pushes of the second run, which calls no hook."""
         return testing.call(lambda _: once("a", lambda: (sql(BOOK.format(5)), transaction.on_commit(hook))), "", twice=True)

@@ -29,7 +29,6 @@ log = logging.getLogger("ftqueue")
 class _Waiting(NamedTuple):
     name: str
     value: bytes
-    is_step: bool
     entries: list[Entry]
     size: int
     writes: Writes
@@ -51,7 +50,7 @@ class DeferredSaves:
         """Tells whether a stop keeps work of this run, and drops at most `but` checkpoints."""
         return self._has_advanced and len(self._waiting) <= but
 
-    def hold(self, name: str, value: bytes, is_step: bool, owners: Sequence[Scope], writes: Writes) -> bool:
+    def hold(self, name: str, value: bytes, owners: Sequence[Scope], writes: Writes) -> bool:
         """Returns False if nothing keeps the caller from storing this checkpoint itself."""
         self.release()
         with self._output.lock:
@@ -63,7 +62,7 @@ class DeferredSaves:
             fits = last and last.size + size < _serials.MOST_BYTES and len(commands_of(last.entries + entries)) <= _MOST_JOINED
             if last and fits and (last.name, last.writes) == (name, writes):
                 entries, size = self._waiting.pop().entries + entries, last.size + size
-            self._waiting.append(_Waiting(name, value, is_step, entries, size, writes))
+            self._waiting.append(_Waiting(name, value, entries, size, writes))
             if not self._polls:
                 self._polls = True
                 threading.Thread(target=self._poll, name="ftqueue-commits", daemon=True).start()
@@ -105,7 +104,7 @@ class DeferredSaves:
 
     def _drop(self, waiting: _Waiting) -> None:
         self._forget(waiting.name)
-        self._put_back(kept := [each for each in waiting.entries if each.committed or not waiting.is_step])
+        self._put_back(kept := [each for each in waiting.entries if each.committed or each.owner.step != waiting.name])
         if waiting.entries and not self._run.abandoned:
             fate = "stay with the job" if len(kept) == len(waiting.entries) else "are dropped"
             log.warning("%r of item %s is rolled back with its writes, and its pushes %s", waiting.name, self._run.id, fate)

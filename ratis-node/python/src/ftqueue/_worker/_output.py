@@ -4,7 +4,8 @@ import threading
 from collections.abc import Generator, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from itertools import count
 from typing import Any, NamedTuple
 
 from .._wire._serials import is_guard
@@ -13,6 +14,8 @@ from ..commands import Command
 #: The WorkItem of the handler that runs in this thread or task.
 handled: ContextVar[Any] = ContextVar("ftqueue item", default=None)
 _innermost: ContextVar["Scope | None"] = ContextVar("ftqueue scope", default=None)
+#: Orders entries and savepoints.
+next_number = count().__next__
 
 
 class Added:
@@ -52,6 +55,8 @@ class Scope:
 
     def __init__(self, outer: "Scope | None" = None, step: str | None = None) -> None:
         self.outer, self.step = outer, step
+        #: The number of each savepoint that the function of `once` has set.
+        self.savepoints: dict[object, int] = {}
 
     def chain(self) -> list["Scope"]:
         """Returns the run, the scopes around this one, and then this one."""
@@ -68,6 +73,7 @@ class Entry:
     #: Its thread, if that has no context, so that the owner is a guess.
     guessed_for: threading.Thread | None = None
     is_owed: bool = False
+    number: int = field(default_factory=next_number)
 
 
 def commands_of(parts: Iterable[Entry | Committed]) -> list[Command[Any]]:

@@ -28,7 +28,7 @@ def report_unknown_job(call: str) -> None:
     """Raises RuntimeError in a process that only runs jobs. Warns in one that may also serve requests."""
     line = (
         f"{call} cannot tell its job on this thread, so a retry would repeat its work;"
-        " call it inside item.step, or start the thread's work with contextvars.copy_context().run"
+        " call it inside item.step on this thread, or start the thread's work with contextvars.copy_context().run"
     )
     if any(_workers):
         raise RuntimeError(line)

@@ -57,7 +57,10 @@ class Saves:
             run.saving = self._worker._spawn(self._save_after(run.saving, run, message))
             run.saving.add_done_callback(partial(self._answer, run, reply))
         else:
-            if isinstance(message, RunEnds):
+            if isinstance(message, RunEnds) and run.saving and type(message.cause) is JobInterrupted:
+                # A stop keeps the checkpoints that a commit has released. Nobody waits for those.
+                run.saving.add_done_callback(lambda _: run.end(message.cause))
+            elif isinstance(message, RunEnds):
                 run.end(message.cause)
             elif run.overdue:
                 run.end(InterruptedError("its next checkpoint or step came too late"))

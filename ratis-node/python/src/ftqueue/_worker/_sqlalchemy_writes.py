@@ -10,6 +10,7 @@ from contextvars import ContextVar
 from typing import Any, NamedTuple
 from weakref import WeakKeyDictionary, WeakSet, ref
 
+from . import _savepoints
 from ._output import Scope
 from ._run import Run, current_run, inside_once
 
@@ -81,10 +82,11 @@ def watch() -> bool:
         _listen(
             "sqlalchemy.orm",
             "Session",
-            after_transaction_create=_used,
+            after_transaction_create=_begins,
             after_attach=_used,
             after_commit=_has_committed,
             after_rollback=_rolls_back,
+            after_soft_rollback=lambda session, transaction: _savepoints.rolls_back(transaction),
         )
         return len(_watched) > before
 
@@ -159,6 +161,13 @@ def _note(run: Run, owner: Any) -> Transaction | None:
     return transaction
 
 
+def _begins(session: Any, transaction: Any) -> None:
+    # A session sends SAVEPOINT only with its next statement.
+    if transaction.nested:
+        _savepoints.begins(transaction)
+    _used(session, transaction)
+
+
 def _used(session: Any, detail: object) -> None:
     if (sessions := _sessions_in_once.get()) is not None:
         _follow_close(session, sessions)
@@ -167,6 +176,7 @@ def _used(session: Any, detail: object) -> None:
 
 
 def _executed(connection: Any, cursor: object, statement: str, parameters: object, context: object, many: bool) -> None:
+    _savepoints.follow(connection, statement)
     run = None if inside_once.get() else current_run()
     if run and _WRITE.match(statement) and not getattr(connection, "_is_autocommit_isolation", bool)():
         _note(run, connection)

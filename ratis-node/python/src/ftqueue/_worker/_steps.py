@@ -15,7 +15,7 @@ from .. import commands
 from .._wire import _checkpoints, _task_bodies, _tracing
 from .._wire._pushes import overtaken_batch
 from ..errors import JobInterrupted, PermanentFailureError
-from . import _django_transactions, _sqlalchemy_writes
+from . import _django_transactions, _driver_transactions, _sqlalchemy_writes
 from ._deferred import DeferredSaves
 from ._messages import MayGoOn, Save, Verdict
 from ._once.database import resolved
@@ -38,6 +38,7 @@ class Steps:
         self._names: dict[str, bool] = {}
         #: The steps that the worker is storing. A task that is cancelled meanwhile may call its step again.
         self._storing: dict[str, Future[Verdict]] = {}
+        self._has_saved = False
         self.deferred = DeferredSaves(run, self._save, lambda name: self._names.pop(name, None))
 
     @staticmethod
@@ -186,7 +187,10 @@ class Steps:
         self._run.require_going_on()
         if excess := _checkpoints.excess({name: value}):
             self._run.end_here(PermanentFailureError(excess))
-        if self.deferred.hold(name, value, is_step, owners, self._uncommitted(owners[-1])):
+        if not self._has_saved:
+            self._has_saved = True
+            _driver_transactions.warn_if_open()
+        if self.deferred.hold(name, value, owners, self._uncommitted(owners[-1])):
             return self._run.ask(MayGoOn(restarts_timeout=True)), not is_step and self.deferred.allows_stop(but=1)
         return self._save(name, value, owners), True
 

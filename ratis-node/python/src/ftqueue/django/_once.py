@@ -10,10 +10,11 @@ from typing import Any
 from django.conf import settings
 from django.db import DEFAULT_DB_ALIAS, connections, transaction
 
-from .._worker import _presence
+from .._worker import _presence, _savepoints
 from .._worker._once import call, dialects
 from .._worker._once.database import Answer, Database, with_marks
 from .._worker._once.known import KnownDatabases
+from .._worker._output import next_number
 from .._worker._run import run_of
 from .._worker._work_item import WorkItem, handled
 from ..client import Client
@@ -47,10 +48,13 @@ def once(
     database = _Django(connections[alias], item)
     databases.add(_source(alias))
     token = _running.set(database)
+    # `execute_wrapper` would remove one that a receiver of `connection_created` has added.
+    database.connection.execute_wrappers.append(database.follow_savepoints)
     try:
         keep = getattr(settings, "FTQUEUE_ONCE_KEEP", call.KEEP) if keep is None else keep
         return call.once(run_of(job) if job else None, database, name, function, key, keep, push_once)
     finally:
+        database.connection.execute_wrappers.remove(database.follow_savepoints)
         _running.reset(token)
 
 
@@ -67,7 +71,7 @@ def records(backend: Options, queue: str, body: bytes, options: Mapping[str, Any
     if not database.item:
         if _presence.has_worker():
             _presence.warn_once(
-                "once cannot tell its job on this thread, so a crash can lose its tasks; call it inside item.step"
+                "once cannot tell its job on this thread, so a crash can lose its tasks; call item.step around it, on this thread"
             )
         return False
     if isinstance(worker := run_of(database.item).cluster, Client):
@@ -77,7 +81,7 @@ def records(backend: Options, queue: str, body: bytes, options: Mapping[str, Any
             backend.cluster._create_if_missing(queue)
             database.queues.add(queue)
     hooks = [_Hook(each) for each in connections.all(initialized_only=True) if each.in_atomic_block]
-    database.enqueued.append((partial(database.item.push, queue, body, **options), hooks))
+    database.enqueued.append((partial(database.item.push, queue, body, **options), hooks, next_number()))
     return True
 
 
@@ -102,12 +106,18 @@ class _Django(Database):
         self.item = item
         #: The function has returned, so only commit hooks can still enqueue.
         self.has_run = False
-        #: The push of each task that `records` has taken, with a hook in each block that was open.
-        self.enqueued: list[tuple[Callable[[], object], list[_Hook]]] = []
+        #: The push of each task that `records` has taken, with a hook in each block that was open, and its number.
+        self.enqueued: list[tuple[Callable[[], object], list[_Hook], int]] = []
         #: The queues of these tasks, which exist.
         self.queues: set[str] = set()
         self._block = ExitStack()
         self._earlier_hooks = len(connection.run_on_commit)
+
+    def follow_savepoints(self, execute: Callable[..., object], sql: object, *rest: object) -> object:
+        answer = execute(sql, *rest)
+        if (since := _savepoints.follow(self.connection, sql)) is not None:
+            self.enqueued = [each for each in self.enqueued if each[2] < since]
+        return answer
 
     async def is_in_transaction(self) -> bool:
         if self.connection.in_atomic_block:
@@ -130,7 +140,7 @@ class _Django(Database):
                 entry[1]()
         self.has_run = True
         waiting = {id(entry[1]) for each in connections.all(initialized_only=True) for entry in each.run_on_commit}
-        for push, hooks in self.enqueued:
+        for push, hooks, _ in self.enqueued:
             if not any(hook.is_dropped(waiting) for hook in hooks):
                 push()
 

@@ -320,6 +320,11 @@ public final class JobRun {
             return keptIn != null && keptIn.hasFailed();
         }
 
+        /** Returns an action that drops what this thread adds from now on. */
+        public Runnable savepoint() {
+            return output.savepoint();
+        }
+
         /** Returns what was added, for a replay. Throws {@link IllegalArgumentException} if no acknowledgement can carry it. */
         public Output output() {
             return split(false, false).replayed();

@@ -135,6 +135,13 @@ final class PendingOutput {
         entries.removeIf(which);
     }
 
+    /** Returns an action that drops what this thread adds from now on. */
+    synchronized Runnable savepoint() {
+        long since = added;
+        Thread thread = Thread.currentThread();
+        return () -> remove(entry -> entry.number >= since && entry.author.equals(thread) && !entry.isCommitted());
+    }
+
     // ---- steps
 
     /**

@@ -5,6 +5,7 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.IdentityHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 
@@ -18,7 +19,7 @@ record JdbcTransactions(DataSource database) implements OnceTransactions {
             connection.setAutoCommit(false);
             try {
                 AtomicReference<SQLException> refusal = new AtomicReference<>();
-                steps.work(guarded(connection, refusal));
+                steps.work(guarded(connection, steps, refusal));
                 SQLException swallowed = refusal.get();
                 if (swallowed != null) {
                     throw swallowed;
@@ -62,7 +63,8 @@ record JdbcTransactions(DataSource database) implements OnceTransactions {
     }
 
     /** Returns a connection with which an effect cannot end its transaction. */
-    private static Connection guarded(Connection connection, AtomicReference<SQLException> lastRefusal) {
+    private static Connection guarded(Connection connection, Steps steps, AtomicReference<SQLException> lastRefusal) {
+        IdentityHashMap<Object, Runnable> savepoints = new IdentityHashMap<>();
         return (Connection) Proxy.newProxyInstance(
                 JdbcTransactions.class.getClassLoader(),
                 new Class<?>[] {Connection.class},
@@ -82,6 +84,16 @@ record JdbcTransactions(DataSource database) implements OnceTransactions {
                         return switch (method.getName()) {
                             case "close" -> null;
                             case "equals" -> proxy == arguments[0];
+                            case "setSavepoint" -> {
+                                Object savepoint = method.invoke(connection, arguments);
+                                savepoints.put(savepoint, steps.savepoint());
+                                yield savepoint;
+                            }
+                            case "rollback" -> {
+                                method.invoke(connection, arguments);
+                                savepoints.getOrDefault(arguments[0], () -> {}).run();
+                                yield null;
+                            }
                             default -> method.invoke(connection, arguments);
                         };
                     } catch (InvocationTargetException e) {

@@ -165,6 +165,11 @@ final class OnceCall implements OnceTransactions.Steps {
         }
     }
 
+    @Override
+    public Runnable savepoint() {
+        return part.savepoint();
+    }
+
     /** An effect that has rolled back may have committed further writes, which each automatic retry would repeat. */
     private String callEffect(Connection connection) throws Exception {
         try {

@@ -17,6 +17,11 @@ public interface OnceTransactions {
         /** Runs first in the transaction. */
         void work(Connection connection) throws Exception;
 
+        /** The effect has set a savepoint. Returns what follows a rollback to it. */
+        default Runnable savepoint() {
+            return () -> {};
+        }
+
         /** Runs after all code of the application that is part of the transaction. */
         default void beforeCommit(Connection connection) throws SQLException {}
 

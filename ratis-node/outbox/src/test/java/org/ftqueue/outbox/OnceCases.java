@@ -7,6 +7,7 @@ import static org.ftqueue.outbox.OnceScenario.balance;
 import static org.ftqueue.outbox.OnceScenario.book;
 
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.ftqueue.api.Item;
 import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.WorkOptions;
@@ -99,6 +101,29 @@ public abstract class OnceCases {
         });
         ftq.runDueJobs();
         assertThat(balance(database())).isEqualTo(ftq.items("jobs").isEmpty() ? 5 : 0);
+    }
+
+    @Test
+    void aRollbackToASavepointDropsItsPushes() throws SQLException {
+        OnceScenario.prepare(database());
+        ftq.push("jobs", "a");
+        ftq.push("next", "earlier");
+        ftq.client()
+                .work(
+                        WorkOptions.of("jobs"),
+                        item -> Once.run(database(), item, "book", connection -> {
+                            item.push("next", "before");
+                            Savepoint savepoint = connection.setSavepoint();
+                            item.push("next", "undone");
+                            connection.rollback(savepoint);
+                            item.push("next", "after");
+                            return null;
+                        }));
+        ftq.runDueJobs();
+
+        assertThat(ftq.items("next"))
+                .extracting(each -> Item.text(each.body()))
+                .containsExactly("earlier", "before", "after");
     }
 
     /** Starts a worker of the queue {@code jobs}. */
