@@ -20,6 +20,11 @@ final class ErrorCodes {
                     + BETWEEN);
     private static final Pattern AFTER_STATUS = Pattern.compile(" (?:Server|Client) Error| status| response");
 
+    /** These need no word. Few ids have such a value, and those only get a cause of their own. */
+    private static final Pattern COMMON_STATUS = Pattern.compile("40[0-489]|42[129]|45[01]|50[0234]|55[04]");
+
+    private static final Pattern APART = Pattern.compile("(?: \\(|-> |: )$");
+
     /** The number is only the start of an address, a time or an id. */
     private static final Pattern GOES_ON = Pattern.compile("[.:/_-]\\w");
 
@@ -31,6 +36,7 @@ final class ErrorCodes {
             return false;
         }
         return precedes(BEFORE_CODE, text, first)
+                || (COMMON_STATUS.matcher(text).region(first, end).matches() && precedes(APART, text, first))
                 || (STATUS.matcher(text).region(first, end).matches()
                         && (precedes(BEFORE_STATUS, text, first) || follows(AFTER_STATUS, text, end)));
     }

@@ -37,6 +37,14 @@ class FailureCauseTest {
                 .allSatisfy(kind -> assertThat(kind).hasSize(1));
     }
 
+    @Test
+    void aCommonStatusNeedsNoWord() {
+        for (String text : List.of("request failed (%d)", "POST /charge -> %d", "Failed to send mail: %d")) {
+            assertThat(FailureCause.of(text.formatted(400))).isNotEqualTo(FailureCause.of(text.formatted(503)));
+            assertThat(FailureCause.of(text.formatted(377))).isEqualTo(FailureCause.of(text.formatted(4711)));
+        }
+    }
+
     private byte[] bytes(int count) {
         byte[] bytes = new byte[count];
         random.nextBytes(bytes);

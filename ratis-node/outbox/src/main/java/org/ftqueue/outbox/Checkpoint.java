@@ -36,8 +36,9 @@ record Checkpoint(int queueId, long number, List<RowKey> rows) {
         if (details.settings().paused()
                 || details.leased() + details.delayed() > 0
                 || details.summary().size() != 1) {
-            throw new IllegalStateException(
-                    "queue '" + label + "' must hold one ready item and must not be paused; only relays may use it");
+            throw new IllegalStateException("queue '" + label
+                    + "' must hold one ready item and must not be paused; only relays may use it. After a paused restore, run: ftq queue resume "
+                    + label);
         }
         // The number is read first. If the body is of a later checkpoint, its rows were pushed too, and the next
         // replacement fails.

@@ -61,7 +61,9 @@ final class ItemStatus {
         } else if (!queues.mayHaveGiven(query.id())) {
             return new Result.Rejected(
                     Reason.NO_SUCH_ITEM,
-                    "this cluster has never given the id " + query.id() + "; 'ftq queue items' lists ids");
+                    "this cluster has never given the id " + query.id()
+                            + (queues.idEra().tag() == 0 ? "" : ", or a restore has lost it")
+                            + "; 'ftq queue items' lists ids");
         }
         ItemStatus status = new ItemStatus(queues, queue, query.id(), call, store, reader);
         Optional<QueueView> known =

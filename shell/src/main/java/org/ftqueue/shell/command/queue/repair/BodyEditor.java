@@ -72,7 +72,10 @@ record BodyEditor(Invocation shell) {
         }
         // Most editors end the last line.
         if (endsLine(edited) && !endsLine(body) && edited.length == Files.size(file)) {
-            edited = Arrays.copyOf(edited, edited.length - 1);
+            boolean addedReturn = edited.length > 1
+                    && edited[edited.length - 2] == '\r'
+                    && (body.length == 0 || body[body.length - 1] != '\r');
+            edited = Arrays.copyOf(edited, edited.length - (addedReturn ? 2 : 1));
             Files.write(file, edited);
         }
         if (edited.length == 0 || Arrays.equals(edited, body)) {

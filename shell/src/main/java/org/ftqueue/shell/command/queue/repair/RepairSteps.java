@@ -107,7 +107,7 @@ public final class RepairSteps {
                                     Collectors.joining(
                                             ", ",
                                             PartialWork.counted(repaired, "job") + " retried; left alone: ",
-                                            "; an earlier run may have repaired them, and 'ftq queue items --state dead' lists what is still dead")));
+                                            "; an earlier run may have repaired them, or they are of another queue; 'ftq queue items --state dead' lists what is still dead")));
         }
         Field retried = Field.everywhere("retried", repaired);
         return last.isPresent()
