@@ -61,6 +61,9 @@ public final class YamlTree {
         } catch (YamlEngineException e) {
             ConfigException mistake = YamlMistake.of(file, yaml, e);
             String line = mistake.mistakes().get(0);
+            if (line.contains("'@")) {
+                throw new ConfigException(List.of(line + "; put a text that begins with @ in quotes"));
+            }
             throw line.contains("scanning an alias")
                     ? new ConfigException(List.of(line + "; put a text that begins with * in quotes"))
                     : mistake;

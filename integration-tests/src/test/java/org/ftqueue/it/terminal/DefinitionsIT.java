@@ -1,12 +1,16 @@
 package org.ftqueue.it.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.ftqueue.Dice;
@@ -14,9 +18,11 @@ import org.ftqueue.Tier;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
@@ -190,14 +196,19 @@ class DefinitionsIT {
         assertThat(done("queue show own.a -o json")).contains("\"paused\":true");
         assertThat(done("group list own.a")).contains("acme");
         assertThat(done("definitions export")).contains("spring:").doesNotContain("django", "tester");
-        assertThat(done("diff", "scope: '*'")).contains("- grant wide").doesNotContain("tester", "- schedule spring");
+        assertThat(done("diff", "scope: '*'\ngrants: {}"))
+                .contains("- grant wide")
+                .doesNotContain("tester", "- schedule spring");
 
         String schedule = yaml + "schedules: {NAME: {every: 366d, queue: own.a, item: y}}";
         refused(schedule.replace("NAME", "others"), "outside the scope");
         refused(schedule.replace("NAME", "django"), "periodic task");
         refused(schedule.replace("NAME", "spring"), "add --force");
         refused(yaml.replace("true", "false"), "removes the overrides");
-        assertThat(prune(done("definitions export own.*"))).contains("~ schedule spring (belongs to the file");
+        Ended export = ftq.run("definitions", "export", "own.*", "-o", "json");
+        assertThat(export.err()).contains("should own: spring", "always YAML");
+        done("diff --exit-code", export.out());
+        assertThat(prune(export.out().replaceAll("(?m)^#", ""))).contains("~ schedule spring (belongs to the file");
         done("schedule add spring --every 365d own.a x --replace");
         assertThat(prune(yaml)).contains("- schedule spring");
     }
@@ -215,7 +226,7 @@ class DefinitionsIT {
         refused(yaml.replace("keepDone: 1h", ""), "drops results of queue 'loss'; add --force");
         refused(yaml.replace("1h", "1h, fair: true"), "strict order ends");
         assertThat(done("apply --yes --force", yaml.replace("1h", "1h, fair: true, deadLetters: all.dead")))
-                .contains("(1) stay in queue 'loss.dead'");
+                .contains("(1) stay in queue 'loss.dead'", "Forced: strict order");
         refused(ftq, "apply --prune --yes --force", yaml, 1, "fairness ends only while it is empty");
     }
 
@@ -227,12 +238,13 @@ class DefinitionsIT {
         app.done("schedule", "add", "needy", "--every", "366d", "need", "x");
         app.done("batch", "open", "needy", "--then", "need", "x");
         prune(yaml + "grants: {app: {need*: [push, manage]}}");
-        refused(yaml, "schedule 'needy' needs the right 'push' of client 'app'");
+        assertThat(prune(yaml)).startsWith("No changes.").contains("rights stay");
+        refused(yaml + "grants: {}", "schedule 'needy' needs the right 'push' of client 'app'");
         done("schedule remove needy --yes");
-        refused(yaml, "batch 'needy' needs the right 'push'");
+        refused(yaml + "grants: {}", "batch 'needy' needs the right 'push'");
         refused(yaml + "grants: {app: {need*: push}}", "batch 'needy' needs the right 'manage'");
         app.done("batch", "close", "needy");
-        assertThat(prune(yaml)).contains("- grant app");
+        assertThat(prune(yaml + "grants: {}")).contains("- grant app");
     }
 
     @Test
@@ -250,6 +262,8 @@ class DefinitionsIT {
         refused(team, apply, yaml + "grants: {team: {team.*: read}}", 1, "only an admin");
         refused(team, apply, yaml.replace("team.*", "t*"), 1, "on the whole scope");
         assertThat(run(team, apply, yaml).out()).contains("rights are not compared", "Applied 1 change.");
+        assertThat(run(team, "diff", yaml + "grants: {team: {team.*: read}}").out())
+                .startsWith("No plan.");
     }
 
     @Test
@@ -298,7 +312,48 @@ class DefinitionsIT {
             done("access revoke " + name + " push " + name);
         }
 
-        assertThat(prune(yaml)).contains("~ creator: " + name + " -> (you)");
+        assertThat(prune(yaml + "\ngrants: {}")).contains("~ creator: " + name + " -> (you)");
         assertThat(prune(yaml)).isEqualTo("No changes.\n");
+    }
+
+    @Test
+    void aPatternAsALabelGetsAWarning() throws IOException {
+        assertThat(done("diff", "queues: {m.*: {}}")).contains("Warning: this creates one queue named 'm.*'");
+    }
+
+    @Test
+    void anApplyGrantsFirstAndOutlivesTheLeader() throws Exception {
+        String rest = "}\nscope: q*\nschedules: {@: {every: 366d, queue: q, item: x}}\ngrants: {@: {q: push}}";
+        String yaml = LongStream.range(100, 400)
+                .mapToObj(number -> ", q" + number + ": {rate: 1/s}")
+                .collect(Collectors.joining("", "queues: {q: {}", rest.replace("@", "next")));
+        try (TestCluster three = TestCluster.start(Distribution.ofSystemProperty(), ClusterSpec.inThisJvm(3));
+                FtqClient client = FtqClient.connect(ClientOptions.of(three.addresses()))) {
+            var leader = three.awaitLeader();
+            InProcessFtq shell =
+                    new InProcessFtq(UserEnvironment.at(home).with("FTQ_CONNECT", NodeAddress.join(three.addresses())));
+            assertThat(run(shell, "apply --yes", "queues: {q: {}" + rest.replace("@", "former"))
+                            .out())
+                    .contains("access control is off", "Applied 3 changes.");
+            FutureTask<Ended> apply = new FutureTask<>(() -> run(shell, "apply --prune --yes --deadline 60s", yaml));
+            new Thread(apply).start();
+            await().atMost(Duration.ofMinutes(1))
+                    .pollInterval(Duration.ofMillis(5))
+                    .until(() -> apply.isDone()
+                            || client.read(new SqsCommands.SqsDescribe(Label.of("q100")))
+                                            .join()
+                                            .outcome()
+                                    instanceof Outcome.Applied);
+            assertThat(shell.done("definitions", "export", "q"))
+                    .as("granted, and not yet revoked")
+                    .contains("former:\n    q: [push]", "next:\n    q: [push]");
+            assertThat(apply.isDone()).isFalse();
+            three.terminate(leader);
+
+            Ended ended = apply.get();
+            assertThat(ended.code()).as(ended.err()).isZero();
+            assertThat(ended.out()).contains("- schedule former", "- grant former");
+            assertThat(run(shell, "diff", yaml).out()).startsWith("No changes.");
+        }
     }
 }

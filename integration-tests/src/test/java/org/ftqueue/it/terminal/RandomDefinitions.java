@@ -66,7 +66,7 @@ record RandomDefinitions(String prefix, SortedMap<String, String> queues, String
                 prefix,
                 queues,
                 (schedules.isEmpty() ? "" : "schedules:\n" + schedules)
-                        + (grants.isEmpty() ? "" : "grants:\n" + grants));
+                        + (grants.isEmpty() ? "grants: {}\n" : "grants:\n" + grants));
     }
 
     private static String some(List<String> keys, Dice dice) {

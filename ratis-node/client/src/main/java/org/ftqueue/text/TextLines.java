@@ -102,6 +102,10 @@ public final class TextLines implements AutoCloseable {
     public byte[] nextBytes() throws IOException {
         if (encoding.isEmpty()) {
             begin();
+            if (end == 0 && encoding.equals("UTF-8")) {
+                // A terminal reports Ctrl-D only once, so another read would wait.
+                return null;
+            }
         }
         while (isCut) {
             readLine();

@@ -213,4 +213,19 @@ class TextLinesTest {
         }
         return all;
     }
+
+    @Test
+    void theFirstEndOfInputAtATerminalIsNotSkipped() throws IOException {
+        InputStream terminal = new ByteArrayInputStream("y\n".getBytes(UTF_8)) {
+            private boolean ended;
+
+            @Override
+            public synchronized int read(byte[] into, int from, int length) {
+                int result = ended ? super.read(into, from, length) : -1;
+                ended = true;
+                return result;
+            }
+        };
+        assertThat(TextLines.reader("standard input", terminal).readLine()).isNull();
+    }
 }

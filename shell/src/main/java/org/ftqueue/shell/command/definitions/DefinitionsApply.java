@@ -80,9 +80,9 @@ final class DefinitionsApply extends ShellCommand {
     }
 
     /** A closed output ends other commands with success, which here would hide that nothing was applied. */
-    private static void show(Plan plan, Invocation shell) {
+    private void show(Plan plan, Invocation shell) {
         try {
-            new PlanOutput(plan, shell.output()).print();
+            new PlanOutput(plan, shell.output(), force).print();
         } catch (Output.ReaderGone gone) {
             throw Failure.configuration("nothing was changed: the plan could not be written to standard output");
         }

@@ -33,7 +33,7 @@ final class DefinitionsDiff extends ShellCommand {
     protected ExitCode run(Invocation shell) {
         Definitions wanted = DefinitionsReader.read(file);
         Plan plan = Plan.of(wanted, shell, wanted.scope().isGiven());
-        new PlanOutput(plan, shell.output()).print();
+        new PlanOutput(plan, shell.output(), false).print();
         return exitCode && !(plan.changes().isEmpty() && plan.refusals().isEmpty())
                 ? ExitCode.REJECTED
                 : ExitCode.APPLIED;

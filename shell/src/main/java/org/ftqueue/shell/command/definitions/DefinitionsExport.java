@@ -26,7 +26,8 @@ import picocli.CommandLine.Parameters;
         name = "export",
         description = {
             "Print the cluster's queues, schedules and rights as a YAML file.",
-            "It omits defaults, pauses, access keys, admins, and the periodic tasks of Python."
+            "It omits defaults, pauses, access keys, admins, and the periodic tasks of Python.",
+            "Schedules that no file has declared become comments."
         },
         footer = {
             "",
@@ -50,25 +51,30 @@ final class DefinitionsExport extends ShellCommand {
                 .toList();
         SortedMap<String, ScheduleDefinition> schedules = new TreeMap<>();
         SortedMap<Label, SettingValues> queues = queues(cluster);
+        SortedMap<String, ScheduleDefinition> undeclared = new TreeMap<>();
         for (ScheduleInfo each : listed) {
-            schedules.put(each.definition().name(), each.definition());
-            queues.putIfAbsent(each.definition().queue(), SettingValues.NONE);
+            if (each.fromFile()) {
+                schedules.put(each.definition().name(), each.definition());
+                queues.putIfAbsent(each.definition().queue(), SettingValues.NONE);
+            } else {
+                undeclared.put(each.definition().name(), each.definition());
+            }
         }
-        byte[] yaml = DefinitionsWriter.yaml(new Definitions(
-                        scope, queues, schedules, cluster.callerIsAdmin() ? cluster.grants(scope) : new TreeMap<>()))
-                .getBytes(StandardCharsets.UTF_8);
+        boolean admin = cluster.callerIsAdmin();
+        Definitions file =
+                new Definitions(scope, queues, schedules, admin ? cluster.grants(scope) : new TreeMap<>(), admin);
+        byte[] yaml = DefinitionsWriter.yaml(file, undeclared).getBytes(StandardCharsets.UTF_8);
         Output output = shell.output();
         output.write(yaml);
-        List<String> undeclared = listed.stream()
-                .filter(each -> !each.fromFile())
-                .map(each -> each.definition().name())
-                .toList();
+        if (PlanOutput.isData(output)) {
+            output.remark("ftq: warning: an export is always YAML");
+        }
         if (!undeclared.isEmpty()) {
             output.remark(
-                    "ftq: warning: an apply takes over these schedules; delete from the file those that a Spring or other application declares: "
-                            + String.join(", ", undeclared));
+                    "ftq: warning: these schedules are comments, since an application may declare them; uncomment those that the file should own: "
+                            + String.join(", ", undeclared.keySet()));
         }
-        if (!cluster.callerIsAdmin()) {
+        if (!admin) {
             output.remark(
                     "ftq: warning: without the right 'admin', the file has no grants, and only the queues that you may read");
         }

@@ -38,6 +38,15 @@ record GrantPlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
             return;
         }
         SortedMap<Holder, Rights> current = cluster.grants(file.scope());
+        if (!file.ownsGrants()) {
+            if (file.scope().isGiven() && !current.isEmpty()) {
+                plan.notes().add("rights stay, since the file has no key 'grants'");
+            }
+            return;
+        }
+        if (!file.grants().isEmpty() && !cluster.access().enabled()) {
+            plan.warnings().add("access control is off, so grants have no effect until 'ftq access enable'");
+        }
         Set<Holder> holders = new TreeSet<>(file.grants().keySet());
         if (file.scope().isGiven()) {
             holders.addAll(current.keySet());
@@ -66,7 +75,7 @@ record GrantPlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
 
     private Map<Holder, Rights> revoked() {
         Map<Holder, Rights> revoked = new TreeMap<>();
-        if (plan.prunes() && cluster.callerIsAdmin()) {
+        if (plan.prunes() && file.ownsGrants() && cluster.callerIsAdmin()) {
             cluster.grants(file.scope()).forEach((holder, now) -> {
                 Rights extra = now.minus(file.grants().getOrDefault(holder, Rights.NONE));
                 if (!extra.isEmpty() && (file.scope().isGiven() || file.grants().containsKey(holder))) {

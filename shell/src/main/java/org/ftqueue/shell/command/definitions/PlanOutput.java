@@ -14,7 +14,7 @@ import org.ftqueue.shell.render.Table;
 import org.ftqueue.shell.render.Visible;
 
 /** Prints a plan: as data in JSON and CSV, and otherwise as text, also into the log of a pipeline. */
-record PlanOutput(Plan plan, Output output) {
+record PlanOutput(Plan plan, Output output, boolean forced) {
     private static final Table<Change.Value> VALUES = new Table<Change.Value>()
             .column(Column.everywhere("key"), Change.Value::key)
             .column(Column.everywhere("from"), value -> value.from().map(Written::text))
@@ -47,7 +47,7 @@ record PlanOutput(Plan plan, Output output) {
         }
         plan.changes().forEach(this::print);
         if (plan.changes().isEmpty()) {
-            output.tell("No changes.");
+            output.tell(plan.refusals().isEmpty() ? "No changes." : "No plan.");
         } else {
             long added = count(Change.Action.ADD);
             long removed = count(Change.Action.REMOVE);
@@ -80,7 +80,7 @@ record PlanOutput(Plan plan, Output output) {
         return Stream.of(
                         titled("Note", plan.notes()),
                         titled("Warning", plan.warnings()),
-                        titled("Needs --force", plan.losses()),
+                        titled(forced ? "Forced" : "Needs --force", plan.losses()),
                         titled("Cannot be applied", plan.refusals()))
                 .flatMap(Function.identity());
     }

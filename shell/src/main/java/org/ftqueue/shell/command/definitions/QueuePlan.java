@@ -55,6 +55,11 @@ record QueuePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
     }
 
     private void create(Label label, SettingValues wanted) {
+        if (label.toString().contains("*")) {
+            plan.warnings()
+                    .add("this creates one queue named '" + label
+                            + "'; a key under queues is no pattern, so list each queue");
+        }
         SettingValues differing = wanted.differingFrom(QueueDefaults.OF_NEW_QUEUE);
         Change change = Change.of(Change.Action.ADD, "queue", label.toString(), Map.of(), QueueKeys.written(differing));
         plan.send(Plan.Phase.QUEUE, change, new QueueCommand.Create(label));

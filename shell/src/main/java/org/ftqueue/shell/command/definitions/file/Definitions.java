@@ -12,12 +12,14 @@ import org.ftqueue.wire.queue.SettingValues;
  *
  * @param queues only the settings that the file gives
  * @param grants without {@code admin}, and none of them empty
+ * @param ownsGrants whether the file has the key {@code grants}; without it, all rights stay
  */
 public record Definitions(
         Scope scope,
         SortedMap<Label, SettingValues> queues,
         SortedMap<String, ScheduleDefinition> schedules,
-        SortedMap<Holder, Rights> grants) {
+        SortedMap<Holder, Rights> grants,
+        boolean ownsGrants) {
     /** Python's workers mark their periodic tasks with this attribute, and remove those that no worker declares. */
     private static final String OF_WORKERS = "ftqueue.declared";
 

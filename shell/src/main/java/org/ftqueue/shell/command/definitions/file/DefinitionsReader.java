@@ -70,7 +70,7 @@ public final class DefinitionsReader {
         requireAtMost("schedules", schedules.size(), ScheduleDefinition.MAX_SCHEDULES);
         requireAtMost("grants", grants.size(), AccessRules.MAX_GRANTS);
         mistakes.throwIfAny();
-        return new Definitions(scope, queues, schedules, grants);
+        return new Definitions(scope, queues, schedules, grants, top.containsKey("grants"));
     }
 
     private void requireAtMost(String key, int count, int most) {
@@ -85,6 +85,11 @@ public final class DefinitionsReader {
         return given == null
                 ? none
                 : mistakes.checked(given, () -> {
+                            if (given.value() instanceof YamlValue.Scalar one
+                                    && (one.text().contains(",") || one.text().contains(" "))) {
+                                throw new IllegalArgumentException(
+                                        "this would be a single pattern; write a list, such as [\"shop.*\", \"mail.*\"]");
+                            }
                             Scope scope = new Scope(Mistakes.texts(given.value()));
                             if (!scope.isGiven()) {
                                 throw new IllegalArgumentException(

@@ -6,6 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
+import org.ftqueue.api.ScheduleDefinition;
 
 /** Writes definitions as YAML with one value in each line, so that a review shows what changes. Thread-safe. */
 public final class DefinitionsWriter {
@@ -13,6 +14,11 @@ public final class DefinitionsWriter {
 
     /** Returns the text from which {@link DefinitionsReader} reads the same definitions. */
     public static String yaml(Definitions definitions) {
+        return yaml(definitions, Map.of());
+    }
+
+    /** As {@link #yaml(Definitions)}, with comments for schedules that the file does not own. */
+    public static String yaml(Definitions definitions, Map<String, ScheduleDefinition> undeclared) {
         StringBuilder out = new StringBuilder();
         if (definitions.scope().isGiven()) {
             out.append(definitions.scope().patterns().stream()
@@ -21,12 +27,21 @@ public final class DefinitionsWriter {
         }
         section(out, "queues", definitions.queues(), QueueKeys::written);
         section(out, "schedules", definitions.schedules(), ScheduleKeys::written);
+        if (!undeclared.isEmpty()) {
+            out.append(definitions.schedules().isEmpty() ? "schedules:\n" : "")
+                    .append(
+                            "## No file has declared these. Uncomment one to adopt it, unless an application declares it.\n");
+            entries(out, "#  ", undeclared, ScheduleKeys::written);
+        }
         Map<String, Map<String, Written>> grants = new TreeMap<>();
         definitions
                 .grants()
                 .forEach((holder, rights) -> grants.computeIfAbsent(holder.client(), client -> new TreeMap<>())
                         .put(holder.pattern(), written(rights)));
         section(out, "grants", grants, Function.identity());
+        if (grants.isEmpty() && definitions.ownsGrants()) {
+            out.append("grants: {}\n");
+        }
         return out.toString();
     }
 
@@ -40,10 +55,15 @@ public final class DefinitionsWriter {
         if (!entries.isEmpty()) {
             out.append(title).append(":\n");
         }
+        entries(out, "  ", entries, keysOf);
+    }
+
+    private static <T> void entries(
+            StringBuilder out, String indent, Map<?, T> entries, Function<T, Map<String, Written>> keysOf) {
         entries.forEach((name, entry) -> {
             Map<String, Written> keys = keysOf.apply(entry);
-            out.append("  ").append(Written.quoted(name.toString())).append(keys.isEmpty() ? ": {}\n" : ":\n");
-            keys.forEach((key, value) -> out.append("    " + Written.quoted(key) + ": " + value.yaml() + "\n"));
+            out.append(indent).append(Written.quoted(name.toString())).append(keys.isEmpty() ? ": {}\n" : ":\n");
+            keys.forEach((key, value) -> out.append(indent + "  " + Written.quoted(key) + ": " + value.yaml() + "\n"));
         });
     }
 }

@@ -59,6 +59,12 @@ public final class QueueKeys {
                     + "'; to retry forever, write 'maxDeliveries: none'; for such a queue, put its label in quotes");
         }
         Object value = RowOptions.parseSetting(row, given.text());
+        if (row.kind() != OptionRow.Kind.MILLIS
+                && given.text().contains("0")
+                && SettingValues.NONE.with(row, value).text(row).equals("none")) {
+            throw new IllegalArgumentException(
+                    "0 would mean no limit; write 'none' for that, or a limit above 0; 'ftq queue pause' stops deliveries");
+        }
         // The command checks the bounds.
         var unused = SettingTable.change(QueueRef.of(1), Optional.empty(), SettingValues.NONE.with(row, value));
         return value;

@@ -88,6 +88,14 @@ class DefinitionsFileTest {
             queues:¶ a: {groupRate: 1/s}                | 2 | add 'fair: true'
             queues:¶ a.fifo: {fair: true}               | 2 | cannot be fair
             queues:¶ a: {deadLetters: b}¶ b: {maxDeliveries: 3} | 3 | add 'deadLetters: LABEL'
+            queues:¶ a: {maxLeased: 0}                  | 2 | write 'none'
+            queues:¶ a: {maxItems: 0}                   | 2 | write 'none'
+            queues:¶ a: {maxDeliveries: 0}              | 2 | write 'none'
+            queues:¶ a: {maxBytes: 0KiB}                | 2 | write 'none'
+            queues:¶ a: {rate: 0}                       | 2 | write 'none'
+            queues:¶ a: {fair: true, groupRate: 0}      | 2 | write 'none'
+            scope: x.*, y.*                             | 1 | write a list
+            S{cron: @daily, queue: a, item: x}          | 3 | @ in quotes
             scope: []                                   | 1 | at least one pattern
             scope: [*]                                  | 1 | in quotes
             scope: [*.mail]                             | 1 | in quotes
