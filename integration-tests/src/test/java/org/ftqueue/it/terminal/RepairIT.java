@@ -120,6 +120,13 @@ class RepairIT {
     }
 
     @Test
+    void aLineEndThatTheEditorAddsIsNoEdit() throws IOException {
+        String retry = "queue retry windows " + deadLetters("windows", 1);
+
+        assertThat(edited(retry, "printf '\\r\\n' >>").err()).contains("the body is unchanged");
+    }
+
+    @Test
     void oneBodyComesFromAnEditorOrAFile() throws IOException {
         String retry = "queue retry single " + deadLetters("single", 1);
         assertThat(edited(retry, "true").err()).contains("the body is unchanged");
