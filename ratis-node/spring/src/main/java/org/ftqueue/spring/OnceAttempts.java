@@ -68,6 +68,7 @@ final class OnceAttempts implements TransactionSynchronization {
         Begun begunBefore = lastBegun;
         Begun own = begunBefore != null && begunBefore.method().equals(method) ? begunBefore : null;
         Set<String> failedBefore = Set.copyOf(failedMethods);
+        TransactionUse use = new TransactionUse();
         try {
             Object value = attempt.proceed();
             if (savepoint != null) {
@@ -82,11 +83,12 @@ final class OnceAttempts implements TransactionSynchronization {
                 undone = new Undone(method, thrown);
                 failedMethods.retainAll(failedBefore);
             } else if (own == null
+                    && !use.hasOccurred()
                     && Objects.equals(begunBefore, lastBegun)
                     && !AnnotatedElementUtils.hasAnnotation(attempt.getMethod(), FtqWorker.class)) {
                 // Such as the client of a web service, whose fallback must not fail the job.
                 LOG.warn("an attempt of " + method + " has failed inside the once of job " + item.id()
-                        + "; any writes that it has made stay, unless it is @Transactional");
+                        + "; any changes that it has made to loaded entities stay, unless it is @Transactional");
             } else if (failure == null) {
                 failure = new IllegalStateException(
                         "an attempt of " + attempt.getMethod().getName()
@@ -95,6 +97,8 @@ final class OnceAttempts implements TransactionSynchronization {
                         thrown);
             }
             throw thrown;
+        } finally {
+            use.close();
         }
     }
 

@@ -2,6 +2,7 @@ package org.ftqueue.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.annotation.Retention;
@@ -22,8 +23,11 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -72,7 +76,35 @@ class RetriesInOnceTest {
         }
     }
 
+    static class Client {
+        @Autowired
+        private ApplicationContext context;
+
+        private int attempts;
+
+        @Retryable
+        void call(String by) throws IOException {
+            String sql = "UPDATE account SET balance = balance + 5";
+            if (by.equals("entities")) {
+                SharedEntityManagerCreator.createSharedEntityManager(context.getBean(EntityManagerFactory.class))
+                        .createNativeQuery(sql)
+                        .executeUpdate();
+            } else if (by.equals("jdbc") || attempts > 0) {
+                new JdbcTemplate(context.getBean(DataSource.class)).update(sql);
+            }
+            if (attempts++ == 0) {
+                throw new IOException("on purpose");
+            }
+        }
+    }
+
     static class Workers {
+        @Autowired
+        private Client client;
+
+        @Autowired
+        private FtqTemplate jobs;
+
         @Autowired
         private Service service;
 
@@ -89,6 +121,13 @@ class RetriesInOnceTest {
             service.book(item);
         }
 
+        @FtqWorker(value = "client", once = true)
+        void client(WorkItem item) throws IOException {
+            jobs.push("jobs", "pushed");
+            client.call(item.text());
+            jobs.pushResult(item, "jobs", "result");
+        }
+
         @FtqWorker(value = "service", once = true, onceKey = "'shared'", pushOnce = true)
         void service(WorkItem item) throws Exception {
             service.retried(item);
@@ -101,7 +140,10 @@ class RetriesInOnceTest {
         "both, unchecked, false",
         "alone, unchecked, false",
         "service, checked, false",
-        "both, checked, true"
+        "both, checked, true",
+        "client, entities, true",
+        "client, jdbc, true",
+        "client, web, true"
     })
     void oneCreditAndItsPushesExist(String queue, String failure, boolean jpa) {
         ApplicationContextRunner application = TransactionsTest.application(failure.equals("checked"))
@@ -110,6 +152,7 @@ class RetriesInOnceTest {
                         RetriesInOnceTest::retries,
                         bean -> bean.setRole(BeanDefinition.ROLE_INFRASTRUCTURE))
                 .withBean(Service.class)
+                .withBean(Client.class)
                 .withBean(Workers.class);
         if (jpa) {
             application = application
@@ -125,7 +168,7 @@ class RetriesInOnceTest {
             ftq.push(queue, failure);
 
             ftq.runDueJobs();
-            if (jpa) {
+            if (jpa && !failure.equals("web")) {
                 assertThat(ftq.items(queue).get(0).failure().orElseThrow().reason())
                         .contains("nothing is committed");
                 ftq.advance(Duration.ofMinutes(1));
