@@ -23,6 +23,7 @@ import org.ftqueue.client.Worker;
 import org.ftqueue.text.TextLines;
 import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.queue.SettingEffects;
 import org.junit.jupiter.api.Test;
 
 /** The client jar holds only classes that a client can reach. */
@@ -38,6 +39,7 @@ class ClientJarTest {
             StateReader.class,
             QueueCodec.class,
             WorkCodec.class,
+            SettingEffects.class,
             TextLines.class);
 
     @Test

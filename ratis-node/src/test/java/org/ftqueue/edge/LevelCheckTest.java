@@ -25,7 +25,7 @@ class LevelCheckTest {
     private static final byte[] MOVE =
             QueueOps.encode(new QueueCommand.Move(QueueRef.of(Label.of("a")), QueueRef.of(Label.of("b")), 1));
     private static final byte[] POP = QueueOps.encode(new QueueCommand.Pop(QueueRef.of(1), 1, false));
-    private static final byte[] OF_TOMORROW = {62};
+    private static final byte[] OF_TOMORROW = {126};
 
     private static Outcome.Rejected refusal(byte[] command, Level level) {
         RequestId id = new RequestId(new SessionId(new Position(1, 0)), 1);

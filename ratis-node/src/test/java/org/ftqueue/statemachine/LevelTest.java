@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class LevelTest {
     private static final QueueRef FAILED = QueueRef.of(Label.of("failed"));
     private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
-    private static final byte[] OF_TOMORROW = {62, 1, 2, 3};
+    private static final byte[] OF_TOMORROW = {126, 1, 2, 3};
 
     private final Rig rig = new Rig();
 
@@ -96,7 +96,7 @@ class LevelTest {
         assertThatThrownBy(() -> rig.one(next))
                 .isInstanceOf(NewerVersionException.class)
                 .hasMessageContaining(
-                        "not known at level " + Level.NEWEST.number() + ": opcode 62 is no queue command");
+                        "not known at level " + Level.NEWEST.number() + ": opcode 126 is no queue command");
         assertThatThrownBy(() -> rig.one(Envelope.read(Machine.CHAT, OF_TOMORROW)))
                 .isInstanceOf(NewerVersionException.class);
     }

@@ -18,6 +18,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.text.ShellWord;
 
 /**
  * The only item of an outbox's checkpoint queue. It lists the rows of the last round, and is replaced in the transaction that pushes the
@@ -38,7 +39,7 @@ record Checkpoint(int queueId, long number, List<RowKey> rows) {
                 || details.summary().size() != 1) {
             throw new IllegalStateException("queue '" + label
                     + "' must hold one ready item and must not be paused; only relays may use it. After a paused restore, run: ftq queue resume "
-                    + label);
+                    + ShellWord.operands(label));
         }
         // The number is read first. If the body is of a later checkpoint, its rows were pushed too, and the next
         // replacement fails.

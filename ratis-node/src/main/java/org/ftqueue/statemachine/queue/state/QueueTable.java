@@ -22,7 +22,7 @@ import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
-import org.ftqueue.wire.queue.ImportKeys;
+import org.ftqueue.wire.ImportKeys;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.ftqueue.api.Label;
 import org.ftqueue.shell.command.queue.VisibilityTimeout;
-import org.ftqueue.wire.queue.ImportKeys;
+import org.ftqueue.wire.ImportKeys;
 import org.ftqueue.wire.queue.OptionRow;
 import org.ftqueue.wire.queue.SettingTable;
 import org.ftqueue.wire.queue.SettingValues;

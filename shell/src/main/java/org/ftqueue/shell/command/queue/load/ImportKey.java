@@ -21,7 +21,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.render.Fitting;
 import org.ftqueue.text.ShellWord;
-import org.ftqueue.wire.queue.ImportKeys;
+import org.ftqueue.wire.ImportKeys;
 
 /**
  * Records in the cluster which steps of an import are stored, and keeps each from being stored twice, also by two processes at once.

@@ -1,4 +1,4 @@
-package org.ftqueue.wire.queue;
+package org.ftqueue.wire;
 
 import java.util.Optional;
 import org.ftqueue.api.Label;
