@@ -18,6 +18,7 @@ import org.ftqueue.client.ClusterAdmin;
 import org.ftqueue.client.ClusterProbe;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.MemberProbe;
+import org.ftqueue.client.RelayAccess;
 import org.ftqueue.client.StateReader;
 import org.ftqueue.client.Worker;
 import org.ftqueue.text.TextLines;
@@ -37,6 +38,7 @@ class ClientJarTest {
             ClusterProbe.class,
             MemberProbe.class,
             StateReader.class,
+            RelayAccess.class,
             QueueCodec.class,
             WorkCodec.class,
             SettingEffects.class,

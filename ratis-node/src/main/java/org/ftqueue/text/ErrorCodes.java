@@ -16,7 +16,7 @@ final class ErrorCodes {
     private static final Pattern STATUS = Pattern.compile("[3-5]\\d\\d");
 
     private static final Pattern BEFORE_STATUS = Pattern.compile(
-            "(?i)(?:(?:http|smtp|respon|feign|api)[\\w$]*+|HTTP/[\\d.]++|\\b(?:error|occurred|returned|answered|got|with))"
+            "(?i)(?:(?:http|smtp|respon|feign|api)[\\w$]{0,40}+|HTTP/[\\d.]++|\\b(?:error|occurred|returned|answered|got|with))"
                     + BETWEEN);
     private static final Pattern AFTER_STATUS = Pattern.compile(" (?:Server|Client) Error| status| response");
 

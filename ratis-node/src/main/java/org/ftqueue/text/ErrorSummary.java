@@ -28,7 +28,8 @@ public final class ErrorSummary {
     private static final Pattern DECORATION = Pattern.compile(
             "[^\\p{L}]++$|DETAIL:|For more information|###|\\(Background|\\[SQL|\\[parameters|node:|file:|Node\\.js v");
 
-    private static final Pattern ROOT = Pattern.compile("(?:^Caused by: |^ ++\\[cause]: |.*" + CAUSED_BY + ")(.+)");
+    private static final Pattern ROOT =
+            Pattern.compile("(?s)(?:^Caused by: |^ ++\\[cause]: |^.*" + CAUSED_BY + ")(.++)");
 
     /** A first line that leaves the message to the next ones, as those of MyBatis, zod and pydantic do. */
     private static final Pattern HEADING = Pattern.compile("[:\\[{]$|\\d validation errors? for ");

@@ -73,7 +73,7 @@ class ClusterSeedTest {
                             .get())
                     .isEqualTo(2);
             int created = client.create(Label.of("another")).get();
-            assertThat(created).as("ids go on").isEqualTo(2);
+            assertThat(created).as("ids jump").isGreaterThan(1_000);
             UUID clusterId = inheritance(cluster.config()).clusterId();
             for (NodeConfig node : cluster.config().nodes()) {
                 assertThat(cluster.status(node.id()).clusterId()).contains(clusterId);

@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.UUID;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
+import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
@@ -198,10 +199,20 @@ final class Workload {
         return Envelope.read(Machine.QUEUE, QueueOps.encode(query));
     }
 
+    /** Sessions use the same numbers, so serials repeat. */
+    private Object guarded(Object command, long number) {
+        if (!(command instanceof QueueCommand.Push push) || number % 3 != 0 || !level().isAtLeast(Level.SEVENTH)) {
+            return command;
+        }
+        return number % 15 == 0
+                ? new SendOnce(number, 0, false)
+                : new QueueCommand.Transaction(List.of(new SendOnce(number / 3, 1, number % 2 == 0), push));
+    }
+
     private Envelope next(Open session) {
         long number = session.sent.size() + 1L;
         long acknowledged = random.nextInt(3) == 0 ? number - 1 : Math.max(0, number - 1 - random.nextInt(10));
-        Object command = requests.command(level());
+        Object command = guarded(requests.command(level()), number);
         Envelope request = RandomRequests.envelope(session.id, number, acknowledged, command)
                 .by(session.caller);
         session.sent.add(request);

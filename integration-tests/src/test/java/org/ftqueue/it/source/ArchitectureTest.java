@@ -45,7 +45,7 @@ class ArchitectureTest {
     /** Rows of the table: a package (and what is below it, unless that has a row of its own) and whom it may import. */
     private static final Map<String, List<String>> MAY_IMPORT = new TreeMap<>(Map.ofEntries(
             Map.entry("api", List.of("text")),
-            Map.entry("wire", List.of("api")),
+            Map.entry("wire", List.of("api", "text")),
             Map.entry("tls", List.of("text")),
             Map.entry("env", List.of("api", "tls")),
             Map.entry("text", List.of()),
@@ -97,7 +97,7 @@ class ArchitectureTest {
             Map.entry("edge.sqs.action", List.of("api", "wire")),
             Map.entry("client", List.of("api", "wire", "config", "env", "text", "tls")),
             Map.entry("certificate", List.of("env")),
-            Map.entry("outbox", List.of("api", "wire", "env", "client")),
+            Map.entry("outbox", List.of("api", "wire", "env", "client", "text")),
             Map.entry(
                     "testing", List.of("api", "wire", "env", "client", "edge", "ordering", "schedule", "statemachine")),
             Map.entry(

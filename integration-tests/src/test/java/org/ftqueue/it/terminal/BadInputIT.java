@@ -79,10 +79,7 @@ class BadInputIT {
                         2,
                         "--request-id asks about one request, and a worker sends many",
                         "--request-id 987654321-0.1 work text -- cat"),
-                bad(
-                        2,
-                        "limits are at least 1: 100000 queues, 0 items and 1073741824 bytes per queue",
-                        "queue limits --max-items 0"),
+                bad(2, "limits are at least 1, not 0", "queue limits --max-items 0"),
                 bad(2, "one pop takes 1 to 10000 items, not 10001", "queue pop text --count 10001"),
                 bad(2, "~/script.ftq, line 3: the ' in column 14 is not closed", "-f ~/script.ftq"),
                 bad(7, "~/binary.ftq, line 1: is not UTF-8 text; save it as UTF-8", "-f ~/binary.ftq"),

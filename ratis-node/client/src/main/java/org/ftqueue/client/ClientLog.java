@@ -19,7 +19,7 @@ final class ClientLog {
         this(source.getName());
     }
 
-    private ClientLog(String name) {
+    ClientLog(String name) {
         this.name = name;
     }
 

@@ -98,11 +98,14 @@ public final class Fallback {
     }
 
     /** Sends a change of a single option. Below level 7, it reads the other option and sends both. */
-    static CompletableFuture<Void> configure(FtqClient client, QueueCommand.Configure change) {
-        return client.submit(change)
+    static CompletableFuture<Void> configure(
+            QueueCommand.Configure change,
+            Function<QueueCommand, CompletableFuture<Answer>> submit,
+            Function<Query, CompletableFuture<Answer>> ask) {
+        return submit.apply(change)
                 .thenCompose(answer -> isTooNew(answer.outcome())
-                        ? client.read(new Query.Details(change.queue()))
-                                .thenCompose(read -> client.submit(change.completedFrom(
+                        ? ask.apply(new Query.Details(change.queue()))
+                                .thenCompose(read -> submit.apply(change.completedFrom(
                                         Replies.details(Answers.applied(read)).options())))
                         : CompletableFuture.completedFuture(answer))
                 .thenAccept(Answers::applied);

@@ -527,7 +527,7 @@ public final class FtqClient implements AutoCloseable {
     public CompletableFuture<Void> configure(QueueCommand.Configure changes) {
         return changes.singleOptions().isEmpty()
                 ? call(QueueOps.CONFIGURE, changes)
-                : TypedCalls.watched(this, Fallback.configure(this, changes));
+                : TypedCalls.watched(this, Fallback.configure(changes, this::submit, this::read));
     }
 
     /** Returns an item, also a dead or done one; else {@link Reason#NO_SUCH_ITEM} or {@link Reason#ITEM_GONE}. From level 4 on. */

@@ -151,7 +151,9 @@ final class ItemSaves implements JobSteps.Holder {
                 output.remove(PendingOutput.Entry::isCommitted);
             }
             notSaved.removeIf(entry -> !entry.isCommitted());
-            return new LastPushes(loop, held.item(), cluster, job, notSaved).send(knowsSerials);
+            LastPushes.Refusals refusals = (lost, answer) ->
+                    loop.tell(listener -> LoggedWork.notPushed(held.item(), lost, Answers.failure(answer)));
+            return new LastPushes(loop.requests(), refusals, held.item(), cluster, job, notSaved).send(knowsSerials);
         });
         return inFlight;
     }

@@ -33,7 +33,7 @@ public final class JobRun {
     /** Serials stay exact in the JSON of every language. */
     private static final int SERIAL_BITS = 52;
 
-    private static final ClientLog LOG = new ClientLog(Worker.class);
+    private static final ClientLog LOG = new ClientLog("org.ftqueue.client.Worker");
     private static final long POLL_MILLIS = 20;
     private static final int POLLS_UNTIL_WARNING = 500;
     private static volatile Consumer<WorkItem> atStart = item -> {};

@@ -10,10 +10,9 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.SentReport;
+import org.ftqueue.client.ClientSerials.Seen;
 import org.ftqueue.env.Clock;
-import org.ftqueue.env.Randomness;
 import org.ftqueue.wire.queue.TransactionOps;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the cluster about jobs and their owed pushes, and sends those. For FTQueue's own libraries, not for applications. Thread-safe.
@@ -23,33 +22,8 @@ public final class JobStates {
 
     private final Requests client;
 
-    /** What all workers of one client share. */
-    static final class Shared {
-        /** Consecutive serials take one range in the cluster. 0 until the first is needed. */
-        private long lastSerial;
-
-        private volatile @Nullable Seen seen;
-
-        /** Forgets the report of a cluster that another has replaced. */
-        void forget() {
-            seen = null;
-        }
-
-        private synchronized long nextSerial() {
-            lastSerial = lastSerial == 0 ? randomSerial() : lastSerial + 1;
-            return lastSerial;
-        }
-    }
-
-    private record Seen(Optional<SentReport> report, long atNanos) {}
-
     JobStates(Requests client) {
         this.client = client;
-    }
-
-    /** Returns those of a client without a worker. */
-    public static JobStates through(FtqClient client) {
-        return new JobStates(new Requests(client.dispatcher()));
     }
 
     /** Asks for an item's status. The future completes on the client's thread, and never exceptionally. */
@@ -92,7 +66,8 @@ public final class JobStates {
         if (known.isEmpty() || known.get().setId() != 0) {
             return known;
         }
-        Answers.applied(client.submit(new SendOnce(randomSerial(), 0, false)).join());
+        Answers.applied(
+                client.submit(new SendOnce(ClientSerials.random(), 0, false)).join());
         return remember(askForReport().join());
     }
 
@@ -121,11 +96,7 @@ public final class JobStates {
         return TransactionOps.SENT.decodeReply(Answers.applied(answer).reply());
     }
 
-    private Shared shared() {
+    private ClientSerials shared() {
         return client.dispatcher().session().ofJobs();
-    }
-
-    private static long randomSerial() {
-        return 1 + (Randomness.system().bits64() >>> 2);
     }
 }

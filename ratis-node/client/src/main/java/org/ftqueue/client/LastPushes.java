@@ -24,7 +24,13 @@ final class LastPushes {
         CANCELLED
     }
 
-    private final WorkLoop loop;
+    interface Refusals {
+        /** With {@code lost}, nothing will send these pushes later. */
+        void report(boolean lost, Answer answer);
+    }
+
+    private final WorkRequests requests;
+    private final Refusals refusals;
     private final WorkItem item;
     private final int cluster;
     private final Job job;
@@ -32,8 +38,9 @@ final class LastPushes {
     private final SentSerials serials;
 
     /** Removes from {@code unsent} what it sends, and all entries at a refusal. After a lost lease they stay. */
-    LastPushes(WorkLoop loop, WorkItem item, int cluster, Job job, List<Entry> unsent) {
-        this.loop = loop;
+    LastPushes(WorkRequests requests, Refusals refusals, WorkItem item, int cluster, Job job, List<Entry> unsent) {
+        this.requests = requests;
+        this.refusals = refusals;
         this.item = item;
         this.cluster = cluster;
         this.job = job;
@@ -73,7 +80,7 @@ final class LastPushes {
                 : 1;
         List<Entry> first = entries.subList(0, count);
         List<Entry> rest = entries.subList(count, entries.size());
-        return loop.requests().sendAtMostOnce(request(first), cluster).thenCompose(outcome -> {
+        return requests.sendAtMostOnce(request(first), cluster).thenCompose(outcome -> {
             if (outcome instanceof Outcome.Applied) {
                 addSerials(first, serials);
                 unsent.removeAll(first);
@@ -84,8 +91,7 @@ final class LastPushes {
                 return send(entries, false);
             }
             boolean lost = job == Job.CANCELLED && !first.stream().allMatch(Entry::isOwed);
-            loop.tell(listener ->
-                    LoggedWork.notPushed(item, lost, Answers.failure(new Answer(Optional.empty(), outcome))));
+            refusals.report(lost, new Answer(Optional.empty(), outcome));
             unsent.clear();
             return send(lost ? rest : List.of(), false);
         });

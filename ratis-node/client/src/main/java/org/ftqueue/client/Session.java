@@ -35,7 +35,7 @@ final class Session {
 
     private int cluster;
 
-    private final JobStates.Shared ofJobs = new JobStates.Shared();
+    private final ClientSerials ofJobs = new ClientSerials();
     private static final Outcome BEHIND = Outcome.rejected(
             Reason.BUSY, "this client has more commands than the cluster answers in time; this one was not sent");
 
@@ -140,7 +140,7 @@ final class Session {
     }
 
     /** Any thread may call it. */
-    JobStates.Shared ofJobs() {
+    ClientSerials ofJobs() {
         return ofJobs;
     }
 

@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import javax.sql.DataSource;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.client.JobStates;
+import org.ftqueue.client.RelayAccess;
 import org.ftqueue.env.Clock;
 
 /** Runs the {@link OwedSweep} between the rounds of a relay, so that owed pushes need no further job. Confined to the relay's thread. */
@@ -20,7 +20,7 @@ final class RelaySweep {
 
     RelaySweep(DataSource database, FtqClient client, Clock clock) {
         this.sweep = new OwedSweep(
-                database, JobStates.through(client), PAUSE.toMillis(), new RareWarning(Duration.ofMinutes(1)));
+                database, RelayAccess.statesOf(client), PAUSE.toMillis(), new RareWarning(Duration.ofMinutes(1)));
         this.clock = clock;
         this.dueNanos = clock.monotonicNanos();
     }

@@ -22,7 +22,7 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.JobRun;
-import org.ftqueue.client.JobStates;
+import org.ftqueue.client.RelayAccess;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.testing.InMemoryFtq;
 import org.h2.jdbcx.JdbcDataSource;
@@ -229,7 +229,7 @@ class OnceWithCheckpointsTest {
         // The kit's clock is not the database's.
         Sql.run(database, "UPDATE ftq_once SET check_at_ms = " + OwedRows.UNCONFIRMED + " WHERE name <> 'sent'");
 
-        OnceScenario.age(database, JobStates.through(ftq.client()), 0);
+        OnceScenario.age(database, RelayAccess.statesOf(ftq.client()), 0);
 
         assertThat(ftq.texts("next")).containsExactly("sent");
         assertThat(Sql.run(database, "SELECT max(check_at_ms) FROM ftq_once")).containsExactly("" + OwedRows.UNDECIDED);

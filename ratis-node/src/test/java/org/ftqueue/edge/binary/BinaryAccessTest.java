@@ -229,6 +229,10 @@ class BinaryAccessTest {
             return parts.operations().stream()
                     .map(part -> new EveryRequest(Machine.QUEUE, false, QueueOps.encode(part)))
                     .allMatch(part -> allows(part, held));
+        } else if (operation.equals("configure")
+                && QueueOps.decodeCommand(request.bytes()) instanceof QueueCommand.Configure change
+                && change.singleOptions().deadLetters().isPresent()) {
+            return table.needs("set-options").allows(held);
         }
         return table.needs(request.machine() == Machine.CHAT ? "all that begin with `chat-`" : operation)
                 .allows(held);

@@ -1,9 +1,7 @@
 package org.ftqueue.statemachine.queue.command;
 
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
@@ -19,7 +17,7 @@ final class GuardedSteps {
     private static final Result MISPLACED = new Result.Rejected(
             Reason.MALFORMED,
             "send-once must stand in a transaction, before as many pushes and batch commands as it guards");
-    private static final Set<Reason> OF_A_BATCH = EnumSet.of(Reason.NO_SUCH_BATCH, Reason.BATCH_CLOSED);
+    private static final List<Reason> OF_A_BATCH = List.of(Reason.NO_SUCH_BATCH, Reason.BATCH_CLOSED);
 
     private final QueueTable queues;
     private final Handlers handlers;

@@ -1,11 +1,11 @@
 package org.ftqueue.statemachine.queue.view;
 
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.ftqueue.api.Label;
 import org.ftqueue.ordering.Claim;
@@ -93,7 +93,7 @@ final class GroupSpace {
         }
         Iterator<StoredItem> items = Conversion.trackedFrom(
                 queue.tracked(), queue.tracked().unconverted().first());
-        Set<Label> tenants = new HashSet<>();
+        Set<Label> tenants = new TreeSet<>();
         boolean usesSqs = queue.sqs().wasCreatedBySqs();
         long unread = 0;
         int sampled = 0;

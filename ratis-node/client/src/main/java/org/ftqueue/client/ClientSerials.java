@@ -1,0 +1,31 @@
+package org.ftqueue.client;
+
+import java.util.Optional;
+import org.ftqueue.api.SentReport;
+import org.ftqueue.env.Randomness;
+import org.jspecify.annotations.Nullable;
+
+/** What all workers of one client share about owed pushes. Thread-safe. */
+final class ClientSerials {
+    /** The cluster's latest report; empty below level 7. */
+    record Seen(Optional<SentReport> report, long atNanos) {}
+
+    volatile @Nullable Seen seen;
+
+    /** Consecutive serials take one range in the cluster. 0 until the first is needed. */
+    private long lastSerial;
+
+    /** Forgets the report of a cluster that another has replaced. */
+    void forget() {
+        seen = null;
+    }
+
+    synchronized long nextSerial() {
+        lastSerial = lastSerial == 0 ? random() : lastSerial + 1;
+        return lastSerial;
+    }
+
+    static long random() {
+        return 1 + (Randomness.system().bits64() >>> 2);
+    }
+}

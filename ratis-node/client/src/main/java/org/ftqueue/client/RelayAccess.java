@@ -1,0 +1,11 @@
+package org.ftqueue.client;
+
+/** What the outbox relay needs of a client beyond its API. For FTQueue's own libraries, not for applications. */
+public final class RelayAccess {
+    private RelayAccess() {}
+
+    /** Returns the states of jobs for a client without a worker. */
+    public static JobStates statesOf(FtqClient client) {
+        return new JobStates(new Requests(client.dispatcher()));
+    }
+}
