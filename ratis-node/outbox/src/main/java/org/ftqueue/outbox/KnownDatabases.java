@@ -1,10 +1,9 @@
 package org.ftqueue.outbox;
 
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.ftqueue.client.JobRun;
@@ -22,8 +21,11 @@ final class KnownDatabases {
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** A database that hangs or has no table must not slow the jobs that do not use it. */
     private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
-    /** When each may be asked again. Guarded by itself. Weak, since an application may make a DataSource for each job. */
-    private static final Map<DataSource, Long> KNOWN = new WeakHashMap<>();
+    /** The one that was used last is at the end. Guarded by itself. */
+    private static final List<Known> KNOWN = new ArrayList<>();
+
+    /** Weak, since an application may make a DataSource for each job. Compared by identity, since a proxy may have no hash code. */
+    private record Known(WeakReference<DataSource> database, long usableFromNanos) {}
 
     static {
         JobRun.beginEachWith(KnownDatabases::adopt);
@@ -33,13 +35,16 @@ final class KnownDatabases {
 
     /** Adds a database, in place of the one that has been unused for longest if there are too many. */
     static void add(DataSource database) {
+        put(database, 0);
+    }
+
+    private static void put(DataSource database, long pauseNanos) {
         synchronized (KNOWN) {
-            if (KNOWN.size() >= MOST && !KNOWN.containsKey(database)) {
-                KNOWN.entrySet().stream()
-                        .min(Map.Entry.comparingByValue())
-                        .ifPresent(oldest -> KNOWN.remove(oldest.getKey()));
+            KNOWN.removeIf(known -> known.database.refersTo(database) || known.database.refersTo(null));
+            if (KNOWN.size() == MOST) {
+                KNOWN.remove(0);
             }
-            KNOWN.put(database, Clock.system().monotonicNanos());
+            KNOWN.add(new Known(new WeakReference<>(database), Clock.system().monotonicNanos() + pauseNanos));
         }
     }
 
@@ -52,10 +57,10 @@ final class KnownDatabases {
                     OwedPushes.adopt(item, database, new JdbcTransactions(database));
                 }
             } catch (WorkerFaultException withoutTable) {
-                pause(database);
+                put(database, PAUSE_NANOS);
             } catch (Exception e) {
                 if (Clock.system().monotonicNanos() - beganNanos > SLOW_NANOS) {
-                    pause(database);
+                    put(database, PAUSE_NANOS);
                 }
                 FAILURES.accept(
                         "any pushes that item " + item.id() + " owes wait for the cleanup of once: " + e.getMessage());
@@ -64,21 +69,16 @@ final class KnownDatabases {
         }
     }
 
-    private static void pause(DataSource database) {
-        synchronized (KNOWN) {
-            KNOWN.replace(database, Clock.system().monotonicNanos() + PAUSE_NANOS);
-        }
-    }
-
     private static List<DataSource> usable() {
         synchronized (KNOWN) {
             long nowNanos = Clock.system().monotonicNanos();
             List<DataSource> usable = new ArrayList<>();
-            KNOWN.forEach((database, fromNanos) -> {
-                if (nowNanos - fromNanos >= 0) {
+            for (Known known : KNOWN) {
+                DataSource database = known.database.get();
+                if (database != null && nowNanos - known.usableFromNanos >= 0) {
                     usable.add(database);
                 }
-            });
+            }
             return usable;
         }
     }
