@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Followers that would wait five seconds for a silent leader do not wait for one whose process is gone. */
+@Alone // Under load, an election can outlast its turn, and the followers split the votes.
 class LeaderFailureDetectorIT {
     private static final int PATIENCE_MILLIS = 5_000;
 
