@@ -105,6 +105,10 @@ class LoadBalancerIT {
             queue destroy shared
             queue list
             queue limits
+            definitions export
+            definitions check DIRECTORY/queues.yaml
+            definitions diff DIRECTORY/queues.yaml
+            definitions apply DIRECTORY/queues.yaml --yes
             watch --count 1 queue size jobs
             bench queue --clients 2 --seconds 1 --warmup 0
             chat create ann
@@ -325,6 +329,7 @@ class LoadBalancerIT {
     }
 
     private String run(FtqCommand ftq, String commands) throws IOException {
+        Files.writeString(directory.resolve("queues.yaml"), "queues: {jobs: {maxDeliveries: 7}}\n");
         Files.writeString(directory.resolve("one.jsonl"), "{\"item\":\"one\"}\n");
         Path script = Files.writeString(
                 directory.resolve("commands.ftq"),

@@ -63,7 +63,7 @@ record JobQueues(
                 creator.applyAsInt("jobs.standing"),
                 creator.applyAsInt("jobs.standing-fair"),
                 creator.applyAsInt("jobs.converted"),
-                creator.applyAsInt("jobs.standing-long"));
+                source.apply("jobs.standing-long").id());
         FtqClient library = client.work().library();
         for (int queue : queues.served()) {
             library.setOptions(QueueRef.of(queue), new QueueOptions(0, Optional.empty()))
