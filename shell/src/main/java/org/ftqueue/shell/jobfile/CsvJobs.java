@@ -10,6 +10,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.ftqueue.records.Job;
+import org.ftqueue.records.JobBuilder;
+import org.ftqueue.records.RecordField;
+import org.ftqueue.text.Excerpts;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a job of each row below the header of a CSV file. Used once. */
@@ -70,11 +74,11 @@ final class CsvJobs {
                     + " is the header, and the text above it is skipped; --header-line names another line");
         }
         if (file.headerLine().isEmpty() && file.rows() && names.size() == 1) {
-            remarks.accept(file.source() + " is read as CSV with the one column " + JobFile.quote(names.get(0))
+            remarks.accept(file.source() + " is read as CSV with the one column " + Excerpts.quote(names.get(0))
                     + "; for lines without a header, use --no-header or 'ftq queue push --file'");
         } else if (file.rows() && file.hasHeader() && headerLine > 0) {
             remarks.accept(file.source() + ": the header in line " + headerLine + " is "
-                    + JobFile.quote(String.join(", ", names)) + "; if that row is a job, use --no-header");
+                    + Excerpts.quote(String.join(", ", names)) + "; if that row is a job, use --no-header");
         }
         if (last != null && TOTAL.matcher(CsvRow.trim(last.cells().get(0))).matches()) {
             remarks.accept(
@@ -95,14 +99,14 @@ final class CsvJobs {
             }
             if (!name.isEmpty() && !seen.add(name)) {
                 throw file.mistake(
-                        headerLine, names.size(), "two columns are called " + JobFile.quote(name) + "; rename one");
+                        headerLine, names.size(), "two columns are called " + Excerpts.quote(name) + "; rename one");
             }
         }
         if (file.groupFrom().isPresent() && !fields.contains(RecordField.GROUP)) {
             throw file.mistake(
                     headerLine,
-                    "there is no column " + JobFile.quote(file.groupFrom().get()) + " for --group-from; the header has "
-                            + JobFile.quote(String.join(", ", names)));
+                    "there is no column " + Excerpts.quote(file.groupFrom().get())
+                            + " for --group-from; the header has " + Excerpts.quote(String.join(", ", names)));
         }
     }
 
@@ -111,7 +115,7 @@ final class CsvJobs {
             return RecordField.named(name);
         } else if (file.headerLine().isEmpty() && CsvLayout.isValue(name)) {
             throw new IllegalArgumentException(
-                    JobFile.quote(name)
+                    Excerpts.quote(name)
                             + " looks like a value, not like the name of a column; give the line of the header with --header-line, or use --no-header");
         }
         return file.groupFrom().map(RecordField::normal).equals(Optional.of(RecordField.normal(name)))
@@ -131,7 +135,7 @@ final class CsvJobs {
                 if ((field == RecordField.DELAY || field == RecordField.TTL)
                         && AMBIGUOUS.matcher(value).lookingAt()) {
                     throw new IllegalArgumentException(
-                            JobFile.quote(value) + " may have thousands or a fraction; write it like 1500s or 1500ms");
+                            Excerpts.quote(value) + " may have thousands or a fraction; write it like 1500s or 1500ms");
                 } else if (!value.isEmpty()) {
                     job.set(field, value);
                 }
@@ -157,14 +161,14 @@ final class CsvJobs {
                 throw file.mistake(
                         row.line(),
                         i + 1L,
-                        "the row ends before its cell for " + JobFile.quote(name)
+                        "the row ends before its cell for " + Excerpts.quote(name)
                                 + "; give each row as many cells as the header in line " + headerLine
                                 + ", and quote cells with line breaks");
             } else if (name.isEmpty() && !cell.isEmpty()) {
                 throw file.mistake(
                         row.line(),
                         i + 1L,
-                        "the header in line " + headerLine + " has no name for " + JobFile.quote(cell)
+                        "the header in line " + headerLine + " has no name for " + Excerpts.quote(cell)
                                 + "; name the column, quote a cell that contains the separator, or give --header-line");
             }
             repeatsHeader &= cell.equals(name);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import org.ftqueue.records.RecordField;
 import org.ftqueue.shell.environment.Failure;
 
 /**
@@ -34,17 +35,13 @@ record CsvRow(long line, List<String> cells) {
     static String trim(String cell) {
         int from = 0;
         int to = cell.length();
-        while (from < to && isSpace(cell.charAt(from))) {
+        while (from < to && RecordField.isSpace(cell.charAt(from))) {
             from++;
         }
-        while (from < to && isSpace(cell.charAt(to - 1))) {
+        while (from < to && RecordField.isSpace(cell.charAt(to - 1))) {
             to--;
         }
         return cell.substring(from, to);
-    }
-
-    static boolean isSpace(char c) {
-        return c <= ' ' || (c > 0x7f && (Character.isSpaceChar(c) || c == '\uFEFF' || c == '\u200B'));
     }
 
     /**

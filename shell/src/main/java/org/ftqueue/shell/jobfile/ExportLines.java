@@ -15,6 +15,8 @@ import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.records.JsonValues;
+import org.ftqueue.records.RecordField;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.text.Durations;
 

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.ftqueue.records.Job;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.shell.render.Fitting;
 
 /**
  * How to read a file of jobs. Encoding, separator and header are detected unless they are given.
@@ -27,8 +27,6 @@ public record JobFile(
         Optional<Integer> headerLine) {
     /** Stands for the line of the header if the first row is data. The columns are then called column1, column2 and so on. */
     public static final int NO_HEADER = 0;
-
-    private static final int QUOTED_CHARS = 60;
 
     /** Also below a comment, which is then refused rather than taken for a CSV header. */
     private static final Pattern OBJECT = Pattern.compile("((//|#|```).*+\\s++)?\\{");
@@ -73,10 +71,5 @@ public record JobFile(
     /** Returns the failure for a mistake in a column: a cell of CSV or a character, from 1. */
     Failure mistake(long line, long column, String problem) {
         return Failure.configuration(source + ", line " + line + ", column " + column + ": " + problem);
-    }
-
-    /** Returns the start of a text of the file, in quotes, for a message. */
-    static String quote(String text) {
-        return "'" + Fitting.cut(text, QUOTED_CHARS) + "'";
     }
 }

@@ -6,7 +6,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.util.function.Consumer;
+import org.ftqueue.records.Job;
+import org.ftqueue.records.JobBuilder;
+import org.ftqueue.records.JsonValues;
+import org.ftqueue.records.RecordField;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.text.Excerpts;
 
 /** Reads records from JSON objects that follow each other, stand in an array, or are the {@code items} of a listing. */
 final class JsonRecords {
@@ -89,7 +94,7 @@ final class JsonRecords {
         for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
             if (!name.equals("more") && !name.equals("position")) {
                 throw new IllegalArgumentException(
-                        "a listing of items has no " + JobFile.quote(name) + "; with --rows, each line is one body");
+                        "a listing of items has no " + Excerpts.quote(name) + "; with --rows, each line is one body");
             }
             json.nextToken();
             json.skipChildren();

@@ -7,6 +7,11 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.ftqueue.records.Job;
+import org.ftqueue.records.JobBuilder;
+import org.ftqueue.records.JsonValues;
+import org.ftqueue.records.RecordField;
+import org.ftqueue.text.Excerpts;
 
 /** Reads JSON Lines of which each line, as it is written, is one body. */
 record JsonRows(JobFile file, FileText text) {
@@ -68,7 +73,7 @@ record JsonRows(JobFile file, FileText text) {
         }
         if (!found) {
             throw new IllegalArgumentException(
-                    "the line has no " + JobFile.quote(file.groupFrom().orElseThrow())
+                    "the line has no " + Excerpts.quote(file.groupFrom().orElseThrow())
                             + " for --group-from; give it null for an item without a group");
         }
     }

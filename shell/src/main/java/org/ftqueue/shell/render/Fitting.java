@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.ftqueue.text.Excerpts;
 
 /**
  * Makes a table as narrow as the terminal: first columns of the highest rank are left out, then long texts are cut.
@@ -11,7 +12,6 @@ import java.util.Optional;
  */
 public final class Fitting {
     private static final int NARROWEST_TEXT = 8;
-    private static final String CUT = "…";
 
     private Fitting() {}
 
@@ -65,10 +65,7 @@ public final class Fitting {
 
     /** The text, or its beginning and an ellipsis. */
     public static String cut(String text, int width) {
-        if (text.codePointCount(0, text.length()) <= width) {
-            return text;
-        }
-        return width < 1 ? "" : text.substring(0, text.offsetByCodePoints(0, width - 1)) + CUT;
+        return Excerpts.cut(text, width);
     }
 
     private static int width(List<Fit> shown, int between) {

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
+import org.ftqueue.records.Job;
 import org.ftqueue.shell.environment.Failure;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

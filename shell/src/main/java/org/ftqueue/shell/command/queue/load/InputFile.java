@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.ftqueue.records.Job;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.PartialWork;
-import org.ftqueue.shell.jobfile.Job;
 import org.ftqueue.shell.jobfile.JobFile;
 import org.ftqueue.shell.render.Progress;
 

@@ -4,9 +4,9 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.api.Label;
+import org.ftqueue.records.Job;
+import org.ftqueue.records.JobPast;
 import org.ftqueue.shell.invocation.PartialWork;
-import org.ftqueue.shell.jobfile.Job;
-import org.ftqueue.shell.jobfile.JobPast;
 import org.ftqueue.shell.render.Output;
 
 /** Counts the records of which an import would drop something, and warns before the first push. For one thread. */

@@ -1,4 +1,4 @@
-package org.ftqueue.shell.jobfile;
+package org.ftqueue.records;
 
 import org.ftqueue.api.PushOptions;
 

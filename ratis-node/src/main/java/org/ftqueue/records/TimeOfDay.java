@@ -1,4 +1,4 @@
-package org.ftqueue.shell.invocation;
+package org.ftqueue.records;
 
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.ftqueue.schedule.Zones;
-import org.ftqueue.shell.render.Fitting;
+import org.ftqueue.text.Excerpts;
 
 /** Parses a time of day as people and programs spell it. It must name one instant, whatever the zone of this machine is. */
 public final class TimeOfDay {
@@ -40,7 +40,7 @@ public final class TimeOfDay {
                 .strip();
         Matcher parts = FORM.matcher(text);
         if (text.length() > LONGEST || !parts.matches()) {
-            throw new IllegalArgumentException("'" + Fitting.cut(typed, LONGEST)
+            throw new IllegalArgumentException("'" + Excerpts.cut(typed, LONGEST)
                     + "' is not a date with a time and a zone; one looks like " + EXAMPLES);
         }
         try {

@@ -1,4 +1,4 @@
-package org.ftqueue.shell.jobfile;
+package org.ftqueue.records;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -12,13 +12,13 @@ import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
-import org.ftqueue.shell.invocation.TimeOfDay;
-import org.ftqueue.shell.render.Fitting;
+import org.ftqueue.env.Clock;
 import org.ftqueue.text.Durations;
+import org.ftqueue.text.Excerpts;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the values of one record, from either format. Each method throws {@link IllegalArgumentException} for a mistake. */
-final class JobBuilder {
+public final class JobBuilder {
     private static final int LONGEST_TIME = 100;
 
     private final Set<RecordField> given = EnumSet.noneOf(RecordField.class);
@@ -32,7 +32,7 @@ final class JobBuilder {
     private final JobPast past = new JobPast();
 
     /** Sets a field from its text. An empty text is no value, except for a body. */
-    void set(RecordField field, String text) {
+    public void set(RecordField field, String text) {
         if (field == RecordField.IGNORED
                 || (text.isEmpty() && field != RecordField.ITEM && field != RecordField.ITEM_BASE64)) {
             return;
@@ -48,8 +48,8 @@ final class JobBuilder {
                 case UNIQUE -> unique = Optional.of(key(text));
                 case ATTRIBUTES -> attributes = JsonValues.attributes(text);
                 case DUE_AT -> dueAt = Optional.of(time(text));
-                case DELAY -> delayMillis = millis(Durations.parse(Fitting.cut(text, LONGEST_TIME)));
-                case TTL -> ttlMillis = millis(Durations.parsePositive(Fitting.cut(text, LONGEST_TIME)));
+                case DELAY -> delayMillis = millis(Durations.parse(Excerpts.cut(text, LONGEST_TIME)));
+                case TTL -> ttlMillis = millis(Durations.parsePositive(Excerpts.cut(text, LONGEST_TIME)));
                 case STATE,
                         CHECKPOINTS,
                         ID,
@@ -70,17 +70,21 @@ final class JobBuilder {
         }
     }
 
-    void setFailedAt(String text) {
+    public void setFailedAt(String text) {
         past.setFailedAt(text);
     }
 
-    void setAttributes(Attributes all) {
+    public void setAttributes(Attributes all) {
         once(RecordField.ATTRIBUTES);
         attributes = all;
     }
 
+    boolean hasBody() {
+        return body != null;
+    }
+
     /** Returns the job of the record that begins in this line. */
-    Job build(long line) {
+    public Job build(long line) {
         if (body == null) {
             throw new IllegalArgumentException("the record has no item; give item or itemBase64, or add --rows");
         }
@@ -117,7 +121,7 @@ final class JobBuilder {
     }
 
     /** Returns the text, unless an escape has left half a surrogate pair, which UTF-8 would store as a question mark. */
-    static String whole(String text) {
+    public static String whole(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) >= Character.MIN_SURROGATE) {
                 if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
@@ -134,7 +138,7 @@ final class JobBuilder {
         try {
             return Base64.getDecoder().decode(text.replace("\n", "").replace("\r", ""));
         } catch (IllegalArgumentException other) {
-            throw new IllegalArgumentException(JobFile.quote(text) + " is not Base64", other);
+            throw new IllegalArgumentException(Excerpts.quote(text) + " is not Base64", other);
         }
     }
 
@@ -149,8 +153,10 @@ final class JobBuilder {
 
     private static Instant time(String text) {
         Instant time = TimeOfDay.parse(text);
-        if (time.isBefore(Instant.EPOCH) || time.isAfter(Instant.now().plusMillis(PushOptions.MAX_MILLIS))) {
-            throw new IllegalArgumentException(JobFile.quote(text) + " is before 1970, or more than 366 days ahead");
+        if (time.isBefore(Instant.EPOCH)
+                || time.isAfter(
+                        Instant.ofEpochMilli(Clock.system().timeOfDayMillis()).plusMillis(PushOptions.MAX_MILLIS))) {
+            throw new IllegalArgumentException(Excerpts.quote(text) + " is before 1970, or more than 366 days ahead");
         }
         return time;
     }

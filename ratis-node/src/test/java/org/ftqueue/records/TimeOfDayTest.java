@@ -1,4 +1,4 @@
-package org.ftqueue.shell.invocation;
+package org.ftqueue.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,11 +1,13 @@
-package org.ftqueue.shell.jobfile;
+package org.ftqueue.records;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.ftqueue.text.Excerpts;
+import org.jspecify.annotations.Nullable;
 
 /** The names that a record may have. Those of a push come first. */
-enum RecordField {
+public enum RecordField {
     ITEM("item"),
     ITEM_BASE64("itemBase64"),
     GROUP("group"),
@@ -28,6 +30,9 @@ enum RecordField {
     /** The other names that a listing adds for readers. */
     IGNORED("bytes");
 
+    static final String NAMES =
+            "a record has item or itemBase64, and may have group, attributes, dueAt, delay, ttl and unique";
+
     private static final Map<String, RecordField> BY_NAME = new HashMap<>();
 
     static {
@@ -49,29 +54,33 @@ enum RecordField {
     }
 
     /** Returns whether a push cannot have it, so that it belongs to the {@link JobPast}. */
-    boolean isPast() {
+    public boolean isPast() {
         return compareTo(STATE) >= 0 && this != IGNORED;
     }
 
     /** Returns the name as an export writes it. */
-    String title() {
+    public String title() {
         return title;
     }
 
     /** Returns a name without letter case and word separators, so that {@code Due at} equals {@code dueAt}. */
-    static String normal(String name) {
+    public static String normal(String name) {
         StringBuilder letters = new StringBuilder();
         for (int i = 0; i < name.length(); i++) {
             char next = name.charAt(i);
-            if (next != '_' && next != '-' && !CsvRow.isSpace(next)) {
+            if (next != '_' && next != '-' && !isSpace(next)) {
                 letters.append(Character.toLowerCase(next));
             }
         }
         return letters.toString();
     }
 
+    public static boolean isSpace(char c) {
+        return c <= ' ' || (c > 0x7f && (Character.isSpaceChar(c) || c == '\uFEFF' || c == '\u200B'));
+    }
+
     /** Returns whether this is a name of the body. */
-    static boolean isBody(String name) {
+    public static boolean isBody(String name) {
         RecordField field = BY_NAME.get(normal(name));
         return field == ITEM || field == ITEM_BASE64;
     }
@@ -81,9 +90,8 @@ enum RecordField {
      *
      * @throws IllegalArgumentException if a record has no such field
      */
-    static RecordField named(String name) {
-        RecordField field = BY_NAME.get(name);
-        field = field != null ? field : BY_NAME.get(normal(name));
+    public static RecordField named(String name) {
+        RecordField field = find(name);
         if (field != null) {
             return field;
         } else if (name.equals("holder.identity")) {
@@ -91,7 +99,12 @@ enum RecordField {
                     "this is a listing as CSV, which changes some bodies; write the file with 'ftq queue export'");
         }
         throw new IllegalArgumentException(
-                "unknown name " + JobFile.quote(name)
-                        + "; a record has item or itemBase64, and may have group, attributes, dueAt, delay, ttl and unique; with --rows, each row is one body");
+                "unknown name " + Excerpts.quote(name) + "; " + NAMES + "; with --rows, each row is one body");
+    }
+
+    /** Returns the field with this name in any spelling, or null. */
+    static @Nullable RecordField find(String name) {
+        RecordField field = BY_NAME.get(name);
+        return field != null ? field : BY_NAME.get(normal(name));
     }
 }

@@ -1,4 +1,4 @@
-package org.ftqueue.shell.jobfile;
+package org.ftqueue.records;
 
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -9,6 +9,7 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.SeenJob;
+import org.ftqueue.text.Excerpts;
 import org.jspecify.annotations.Nullable;
 
 /** What a record says of its job beside the fields of a push. The texts are not checked, since most imports ignore them. */
@@ -91,7 +92,7 @@ public final class JobPast {
             return time == null ? 0 : Instant.parse(time).toEpochMilli();
         } catch (DateTimeParseException | ArithmeticException other) {
             throw new IllegalArgumentException(
-                    JobFile.quote(String.valueOf(time)) + " is not a time as an export writes it", other);
+                    Excerpts.quote(String.valueOf(time)) + " is not a time as an export writes it", other);
         }
     }
 }
