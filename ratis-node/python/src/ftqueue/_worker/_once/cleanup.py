@@ -39,7 +39,8 @@ class Cleanup:
 
     def __init__(self) -> None:
         self._ran_at = self._warned_at = -math.inf
-        self._random, self.sweep = random.Random(), Sweep()
+        # Forked processes would all repeat the numbers of a generator with a state.
+        self._random, self.sweep = random.SystemRandom(), Sweep()
 
     async def run_if_due(self, database: Database, cluster: Cluster, keep_millis: int) -> None:
         """Logs a failure, and does not raise it."""

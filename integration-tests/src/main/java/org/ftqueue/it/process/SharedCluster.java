@@ -1,5 +1,8 @@
 package org.ftqueue.it.process;
 
+import java.util.concurrent.CompletionException;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -79,7 +82,14 @@ public enum SharedCluster {
         try (FtqClient client = FtqClient.connect(ClientOptions.of(take().addresses()))) {
             int last = client.create(Label.of("the last of a class")).join();
             for (QueueSummary queue : client.list("*", 0, MOST_QUEUES).join().queues()) {
-                client.destroy(QueueRef.of(queue.id()), false).join();
+                try {
+                    client.destroy(QueueRef.of(queue.id()), false).join();
+                } catch (CompletionException failure) {
+                    // The keys of an import have gone with their queue.
+                    if (!(failure.getCause() instanceof RejectedException refusal && refusal.reason() == Reason.NO_SUCH_QUEUE)) {
+                        throw failure;
+                    }
+                }
             }
             return last;
         }
