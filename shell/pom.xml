@@ -220,7 +220,7 @@
                     <replacestring from="ratis-node/docs/" to="docs/"/>
                     <replacestring from="](integration-tests/" to="](docs/"/>
                     <replacestring from=" ([architecture](ratis-node/README.md))" to=""/>
-                    <replacestring from="./ratis-node/python" to="python/ftqueue-*.whl"/>
+                    <replacestring from="export PYTHONPATH=$PWD/ratis-node/python/src" to="pip install python/ftqueue-*.whl"/>
                     <replacestring from="shell/ftq" to="bin/ftq"/>
                   </filterchain>
                 </copy>
@@ -244,6 +244,15 @@
                                flags="g" encoding="UTF-8">
                   <fileset dir="${project.build.directory}/packaging/manual/docs" includes="*/*.md"/>
                 </replaceregexp>
+                <!-- The Debian package has the manual in /usr/share/doc/ftqueue, and the files that it links to in /usr/share/ftqueue. -->
+                <delete dir="${project.build.directory}/packaging/debian-manual"/>
+                <copy todir="${project.build.directory}/packaging/debian-manual">
+                  <fileset dir="${project.build.directory}/packaging/manual/docs"/>
+                </copy>
+                <replace dir="${project.build.directory}/packaging/debian-manual" includes="**/*.md" encoding="UTF-8">
+                  <replacefilter token="../conf/" value="../../ftqueue/conf/"/>
+                  <replacefilter token="../proto)" value="../../ftqueue/proto)"/>
+                </replace>
                 <!-- The libraries as Maven gets them from a repository. The demo's build lacks the starter. -->
                 <macrodef name="library">
                   <attribute name="module"/>
@@ -400,7 +409,7 @@
                 </data>
                 <data>
                   <type>directory</type>
-                  <src>${project.build.directory}/packaging/manual/docs</src>
+                  <src>${project.build.directory}/packaging/debian-manual</src>
                   <includes>**/*.md,**/*.png,**/*.svg</includes>
                   <mapper>
                     <type>perm</type>

@@ -1,10 +1,12 @@
 package org.ftqueue.it.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a user finds after unpacking the tar file. */
+/** What a user finds after unpacking the tar file, and whether the links of both packages work. */
 class DistributionArchiveIT {
     private static final Path BUILT = Distribution.ofSystemProperty().home();
     private static final Path REPOSITORY = Path.of(System.getProperty("ftq.repository"));
@@ -29,12 +31,14 @@ class DistributionArchiveIT {
 
     @BeforeAll
     static void unpack() throws Exception {
-        Process tar = new ProcessBuilder("tar", "-xzf", BUILT + ".tar.gz", "-C", directory.toString())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(tar.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(tar.waitFor()).as(output).isZero();
+        run("tar", "-xzf", BUILT + ".tar.gz", "-C", directory.toString());
         home = directory.resolve(BUILT.getFileName());
+    }
+
+    private static void run(String... command) throws Exception {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
     }
 
     private static List<String> names(Path parent) throws IOException {
@@ -53,21 +57,40 @@ class DistributionArchiveIT {
     void theReadmeNamesTheCommandAndThePagesAsTheyAreThere() throws IOException {
         String readme = Files.readString(home.resolve("README.md"));
 
-        assertThat(readme).contains("bin/ftq local start").doesNotContain("shell/ftq", "ratis-node/docs");
+        assertThat(readme)
+                .contains("bin/ftq local start")
+                .doesNotContain("shell/ftq", "ratis-node/docs", "ratis-node/python");
     }
 
     @Test
     void eachLinkLeadsToAFileOfTheArchive() throws IOException {
+        assertThat(linkTargets(home)).isNotEmpty().filteredOn(Files::notExists).isEmpty();
+    }
+
+    @Test
+    void eachLinkLeadsToAFileOfTheDebianPackage(@TempDir Path root) throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/dpkg-deb")), "needs dpkg-deb");
+        String name = BUILT.getFileName().toString().replace("ftqueue-", "ftqueue_") + "_all.deb";
+        run("/usr/bin/dpkg-deb", "-x", BUILT.resolveSibling(name).toString(), root.toString());
+
+        // Symbolic links to /etc lead somewhere only after an installation.
+        assertThat(linkTargets(root))
+                .isNotEmpty()
+                .filteredOn(target -> Files.notExists(target, LinkOption.NOFOLLOW_LINKS))
+                .isEmpty();
+    }
+
+    private static List<Path> linkTargets(Path root) throws IOException {
         Pattern link = Pattern.compile("\\]\\(([^)#:]+)[)#]");
         List<Path> targets = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(home).filter(f -> f.toString().endsWith(".md"))) {
-            for (Path page : files.toList()) {
+        try (Stream<Path> files = Files.walk(root).filter(f -> f.toString().endsWith(".md"))) {
+            for (Path file : files.toList()) {
+                Path page = file.toRealPath();
                 String text = Files.readString(page);
                 link.matcher(text).results().forEach(found -> targets.add(page.resolveSibling(found.group(1))));
             }
         }
-
-        assertThat(targets).isNotEmpty().filteredOn(Files::notExists).isEmpty();
+        return targets;
     }
 
     @Test
