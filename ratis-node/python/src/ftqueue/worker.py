@@ -15,6 +15,7 @@ from ._connection._failures import DescribedError, describe, is_worker_fault, re
 from ._wire._task_bodies import NO_VALUE
 from ._worker import _clock, _deaths, _exits, _last_pushes, _presence
 from ._worker._excuses import Excuses, uncounted_deliveries
+from ._worker._held_takes import HoldingWait, TakeSession
 from ._worker._insisting import insist, is_cancelled, is_lost
 from ._worker._last_pushes import Job
 from ._worker._messages import Save
@@ -95,6 +96,9 @@ class Worker:
         self._takes: list[int] = []
         #: Whether the last take got all that it asked for.
         self._plenty = False
+        #: Whether the last take has left its queue empty, and whether any take has got items.
+        self._emptied = self._ever_took = False
+        self._take_session = TakeSession(engine)
         self._left = options.count
         self._blocker: object = None
         self._watched_at = self._blocked_since = self._now()
@@ -159,6 +163,7 @@ class Worker:
                 for task in self._tasks:
                     task.cancel()
                 break
+        await self._take_session.close()
         if self._failure:
             # A thread or task in the background has no caller that listens.
             log.error("the worker has ended, and takes no more items: %s", describe(self._failure))
@@ -297,18 +302,26 @@ class Worker:
         take = partial(commands.take, list(queues), count, lease=options.lease, name=options.name)
         alone = len(self._takes) == 1
         decisive, sent_at = alone and self._must_not_wait(), 0.0
-        wait = ItemWait(self._engine, queues, only_while_throttled=decisive)
+        waits, holding = alone and not decisive, None
+        if waits and self._ever_took and not options.until_empty:
+            holding = HoldingWait(self._engine, queues, self._take_session, take)
+        wait = holding or ItemWait(self._engine, queues, only_while_throttled=decisive)
         if alone:
             self._wait = wait
 
         async def attempt() -> list[Item]:
             nonlocal sent_at
+            sent_at = self._now() - (self._engine.loop.time() - wait.asleep_at)
+            if holding and (held := await holding.held_items()):
+                return held
             sent_at = self._now()
             return await self._engine.take(take, queues[0], partial(insist, self._engine))
 
-        items = await wait.retry(attempt, math.inf if alone else 0)
+        items = await wait.retry(attempt, math.inf if alone else 0, emptied=waits and self._emptied)
         self._left -= len(items)
-        self._plenty = len(items) == count and not options.fair
+        self._ever_took |= bool(items)
+        self._emptied = len(items) < count or bool(holding and holding.followed_a_push)
+        self._plenty = not self._emptied and not options.fair
         if items and options.fair:
             served = next((each for each in queues if each in (items[0].queue, items[0].lease.queue_id)), queues[0])
             queues.remove(served)

@@ -77,6 +77,7 @@ class GoldenTest(unittest.TestCase):
             "await": _codec.await_item(8, 10, 0, commands._reference(1)),
             "cancel-await": _codec.cancel_await(8),
             "check-await": _codec.check_await(8),
+            "hold": _codec.hold(9, [8], SESSION, 3, commands.take(1, 10, name="h:7").encoded),
             "want-details": _codec.want_details(),
             "ask-members": _codec.ask_members(9),
         }

@@ -39,6 +39,10 @@ def _ignore(value: object, error: BaseException | None) -> None:
     pass
 
 
+def _opens_own_session(request: Request) -> bool:
+    return request.kind == _codec.OPEN and request.command is _NO_COMMAND
+
+
 class Dispatcher:
     """Confined to the thread of its event loop. It connects when there is something to send.
 
@@ -63,12 +67,15 @@ class Dispatcher:
         self._in_flight: dict[int, Request] = {}
         self._awaits: dict[int, Callable[[int], None]] = {}
         self._checks: dict[int, Callable[[bytes], None]] = {}
+        self._holds: dict[int, Callable[[bytes | Refusal | None], None]] = {}
         self._correlations = count(1)
         self._why_unsent = Refusal(Reason.NO_LEADER, "no node answered in time; tried " + ", ".join(settings.addresses))
         self._opening = self._retrying = self._ticking = self.closed = False
         self._retry_factor = 1
         #: How often another cluster has taken the place of this client's. A request id means nothing there.
         self.replacements = 0
+        #: Of the request that was executed last.
+        self.last_position = _codec.NO_POSITION
         self._sessions_used_until = self._quiet_seconds = self._unconnected_seconds = 0.0
         loop.call_later(_KEEP_ALIVE_SECONDS, self._keep_alive)
 
@@ -168,6 +175,17 @@ class Dispatcher:
             self._checks[correlation] = answered
             self._route.send(_codec.check_await(correlation))
 
+    def holds_takes(self) -> bool:
+        """Tells whether `hold` can be called now."""
+        return self._route.is_ready() and self._route.newest_level >= 7
+
+    def hold(self, awaits: list[int], take: Request, answered: Callable[[bytes | Refusal | None], None]) -> Callable[[], object]:
+        """Lets the node submit a take behind a push. Then `answered` gets its reply. Returns what forgets `answered`."""
+        correlation = next(self._correlations)
+        self._holds[correlation] = answered
+        self._route.send(_codec.hold(correlation, awaits, take.session, take.number, take.command.encoded))
+        return lambda: self._holds.pop(correlation, None)
+
     def cancel_await(self, correlation: int) -> None:
         self._checks.pop(correlation, None)
         if self._awaits.pop(correlation, None):
@@ -238,7 +256,7 @@ class Dispatcher:
         if request.settled or request.in_flight or request.abandoned:
             return
         request.sent_at = self._loop.time()
-        if request.kind == _codec.OPEN and not self._may_open_session(request.sent_at):
+        if _opens_own_session(request) and not self._may_open_session(request.sent_at):
             self._why_unsent = Refusal(
                 Reason.BUSY, "too many sessions of this client have unknown outcomes; it opens one in 30 s"
             )
@@ -251,7 +269,7 @@ class Dispatcher:
             hint = b"the request needs level 3, and the node runs FTQueue 0.2.0; upgrade the cluster first"
             self._loop.call_soon(self._refuse_here, correlation, Reason.NOT_YET.value.to_bytes(2, "big") + hint)
             return
-        acknowledged = 0 if request in self._unnumbered else self._session.acknowledged
+        acknowledged = request.acknowledged if request in self._unnumbered else self._session.acknowledged
         self._route.send(_codec.submit(correlation, request.kind, request.session, request.number, acknowledged, encoded))
 
     def _refuse_here(self, correlation: int, rejection: bytes) -> None:
@@ -332,6 +350,10 @@ class Dispatcher:
     def answered(self, correlation: int, status: int, position: bytes, reply: bytes) -> None:
         rejection = self._refusal(status, position, reply) if status in (_codec.REJECTED, _codec.REJECTED_WITH_DETAIL) else None
         request = self._in_flight.pop(correlation, None)
+        if status == _codec.APPLIED and position != _codec.NO_POSITION:
+            self.last_position = position
+        if request is None and correlation in self._holds:
+            self._holds.pop(correlation)(reply if status == _codec.APPLIED else rejection)
         if request is None and correlation in self._checks:
             self._checks.pop(correlation)(reply)
         if request is None or request.abandoned:
@@ -375,7 +397,7 @@ class Dispatcher:
 
     def _rejected(self, request: Request, refusal: Refusal) -> None:
         in_session = request not in self._unnumbered
-        if request.kind == _codec.OPEN:
+        if _opens_own_session(request):
             self._sessions_used_until -= _SECONDS_PER_SESSION
         if refusal.reason.retryable or (in_session and refusal.reason is Reason.OUT_OF_ORDER):
             request.last_refusal = self._why_unsent = refusal
@@ -389,7 +411,7 @@ class Dispatcher:
         else:
             del self._unnumbered[request]
             request.rejected(refusal)
-            if request.kind == _codec.OPEN:
+            if _opens_own_session(request):
                 self._session.refuse_unsent(refusal)
 
     def item_ready(self, correlation: int, ticket: int) -> None:
@@ -410,6 +432,7 @@ class Dispatcher:
 
     def cluster_replaced(self) -> None:
         self.replacements += 1
+        self.last_position = _codec.NO_POSITION
         self._session.forget()
         for request in [each for each in self._unnumbered if each.session != _codec.NO_POSITION]:
             del self._unnumbered[request]

@@ -372,6 +372,8 @@ class NodeWait:
         self._ticket = 0
         self._woken: asyncio.Future[None] = engine.loop.create_future()
         self._cancelled = False
+        #: The time of the loop until which the node is known not to have woken it.
+        self.asleep_at = self._checked_at = engine.loop.time()
 
     def cancel(self) -> None:
         """Ends the wait. An attempt that is in flight still decides the result."""
@@ -382,20 +384,28 @@ class NodeWait:
         """Returns when the node wakes a registered wait or cannot promise to, and at the deadline."""
         engine = self._engine
         linked, asked, self._states = all(self._awaits), 0, []
+        self.asleep_at = engine.loop.time()
         while True:
+            if linked:
+                self._sleeping()
             engine.flush_soon()
             await asyncio.wait([self._woken], timeout=min(deadline - engine.loop.time(), _CHECK_SECONDS if linked else 0.05))
             if self._woken.done() or not linked or len(self._states) < asked or engine.loop.time() >= deadline:
                 return
-            asked, self._states = len(self._awaits), []
+            asked, self._states, self._checked_at = len(self._awaits), [], engine.loop.time()
             for each in self._awaits:
                 engine.dispatcher.check_await(each, self._checked)
+
+    def _sleeping(self) -> None:
+        """Called when the waits are registered, and after each check."""
 
     def _checked(self, state: bytes) -> None:
         self._states.append(state)
         all_empty = self._states.count(_codec.EMPTY) == len(self._awaits)
         if state not in (_codec.EMPTY, _codec.THROTTLED) or (all_empty and self._only_while_throttled):
             self._wake(0)
+        elif len(self._states) == len(self._awaits) and not self._woken.done():
+            self.asleep_at = self._checked_at
 
     def _wake(self, ticket: int) -> None:
         self._ticket = ticket or self._ticket
@@ -434,10 +444,15 @@ class ItemWait(NodeWait):
         self._given_up, attempted = True, self._attempted
         return OutcomeUnknownError(cause, "0-0.1", attempted, None) if attempted else UnavailableError(cause)
 
-    async def retry(self, attempt: Callable[[], Awaitable[list[T]]], seconds: float) -> list[T]:
-        """Returns the first items that an attempt gets; none if `seconds` pass or `cancel` is called before."""
-        loop = self._engine.loop
-        deadline = loop.time() + seconds
+    async def retry(self, attempt: Callable[[], Awaitable[list[T]]], seconds: float, emptied: bool = False) -> list[T]:
+        """Returns the first items that an attempt gets; none if `seconds` pass or `cancel` is called before.
+
+        After a take that has `emptied` a queue it begins by waiting, unless the node is too old to report a stalled queue.
+        """
+        loop, dispatcher = self._engine.loop, self._engine.dispatcher
+        deadline, last_index = loop.time() + seconds, _codec.POSITION.unpack(dispatcher.last_position)[0]
+        if emptied and dispatcher.holds_takes() and not await self._sleep(last_index, deadline):
+            return []
         while True:
             try:
                 return await attempt()
@@ -453,14 +468,20 @@ class ItemWait(NodeWait):
                 self._leave_line()
             if self._cancelled or loop.time() >= deadline or (self._only_while_throttled and not self.throttled):
                 return []
-            await self._sleep(empty_at, deadline)
-            if self._cancelled:
-                self._leave_line()
+            if not await self._sleep(empty_at, deadline):
                 return []
 
-    async def _sleep(self, empty_at: int, deadline: float) -> None:
+    def _owes_attempt(self) -> bool:
+        """Tells whether an attempt has to follow even after `cancel`."""
+        return False
+
+    async def _sleep(self, empty_at: int, deadline: float) -> bool:
+        """Returns whether an attempt follows."""
         engine = self._engine
         self._woken = engine.loop.create_future()
         references = map(commands._reference, self._queues)
         self._awaits = [engine.dispatcher.await_item(each, empty_at, self._ticket, self._wake) for each in references]
         await self._watch(deadline)
+        if self._cancelled:
+            self._leave_line()
+        return not self._cancelled or self._owes_attempt()

@@ -35,6 +35,8 @@ class Request:
 
     session = _codec.NO_POSITION
     number = 0
+    #: The answers that it acknowledges, if its session is not the client's own.
+    acknowledged = 0
     deadline = 0.0
     sent_at = 0.0
     in_flight = False

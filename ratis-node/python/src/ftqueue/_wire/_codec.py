@@ -113,6 +113,11 @@ def cancel_await(correlation: int) -> bytes:
     return frame(struct.pack(">BQ", 0x06, correlation))
 
 
+def hold(correlation: int, awaits: list[int], session: bytes, number: int, take: bytes) -> bytes:
+    layout = f">BQB{len(awaits)}QBB12sQQ"
+    return frame(struct.pack(layout, 0x1B, correlation, len(awaits), *awaits, COMMAND, 1, session, number, number - 1) + take)
+
+
 def check_await(correlation: int) -> bytes:
     return frame(struct.pack(">BQ", 0x13, correlation))
 

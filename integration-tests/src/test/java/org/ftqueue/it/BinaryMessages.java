@@ -298,6 +298,7 @@ final class BinaryMessages {
                 new ClientFrame.Await(1, 2, 3, NO_QUEUE),
                 new ClientFrame.AwaitEnd(1, QueueOps.encode(new QueueCommand.Query.ShowBatch(NO_BATCH))),
                 new ClientFrame.CheckAwait(1),
+                new ClientFrame.Hold(2, List.of(1L), purge),
                 new ClientFrame.WantDetails(),
                 new ClientFrame.CancelAwait(1),
                 new ClientFrame.Watch(1, NO_LOGIN, 0),

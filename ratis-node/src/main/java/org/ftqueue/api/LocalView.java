@@ -81,6 +81,16 @@ public interface LocalView {
         default WaitState check() {
             return WaitState.EMPTY;
         }
+
+        /** Has this take submitted behind a push, instead of waking the waiter after it. Ends the hold if that is not possible. */
+        default void hold(HeldTake take) {
+            take.end();
+        }
+
+        /** Returns whether its queue delivers nothing because a chunk is missing. */
+        default boolean isStalled() {
+            return false;
+        }
     }
 
     /** Called on the thread that applies entries or on the one that watches; must not block. */

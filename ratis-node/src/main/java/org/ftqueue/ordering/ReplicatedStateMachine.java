@@ -45,6 +45,9 @@ public interface ReplicatedStateMachine extends StateMemory {
      */
     default void caughtUp() {}
 
+    /** Notes that a request goes into the entry that is being filled. Takes that wait for its items are submitted before this returns. */
+    default void admitted(Envelope request) {}
+
     /** In place of a time: work is being done in small steps, and the next entry is certain to do one. */
     long AT_ONCE = -1;
 

@@ -12,14 +12,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.ftqueue.api.HeldTake;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.WaitState;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
+import org.ftqueue.statemachine.queue.delivery.Next;
 
 /**
  * Who on this node waits for an item of which queue. A queue of n items keeps the n longest waiters woken; a woken
- * waiter that goes away without taking its item makes room for the next. Not part of the replicated state, so no
- * waiter can take an item to its grave. Guarded by the lock of {@link Replica}.
+ * waiter that goes away without taking its item makes room for the next. A waiter that has left its take here
+ * gets its turn before the push is logged. Not part of the replicated state. Guarded by the lock of {@link Replica}.
  */
 final class ItemWaiters {
     /** A woken waiter that has not gone after this time may be paused or cut off, and loses its turn. */
@@ -30,6 +32,12 @@ final class ItemWaiters {
 
     /** The log of an idle cluster stands still. A node that was caught up this recently has missed nothing. */
     private static final long CAUGHT_UP_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The take of a waiter that has been silent for so long is not submitted: its process may be paused. */
+    private static final long HOLD_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** Of all held takes. Further waiters are woken, and send their takes themselves. */
+    private static final long MOST_HELD_BYTES = 4 << 20;
 
     private final QueueStateMachine queues;
     private final LongSupplier nanos;
@@ -64,6 +72,10 @@ final class ItemWaiters {
         private State state = State.BEHIND;
         private int queueId;
         private long wokenNanos;
+        private long heardNanos;
+
+        /** Null unless it has left a take here. */
+        private HeldTake take;
 
         private Waiting(QueueRef queue, long afterIndex, long ticket, long serial, Runnable wake) {
             this.queue = queue;
@@ -86,6 +98,7 @@ final class ItemWaiters {
     private final TreeSet<Integer> changed = new TreeSet<>();
     private final List<Waiting> behind = new ArrayList<>();
     private long serials;
+    private volatile long heldBytes;
     private volatile long caughtUpUntilNanos;
 
     /** How many have a place in one of {@link #lines}. */
@@ -160,6 +173,7 @@ final class ItemWaiters {
             return WaitState.RETRY;
         }
         long now = nanos.getAsLong();
+        waiting.heardNanos = now;
         Line line = lines.get(waiting.queueId);
         List<Waiting> overdue = line.woken.stream()
                 .takeWhile(woken -> now - woken.wokenNanos > TURN_NANOS)
@@ -175,6 +189,60 @@ final class ItemWaiters {
         return queues.isThrottled(waiting.queueId) ? WaitState.THROTTLED : WaitState.EMPTY;
     }
 
+    /** See {@link org.ftqueue.api.LocalView.Waiter#hold}. */
+    void hold(Waiting waiting, HeldTake take) {
+        endHold(waiting);
+        if (waiting.state == Waiting.State.ASLEEP
+                && heldBytes + take.bytes() <= MOST_HELD_BYTES
+                && queues.deliversAgain(waiting.queueId)) {
+            waiting.take = take;
+            waiting.heardNanos = nanos.getAsLong();
+            heldBytes += take.bytes();
+        } else {
+            take.end();
+        }
+    }
+
+    /** Needs no lock. */
+    boolean holdsTakes() {
+        return heldBytes > 0;
+    }
+
+    /**
+     * Gives the turn for an item that is about to be pushed to the longest waiter, if it has left a take. No later one gets it instead.
+     *
+     * @return what submits that take; null if there is none
+     */
+    Runnable takeForPush(QueueRef queue) {
+        OptionalInt id = queues.idOf(queue);
+        Line line = id.isEmpty() ? null : lines.get(id.getAsInt());
+        if (line == null || line.asleep.isEmpty()) {
+            return null;
+        }
+        Waiting first = line.asleep.first();
+        Next next = queues.nextOf(first.queueId);
+        boolean fits = (next == Next.EMPTY || next == Next.HELD_BACK) && queues.deliversAgain(first.queueId);
+        Runnable submission = fits && nanos.getAsLong() - first.heardNanos < HOLD_NANOS ? endHold(first) : null;
+        if (submission != null) {
+            giveTurn(line);
+        }
+        return submission;
+    }
+
+    private Runnable endHold(Waiting waiting) {
+        HeldTake take = waiting.take;
+        if (take == null) {
+            return null;
+        }
+        waiting.take = null;
+        heldBytes -= take.bytes();
+        return take.end();
+    }
+
+    boolean isStalled(Waiting waiting) {
+        return waiting.state == Waiting.State.ASLEEP && queues.nextOf(waiting.queueId) == Next.STALLED;
+    }
+
     /** How many wait for the queue, those included that were woken and have not gone yet. */
     int count(int queueId) {
         Line line = lines.get(queueId);
@@ -187,6 +255,7 @@ final class ItemWaiters {
     }
 
     void remove(Waiting waiting) {
+        endHold(waiting);
         count -= waiting.state == Waiting.State.ASLEEP || waiting.state == Waiting.State.WOKEN ? 1 : 0;
         switch (waiting.state) {
             case BEHIND -> behind.remove(waiting);
@@ -231,11 +300,16 @@ final class ItemWaiters {
         // Everybody waiting for a queue that is gone is told so by their next pop.
         long items = size.orElse(Long.MAX_VALUE);
         while (!line.asleep.isEmpty() && line.woken.size() < items) {
-            Waiting first = line.asleep.pollFirst();
-            first.state = Waiting.State.WOKEN;
-            first.wokenNanos = nanos.getAsLong();
-            line.woken.add(first);
-            first.wake.run();
+            giveTurn(line).wake.run();
         }
+    }
+
+    private Waiting giveTurn(Line line) {
+        Waiting first = line.asleep.pollFirst();
+        first.state = Waiting.State.WOKEN;
+        first.wokenNanos = nanos.getAsLong();
+        line.woken.add(first);
+        endHold(first);
+        return first;
     }
 }

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.HeldTake;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
@@ -190,6 +191,22 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     @Override
     public void caughtUp() {
         waiters.caughtUp();
+    }
+
+    @Override
+    public void admitted(Envelope request) {
+        if (!waiters.holdsTakes()) {
+            return;
+        }
+        for (QueueRef queue : PushedQueues.of(request)) {
+            Runnable take;
+            synchronized (this) {
+                take = waiters.takeForPush(queue);
+            }
+            if (take != null) {
+                take.run();
+            }
+        }
     }
 
     @Override
@@ -447,6 +464,20 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
             public void cancel() {
                 synchronized (Replica.this) {
                     waiters.remove(waiting);
+                }
+            }
+
+            @Override
+            public void hold(HeldTake take) {
+                synchronized (Replica.this) {
+                    waiters.hold(waiting, take);
+                }
+            }
+
+            @Override
+            public boolean isStalled() {
+                synchronized (Replica.this) {
+                    return waiters.isStalled(waiting);
                 }
             }
 

@@ -1,6 +1,7 @@
 package org.ftqueue.client;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.EventQueue;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.HeldTake;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
@@ -52,6 +54,8 @@ final class UnreliableCluster implements EventThread {
     private boolean reliable;
     private Lost lost = Lost.NOTHING;
     private boolean announcing;
+    private boolean holding;
+    private final List<Runnable> heldTakes = new ArrayList<>();
     private long submitted;
     private long readNanos;
     private long nextReadNanos;
@@ -152,6 +156,12 @@ final class UnreliableCluster implements EventThread {
         schedule(1_000, this::announceItems);
     }
 
+    /** As {@link #announceItems}; the nodes also hold takes. Such a take is ordered right after its push, and is not counted as submitted. */
+    void holdTakes() {
+        holding = true;
+        announceItems();
+    }
+
     /** Returns how many requests clients have sent for the log. */
     long submitted() {
         return submitted;
@@ -201,7 +211,12 @@ final class UnreliableCluster implements EventThread {
     Outcome order(Envelope envelope) {
         OrderedEntry entry = new OrderedEntry(
                 ++index, events.nowNanos(), List.of(fingerprinted(envelope).by(envelope.caller())), 0);
-        return Rig.deliver(replica, entry).get(0);
+        replica.admitted(envelope);
+        Outcome outcome = Rig.deliver(replica, entry).get(0);
+        while (!heldTakes.isEmpty()) {
+            heldTakes.remove(0).run();
+        }
+        return outcome;
     }
 
     int sessions() {
@@ -283,6 +298,11 @@ final class UnreliableCluster implements EventThread {
         }
 
         @Override
+        public boolean holdsTakes() {
+            return holding && isReady();
+        }
+
+        @Override
         public void send(ClientFrame frame) {
             if (frame instanceof ClientFrame.Await await) {
                 Runnable wake = () -> tell(() -> listener.itemReady(await.correlation(), 0));
@@ -299,6 +319,11 @@ final class UnreliableCluster implements EventThread {
                     waiter = () -> {};
                 }
                 waiters.put(await.correlation(), waiter);
+            } else if (frame instanceof ClientFrame.Hold hold) {
+                long connection = serial;
+                ClientFrame.Submit submit = new ClientFrame.Submit(hold.correlation(), hold.take());
+                HeldTake take = new HeldTake(1, () -> heldTakes.add(() -> order(connection, submit)));
+                hold.awaits().forEach(await -> waiters.get(await).hold(take));
             } else if (frame instanceof ClientFrame.CheckAwait check) {
                 Outcome state = waiters.get(check.correlation()).check().answer();
                 tell(() -> listener.answered(check.correlation(), state));

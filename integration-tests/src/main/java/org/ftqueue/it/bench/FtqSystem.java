@@ -39,6 +39,11 @@ public final class FtqSystem implements LinkedSystem {
         return cluster.nodes().stream().map(cluster::pid).toList();
     }
 
+    /** Returns the address at which a node is reached through no link. */
+    NodeAddress home(int node) {
+        return cluster.home(cluster.nodes().get(node));
+    }
+
     /** One more, to be closed. */
     FtqClient client() {
         return FtqClient.connect(ClientOptions.of(addresses()));
@@ -61,7 +66,7 @@ public final class FtqSystem implements LinkedSystem {
 
     @Override
     public FtqTarget connectTo(int node, int connections) {
-        NodeAddress home = cluster.home(cluster.nodes().get(node));
+        NodeAddress home = home(node);
         return FtqTarget.connect(ClientOptions.of(List.of(home)).withOnlyThese().withFollowLeader(false), connections);
     }
 

@@ -335,6 +335,12 @@ public enum FaultKind {
         public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
             return new SecondCluster(cluster, new WorkerOutage(random.split(), random.nextInt(2, 100)));
         }
+    },
+    IDLE_WORKERS("lone jobs reach idle workers while leaders die or are paused, and workers are replaced", 0, 0) {
+        @Override
+        public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
+            return new SecondCluster(cluster, new IdleWorkers(random.split()));
+        }
     };
 
     private final String what;
@@ -383,6 +389,7 @@ public enum FaultKind {
     /** Returns whether it starts a cluster of its own and leaves the cluster of the run alone. */
     public boolean usesSecondCluster() {
         return this == QUIET_CLUSTER
+                || this == IDLE_WORKERS
                 || this == WRONG_CLOCK
                 || this == SMALL_HEAPS
                 || this == WORKER_OUTAGE

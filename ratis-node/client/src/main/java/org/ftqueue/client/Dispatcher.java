@@ -94,7 +94,7 @@ final class Dispatcher {
         this.route = routes.make(options, thread, new RouteEvents());
         this.tooLarge = route::tooLarge;
         this.inboxes = new InboxWatches(route, thread, () -> ++lastCorrelation);
-        this.awaits = new ItemAwaits(route, () -> ++lastCorrelation);
+        this.awaits = new ItemAwaits(route, thread, () -> ++lastCorrelation);
         this.allowance = new SessionAllowance(clock.monotonicNanos());
         this.silence = new SilenceTimeout(options.attemptTimeout());
         this.whyUnsent = Outcome.rejected(

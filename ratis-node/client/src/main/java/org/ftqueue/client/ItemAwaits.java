@@ -8,9 +8,11 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.WaitState;
+import org.ftqueue.env.EventThread;
 import org.ftqueue.wire.ClientFrame;
 
 /** What the connected node is to say of queues that were empty. Gone with the connection. Confined to the client's thread. */
@@ -19,8 +21,12 @@ final class ItemAwaits {
     private final LongSupplier correlations;
     private final Map<Long, LongConsumer> waiting = new HashMap<>();
     private final Map<Long, Consumer<WaitState>> checks = new HashMap<>();
+    private final Map<Long, Consumer<Outcome>> holds = new HashMap<>();
+    private final EventThread thread;
+    private boolean flushing;
 
-    ItemAwaits(Route route, LongSupplier correlations) {
+    ItemAwaits(Route route, EventThread thread, LongSupplier correlations) {
+        this.thread = thread;
         this.route = route;
         this.correlations = correlations;
     }
@@ -47,7 +53,7 @@ final class ItemAwaits {
         long correlation = correlations.getAsLong();
         waiting.put(correlation, ready);
         route.send(frame.apply(correlation));
-        route.flush();
+        flushSoon();
         return correlation;
     }
 
@@ -56,12 +62,29 @@ final class ItemAwaits {
         if (route.isReady()) {
             checks.put(correlation, answered);
             route.send(new ClientFrame.CheckAwait(correlation));
-            route.flush();
+            flushSoon();
         }
+    }
+
+    /**
+     * Leaves a take with the node, which must {@linkplain Route#holdsTakes hold takes}. {@code answered} is called at most once.
+     *
+     * @return what forgets {@code answered}
+     */
+    Runnable hold(List<Long> awaits, Envelope take, Consumer<Outcome> answered) {
+        long correlation = correlations.getAsLong();
+        holds.put(correlation, answered);
+        route.send(new ClientFrame.Hold(correlation, awaits, take));
+        flushSoon();
+        return () -> holds.remove(correlation);
     }
 
     /** Takes an answer that belongs to no operation. */
     void answered(long correlation, Outcome outcome) {
+        Consumer<Outcome> hold = holds.remove(correlation);
+        if (hold != null) {
+            hold.accept(outcome);
+        }
         Consumer<WaitState> check = checks.remove(correlation);
         if (check != null && outcome instanceof Outcome.Applied applied) {
             check.accept(WaitState.of(applied));
@@ -73,7 +96,18 @@ final class ItemAwaits {
         waiting.remove(correlation);
         if (route.isReady()) {
             route.send(new ClientFrame.CancelAwait(correlation));
-            route.flush();
+            flushSoon();
+        }
+    }
+
+    /** Sends the frames of one turn together, since each write wakes the node. */
+    private void flushSoon() {
+        if (!flushing) {
+            flushing = true;
+            thread.execute(() -> {
+                flushing = false;
+                route.flush();
+            });
         }
     }
 

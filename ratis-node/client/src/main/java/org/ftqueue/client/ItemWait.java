@@ -45,6 +45,7 @@ final class ItemWait {
     private List<Long> awaits = List.of();
     private EventThread.Timer timer = () -> {};
     private Consumer<String> stalled = hint -> {};
+    private Optional<HeldTakes> holds = Optional.empty();
     private int unansweredChecks;
     private boolean onlyWhileThrottled;
     private long ticket;
@@ -68,6 +69,24 @@ final class ItemWait {
         stalled = listener;
     }
 
+    /** Lets the node hold the take during the wait. */
+    void holdWith(HeldTakes takes) {
+        holds = Optional.of(takes);
+    }
+
+    /**
+     * As {@link #start}, but begins by waiting, since a take has emptied a queue at this position. The node answers at once if one has
+     * items. Only a node that holds takes also reports a stalled queue, so at others the first attempt stays.
+     */
+    CompletableFuture<Answer> startAfter(Position emptied) {
+        if (!dispatcher.route().holdsTakes()) {
+            return start();
+        }
+        Outcome empty = Outcome.rejected(emptied, Reason.QUEUE_EMPTY, "the last take has emptied the queue");
+        answered(++round, new Answer(Optional.empty(), empty));
+        return result;
+    }
+
     CompletableFuture<Answer> start() {
         attempt();
         return result;
@@ -85,14 +104,21 @@ final class ItemWait {
         last.ifPresent(answer -> {
             round++;
             forgetAwaits();
-            result.complete(answer);
+            if (holds.filter(HeldTakes::isOutstanding).isPresent()) {
+                attempt();
+            } else {
+                result.complete(answer);
+            }
         });
     }
 
     private void attempt() {
         last = Optional.empty();
         long thisRound = ++round;
-        client.submit(command).thenAcceptAsync(answer -> answered(thisRound, answer), dispatcher.thread());
+        holds.filter(HeldTakes::isOutstanding)
+                .map(takes -> takes.send(command))
+                .orElseGet(() -> client.submit(command))
+                .thenAcceptAsync(answer -> answered(thisRound, answer), dispatcher.thread());
     }
 
     private void answered(long ofRound, Answer answer) {
@@ -107,7 +133,19 @@ final class ItemWait {
         }
         last = Optional.of(answer);
         long pause = dispatcher.route().announcesItems() ? awaitItem(ofRound, emptyAt.get()) : nextPoll();
+        offer();
         checkAfter(ofRound, pause);
+    }
+
+    private void offer() {
+        if (!awaits.isEmpty()) {
+            holds.ifPresent(takes -> takes.offer(command, awaits, this::submittedByNode));
+        }
+    }
+
+    private void submittedByNode(Optional<Answer> answer) {
+        last = Optional.empty();
+        answer.ifPresentOrElse(known -> answered(++round, known), this::attempt);
     }
 
     private long leftMillis() {
@@ -131,6 +169,7 @@ final class ItemWait {
             checkAfter(ofRound, CHECK_MILLIS);
             return;
         }
+        offer();
         Set<WaitState> states = EnumSet.noneOf(WaitState.class);
         unansweredChecks = awaits.size();
         for (long await : awaits) {

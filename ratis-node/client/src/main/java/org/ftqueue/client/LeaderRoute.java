@@ -137,6 +137,11 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
     }
 
     @Override
+    public boolean holdsTakes() {
+        return isReady() && link.holdsTakes();
+    }
+
+    @Override
     public void send(ClientFrame frame) {
         link.send(frame);
     }

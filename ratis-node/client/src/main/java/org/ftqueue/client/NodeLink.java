@@ -159,6 +159,10 @@ final class NodeLink implements Connection.Handler {
                 : !(frame instanceof ClientFrame.CheckAwait) || levels.node().isAbove(Level.SECOND);
     }
 
+    boolean holdsTakes() {
+        return levels.node().isAbove(Level.SIXTH);
+    }
+
     private String earlierVersion() {
         return "the node at " + address + " runs FTQueue " + levels.node().since();
     }

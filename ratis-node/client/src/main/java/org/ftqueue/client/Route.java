@@ -86,6 +86,11 @@ interface Route {
         return false;
     }
 
+    /** Returns whether requests can be sent now, to a node that knows {@link ClientFrame.Hold}. */
+    default boolean holdsTakes() {
+        return false;
+    }
+
     /** The longest command that can be carried. Only while {@link #isReady}. */
     default int maxCommandBytes() {
         return Envelope.MAX_COMMAND_BYTES;

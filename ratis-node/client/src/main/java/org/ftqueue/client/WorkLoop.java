@@ -13,6 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Transaction;
 import org.ftqueue.api.Reason;
@@ -45,6 +46,7 @@ final class WorkLoop {
     private final Executor events;
     private final Randomness jitter;
     private final WorkRequests requests;
+    private final HeldTakes holds;
     private final WorkerFaults faults;
     private final Excuses excuses = new Excuses();
     private final FullGroups fullGroups = new FullGroups();
@@ -69,6 +71,10 @@ final class WorkLoop {
     private long left;
     private long takes;
     private ItemWait wait;
+
+    /** Where the last take got fewer items than it asked for. The next one would find none, so it begins by waiting. */
+    private Optional<Position> emptiedAt = Optional.empty();
+
     private boolean taking;
     private boolean paused;
 
@@ -106,6 +112,7 @@ final class WorkLoop {
         this.events = events;
         this.jitter = jitter;
         this.requests = new WorkRequests(client, options, this::connection);
+        this.holds = new HeldTakes(client, this::endAfter);
         this.faults = new WorkerFaults(thread);
         this.left = options.count();
     }
@@ -220,7 +227,10 @@ final class WorkLoop {
         wait = new ItemWait(
                 client, take, options.queues(), ANY_TIME, client.dispatcher().nowNanos());
         wait.whenStalled(this::stalled);
-        (last ? wait.startWhileThrottled() : wait.start())
+        if (takes > 0 && !last && !options.untilEmpty()) {
+            wait.holdWith(holds);
+        }
+        (last ? wait.startWhileThrottled() : emptiedAt.map(wait::startAfter).orElseGet(wait::start))
                 .thenCompose(answer ->
                         new PersistentRequest(client, take, Session.ANY_CLUSTER, this::connection).goOn(answer))
                 .thenAcceptAsync(outcome -> taken(take, outcome, last), thread)
@@ -236,9 +246,12 @@ final class WorkLoop {
 
     /** @param last nothing else was under way here that could have filled the queues */
     private void taken(QueueCommand take, Outcome outcome, boolean last) {
+        holds.askedFor();
+        emptiedAt = Optional.empty();
         if (outcome instanceof Outcome.Applied applied) {
             requests.items(take, applied.reply())
                     .thenAccept(items -> {
+                        noteIfEmptied(take, items, applied);
                         begin(items);
                         takeAgain();
                     })
@@ -261,6 +274,12 @@ final class WorkLoop {
             fail(Answers.failure(new Answer(Optional.empty(), outcome)));
         }
         takeAgain();
+    }
+
+    private void noteIfEmptied(QueueCommand take, List<WorkItem> items, Outcome.Applied applied) {
+        boolean fewer = take instanceof QueueCommand.TakeItems asked
+                && items.size() < asked.take().count();
+        emptiedAt = fewer ? Optional.of(applied.position()) : Optional.empty();
     }
 
     private void stalled(String hint) {
@@ -431,6 +450,7 @@ final class WorkLoop {
                                 : new Outcome.Applied(applied.position(), replies.get(0));
                         requests.items(take, taken)
                                 .thenAccept(items -> {
+                                    noteIfEmptied(take, items, applied);
                                     begin(items);
                                     exchanged.accept(own);
                                 })
@@ -478,6 +498,7 @@ final class WorkLoop {
         if (!over.complete(null)) {
             return;
         }
+        holds.close();
         held.forEach(each -> tell(hearing -> hearing.unsettled(each.item())));
 
         failure.ifPresent(why -> tell(hearing -> hearing.workerFailed(why)));

@@ -1,5 +1,6 @@
 package org.ftqueue.wire;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.ftqueue.api.ClusterChange;
@@ -63,6 +64,13 @@ public sealed interface ClientFrame {
 
     /** Asks for the {@link org.ftqueue.api.WaitState} of the {@link Await} with this correlation. Since 0.3.0. */
     record CheckAwait(long correlation) implements ClientFrame {}
+
+    /**
+     * Lets the node submit a take behind a push to a queue of these {@link Await}s. It is answered only if the node does. Since 0.7.0.
+     *
+     * @param awaits their correlations; at most 255
+     */
+    record Hold(long correlation, List<Long> awaits, Envelope take) implements ClientFrame {}
 
     /** Asks for the {@link org.ftqueue.api.RejectionDetail} in each later rejection on this connection. Since 0.4.0. */
     record WantDetails() implements ClientFrame {}

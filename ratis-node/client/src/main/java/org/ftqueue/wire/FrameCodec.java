@@ -1,5 +1,7 @@
 package org.ftqueue.wire;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.ftqueue.api.Envelope;
@@ -58,6 +60,7 @@ public final class FrameCodec {
     private static final int ASK_DISK = 0x18;
     private static final int ASK_TRANSPORT = 0x19;
     private static final int ASK_CLOCKS = 0x1A;
+    private static final int HOLD = 0x1B;
     private static final int WELCOME = 0x81;
     private static final int ANSWER = 0x82;
     private static final int LEADER = 0x83;
@@ -105,6 +108,10 @@ public final class FrameCodec {
             header(out, CANCEL_AWAIT).u64(cancel.correlation());
         } else if (frame instanceof ClientFrame.CheckAwait check) {
             header(out, CHECK_AWAIT).u64(check.correlation());
+        } else if (frame instanceof ClientFrame.Hold hold) {
+            header(out, HOLD).u64(hold.correlation()).u8(hold.awaits().size());
+            hold.awaits().forEach(out::u64);
+            ids(out.u8(hold.take().kind().code()).u8(hold.take().machine().code()), hold.take());
         } else if (frame instanceof ClientFrame.WantDetails) {
             header(out, WANT_DETAILS);
         } else if (frame instanceof ClientFrame.AskStatus ask) {
@@ -157,6 +164,7 @@ public final class FrameCodec {
             case AWAIT_END -> new ClientFrame.AwaitEnd(in.i64("correlation"), in.rest());
             case CANCEL_AWAIT -> new ClientFrame.CancelAwait(in.i64("correlation"));
             case CHECK_AWAIT -> new ClientFrame.CheckAwait(in.i64("correlation"));
+            case HOLD -> hold(in);
             case WANT_DETAILS -> new ClientFrame.WantDetails();
             case ASK_STATUS -> new ClientFrame.AskStatus(in.i64("correlation"));
             case ASK_STATUS_SQS -> new ClientFrame.AskStatus(in.i64("correlation"), true);
@@ -206,6 +214,15 @@ public final class FrameCodec {
     /** Whether a node of this build speaks that version of the protocol. */
     public static boolean speaks(int version) {
         return version >= FIRST_VERSION && version <= VERSION;
+    }
+
+    private static ClientFrame hold(WireReader in) {
+        long correlation = in.i64("correlation");
+        List<Long> awaits = new ArrayList<>();
+        for (int left = in.u8("number of awaits"); left > 0; left--) {
+            awaits.add(in.i64("await"));
+        }
+        return new ClientFrame.Hold(correlation, awaits, envelope(in, null));
     }
 
     private static ClientFrame.Await await(WireReader in) {

@@ -75,6 +75,10 @@ class GoldenFramesTest {
                         8, QueueOps.encode(new QueueCommand.Query.Status(QUEUE, ItemId.parse("1-5")))));
         frames.put("cancel-await", new ClientFrame.CancelAwait(8));
         frames.put("check-await", new ClientFrame.CheckAwait(8));
+        QueueCommand take = new QueueCommand.TakeItems(new QueueCommand.Take(List.of(QUEUE), 10, 30_000), "h:7");
+        frames.put(
+                "hold",
+                new ClientFrame.Hold(9, List.of(8L), submit(9, 3, 2, take).envelope()));
         frames.put("want-details", new ClientFrame.WantDetails());
         frames.put("ask-status", new ClientFrame.AskStatus(9));
         frames.put("ask-status-sqs", new ClientFrame.AskStatus(9, true));

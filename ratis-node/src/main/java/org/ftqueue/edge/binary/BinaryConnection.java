@@ -231,6 +231,9 @@ final class BinaryConnection implements Connection.Handler {
             await(await);
         } else if (frame instanceof ClientFrame.AwaitEnd await) {
             awaitEnd(await);
+        } else if (frame instanceof ClientFrame.Hold hold) {
+            Origin caller = origin;
+            awaits.hold(hold, () -> router.route(hold.take(), caller, new Reply(hold.correlation(), false, false)));
         } else if (frame instanceof ClientFrame.CheckAwait check) {
             reply(check.correlation(), check(check.correlation()).answer());
         } else if (frame instanceof ClientFrame.CancelAwait cancel) {
@@ -453,10 +456,17 @@ final class BinaryConnection implements Connection.Handler {
     private final class Reply implements Recipient, Runnable {
         private final long correlation;
         private final boolean toRead;
+        private final boolean counted;
         private Outcome outcome;
 
         /** @param toRead whether the request changes nothing, so that it can be asked again */
         Reply(long correlation, boolean toRead) {
+            this(correlation, toRead, true);
+        }
+
+        /** @param counted whether the request is among {@link #outstanding}; a held take is not */
+        Reply(long correlation, boolean toRead, boolean counted) {
+            this.counted = counted;
             this.correlation = correlation;
             this.toRead = toRead;
         }
@@ -487,7 +497,7 @@ final class BinaryConnection implements Connection.Handler {
 
         @Override
         public void run() {
-            outstanding--;
+            outstanding -= counted ? 1 : 0;
             // A node reads for many clients, which would all ask again. Its further reads are not executed.
             reply(correlation, toRead && !nodeLink && isSlow() ? SLOW_READER : outcome, toRead);
             // From here on the connection counts it.

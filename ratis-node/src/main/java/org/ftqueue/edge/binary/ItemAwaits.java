@@ -5,12 +5,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.HeldTake;
 import org.ftqueue.api.LocalView;
+import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.WaitState;
 import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.wire.queue.QueueOps;
 
 /** The waits of one connection for items of queues. Confined to the connection's thread. */
 public final class ItemAwaits {
@@ -21,6 +25,9 @@ public final class ItemAwaits {
 
     /** By correlation. */
     private final Map<Long, LocalView.Waiter> waiters = new TreeMap<>();
+
+    /** Wake the waits that came without a ticket. Their clients may not have tried a take, and so not know of a stalled queue. */
+    private final Map<Long, Runnable> neverWoken = new TreeMap<>();
 
     /** @param local what the client may see of this node's state */
     public ItemAwaits(LocalView local) {
@@ -35,9 +42,13 @@ public final class ItemAwaits {
      */
     public Optional<Outcome> start(ClientFrame.Await await, LongConsumer ready) {
         long ticket = await.ticket() == 0 ? local.nextTicket() : await.ticket();
-        return start(
-                await.correlation(),
-                () -> local.awaitItem(await.queue(), await.afterIndex(), ticket, () -> ready.accept(ticket)));
+        Runnable wake = () -> ready.accept(ticket);
+        Optional<Outcome> refusal =
+                start(await.correlation(), () -> local.awaitItem(await.queue(), await.afterIndex(), ticket, wake));
+        if (refusal.isEmpty() && await.ticket() == 0) {
+            neverWoken.put(await.correlation(), wake);
+        }
+        return refusal;
     }
 
     /** The same for the end of an item or a batch. */
@@ -67,11 +78,28 @@ public final class ItemAwaits {
     /** Returns the state of a wait; {@link WaitState#RETRY} if it was refused, or never started. */
     public WaitState check(long correlation) {
         LocalView.Waiter waiter = waiters.get(correlation);
-        return waiter == null ? WaitState.RETRY : waiter.check();
+        WaitState state = waiter == null ? WaitState.RETRY : waiter.check();
+        if (state == WaitState.EMPTY && neverWoken.containsKey(correlation) && waiter.isStalled()) {
+            neverWoken.remove(correlation).run();
+        }
+        return state;
+    }
+
+    /** Holds a take for its waits, if all of them exist. Ignores any other request: the items of a pop would be lost with a dead client. */
+    public void hold(ClientFrame.Hold hold, Runnable submission) {
+        Envelope request = hold.take();
+        if (request.kind() == Envelope.Kind.COMMAND
+                && request.machine() == Machine.QUEUE
+                && QueueOps.TAKE_ITEMS.begins(request.command())
+                && waiters.keySet().containsAll(hold.awaits())) {
+            HeldTake take = new HeldTake(request.command().length, submission);
+            hold.awaits().forEach(await -> waiters.get(await).hold(take));
+        }
     }
 
     /** Ends one wait, if it exists. */
     public void cancel(long correlation) {
+        neverWoken.remove(correlation);
         LocalView.Waiter waiter = waiters.remove(correlation);
         if (waiter != null) {
             waiter.cancel();
@@ -82,5 +110,6 @@ public final class ItemAwaits {
     public void cancelAll() {
         waiters.values().forEach(LocalView.Waiter::cancel);
         waiters.clear();
+        neverWoken.clear();
     }
 }

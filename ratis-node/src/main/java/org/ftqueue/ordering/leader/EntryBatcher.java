@@ -35,6 +35,9 @@ public final class EntryBatcher {
 
     private static final long GATHER_NANOS = 500_000;
 
+    /** Clients that have not asked again within this time after their answers are not waited for. */
+    private static final long RETURN_NANOS = 5_000_000;
+
     /** While one is written to disks, the next is on the network. */
     private static final int MOST_LARGE_ENTRIES = 3;
 
@@ -102,6 +105,8 @@ public final class EntryBatcher {
 
     /** How many requests the next entry waits for. */
     private volatile int expected;
+
+    private volatile long answeredNanos;
 
     /** The submitter while it waits for them, otherwise null. */
     private volatile Thread gatherer;
@@ -289,7 +294,10 @@ public final class EntryBatcher {
      * clients would take turns, and each request would wait for the entry of the other half.
      */
     private void gather() {
-        if (inFlight.get() == 0 && isExpectingMore() && !isBulkWaiting()) {
+        if (inFlight.get() == 0
+                && isExpectingMore()
+                && !isBulkWaiting()
+                && shedder.nowNanos() - answeredNanos < RETURN_NANOS) {
             gatherer = Thread.currentThread();
             if (isExpectingMore()) {
                 parkNanos.accept(GATHER_NANOS);
@@ -449,6 +457,7 @@ public final class EntryBatcher {
             entry.finished().run();
             // For gather(): not all of them, or one client that has stopped would make all others wait the whole time.
             int requests = batch.size() + waitingCount.get();
+            answeredNanos = shedder.nowNanos();
             expected = requests - requests / 8;
             inFlightBytes.addAndGet(-batch.bytes().length);
             overtaking.ended(entry.load().isExpress(), entry.load().heavyBytes(), entry.sentNanos());

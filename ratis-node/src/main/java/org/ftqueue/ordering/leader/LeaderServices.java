@@ -16,6 +16,7 @@ import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.OrderingEngine;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.leader.admission.AdmissionControl;
+import org.ftqueue.ordering.leader.admission.AnnouncingAdmission;
 import org.ftqueue.ordering.leader.admission.SkipLostGuard;
 import org.ftqueue.ordering.leader.paging.Pager;
 import org.ftqueue.ordering.leader.paging.PagerThread;
@@ -90,7 +91,9 @@ public final class LeaderServices {
                 scans,
                 new EntryTimes(stamps, state, clock),
                 engine::accepting,
-                new SkipLostGuard(admission, state::skippedBy, log::search, this::retryStalled, clock),
+                AnnouncingAdmission.of(
+                        new SkipLostGuard(admission, state::skippedBy, log::search, this::retryStalled, clock),
+                        state::admitted),
                 () -> latest != null && BulkEntries.fit(latest),
                 new ReadTurns(output, clock, task -> runtime.afterNanos().accept(task, READ_LOOK_NANOS)),
                 new LoadShedder(clock),

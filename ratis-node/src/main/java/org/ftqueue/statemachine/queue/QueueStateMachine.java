@@ -56,6 +56,7 @@ import org.ftqueue.statemachine.queue.command.ScheduledPushes;
 import org.ftqueue.statemachine.queue.command.Takes;
 import org.ftqueue.statemachine.queue.command.Transactions;
 import org.ftqueue.statemachine.queue.delivery.DeliveryCursor;
+import org.ftqueue.statemachine.queue.delivery.Next;
 import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.paging.QueueBacklog;
 import org.ftqueue.statemachine.queue.sqs.SqsDeletes;
@@ -482,6 +483,18 @@ public final class QueueStateMachine implements StateMachine {
     public boolean isThrottled(int queueId) {
         QueueView queue = queues.read(queueId);
         return queue != null && ReadyItems.throttle(queue, nowNanos) != null;
+    }
+
+    /** Returns what a take would find now; a queue that does not exist is empty. */
+    public Next nextOf(int queueId) {
+        QueueView queue = queues.read(queueId);
+        return queue == null ? Next.EMPTY : ReadyItems.next(queue, nowNanos);
+    }
+
+    /** Returns whether a new item of this queue outlives a first lease that expires. */
+    public boolean deliversAgain(int queueId) {
+        QueueView queue = queues.read(queueId);
+        return queue != null && queue.options().maxDeliveries() != 1;
     }
 
     /** The id behind a reference, if there is such a queue. */

@@ -196,6 +196,11 @@ public final class RabbitSystem implements LinkedSystem {
         return factory.newConnection();
     }
 
+    /** Returns the ids of the servers' processes. */
+    List<Long> pids() {
+        return servers.running().stream().map(ProcessHandle::pid).toList();
+    }
+
     ForeignServers servers() {
         return servers;
     }
