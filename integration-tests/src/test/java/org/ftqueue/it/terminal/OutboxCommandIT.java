@@ -54,6 +54,25 @@ class OutboxCommandIT {
     }
 
     @Test
+    void theSchemaOfThePageIsCreatedAndKeepsAllTablesOutOfPublic() throws Exception {
+        Postgres server = SharedDatabases.postgres();
+        String export = PageBlocks.of("clients/outbox.md", "sh")
+                .get(0)
+                .lines()
+                .findFirst()
+                .orElseThrow();
+        String url = "postgresql://postgres@" + server.url().replaceAll(".*//|\\?.*", "")
+                + export.replaceAll(".*(\\?.*)'", "$1");
+        Ended created =
+                FtqCommand.in(UserEnvironment.at(DESK.home())).run("outbox", "create-tables", "--database", url);
+        assertThat(created.code()).as(created.err()).isZero();
+        Sql.run(server.dataSource(), PageBlocks.of("clients/outbox.md", "sql").get(0));
+        assertThat(Sql.run(server.dataSource(), "SELECT schemaname FROM pg_tables WHERE tablename LIKE 'ftq%'"))
+                .containsExactly("ftq", "ftq", "ftq");
+        Sql.run(server.dataSource(), "DROP SCHEMA ftq CASCADE");
+    }
+
+    @Test
     void thePageWorksOnMySql() throws Exception {
         MySql server = SharedDatabases.mariaDb();
         Sql.run(server.dataSource(), "CREATE USER relay@localhost IDENTIFIED BY '" + PASSWORD + "'");
@@ -90,7 +109,12 @@ class OutboxCommandIT {
         builder.environment().put("FTQ_DATABASE_URL", shown.replace("//", "//relay:" + IN_URL + "@") + query);
         Process relay = builder.start();
         try {
-            Sql.run(database, PageBlocks.of("clients/outbox.md", "sql").get(0).replace("receipts", queue));
+            Sql.run(
+                    database,
+                    PageBlocks.of("clients/outbox.md", "sql")
+                            .get(0)
+                            .replace("ftq.", "")
+                            .replace("receipts", queue));
             awaitPage("/metrics", 200, "ftqueue_outbox_moved_total 1.0", "ftqueue_outbox_ready 1.0");
             assertThat(kinds(get("/metrics").body(), "# TYPE (\\S+) (\\S+)"))
                     .isEqualTo(kinds(
@@ -101,7 +125,7 @@ class OutboxCommandIT {
                     .doesNotContain(SECRET, "lib/jdbc");
 
             Sql.run(database, "INSERT INTO ftq_outbox (queue, body) VALUES ('misspelt', 'x')");
-            Sql.run(database, "INSERT INTO ftq_outbox (queue, body, delay_ms) VALUES ('malformed', 'x', -1)");
+            Sql.run(database, "INSERT INTO ftq_outbox (queue, body, ttl_ms) VALUES ('malformed', 'x', -1)");
             awaitPage("/readyz", 503, "queues that do not exist");
             awaitPage("/metrics", 200, "ftqueue_outbox_size 2.0", "ftqueue_outbox_refusals 2.0");
             assertThat(get("/livez").statusCode()).isEqualTo(200);
@@ -129,7 +153,7 @@ class OutboxCommandIT {
                         IntStream.range(0, ROWS).mapToObj(String::valueOf).toList());
         assertThat(Files.readString(log))
                 .startsWith(shown + "\n")
-                .contains("delay_ms must be", "keeps trying", "works again")
+                .contains("ttl_ms must be", "keeps trying", "works again")
                 .doesNotContain(SECRET, "\tat ");
     }
 

@@ -42,13 +42,21 @@ public final class JsonScanner {
                 require(skip(':'));
                 value(levels - 1);
             });
-        } else if (text.startsWith("\"", position)) {
-            string();
         } else {
-            Matcher literal = LITERAL.matcher(text).region(position, text.length());
-            require(literal.lookingAt());
-            position = literal.end();
+            scalar();
         }
+    }
+
+    /** Reads a string like {@link #string}, or a number, a boolean or null as it is written. */
+    public String scalar() {
+        skipSpace();
+        if (text.startsWith("\"", position)) {
+            return string();
+        }
+        Matcher literal = LITERAL.matcher(text).region(position, text.length());
+        require(literal.lookingAt());
+        position = literal.end();
+        return literal.group();
     }
 
     /** Reads the rest of an array or object, through its closing bracket. */
@@ -72,7 +80,8 @@ public final class JsonScanner {
         return count;
     }
 
-    boolean skipNull() {
+    /** Reads {@code null} if it is the next token, and returns whether it was. */
+    public boolean skipNull() {
         skipSpace();
         boolean found = text.startsWith("null", position);
         position += found ? "null".length() : 0;

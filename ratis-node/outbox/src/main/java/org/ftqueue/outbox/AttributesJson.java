@@ -5,20 +5,24 @@ import java.util.Map;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.JsonScanner;
 
-/** Reads the column {@code attributes}: a JSON object whose values are strings. */
+/** Reads the column {@code attributes}: a JSON object whose numbers and booleans become text. A null counts as absent. */
 final class AttributesJson {
     private AttributesJson() {}
 
     /** @throws IllegalArgumentException if the text is anything else, has a name twice, or exceeds the limits of attributes */
     static Attributes parse(String text) {
-        JsonScanner json =
-                new JsonScanner(text, "attributes must be a JSON object with distinct names and string values");
+        JsonScanner json = new JsonScanner(
+                text, "attributes must be a JSON object with distinct names, and no array or object as a value");
+        if (json.skipNull()) {
+            json.requireEnd();
+            return Attributes.NONE;
+        }
         Map<String, String> values = new HashMap<>();
         json.require(json.skip('{'));
         json.elements('}', () -> {
             String name = json.string();
             json.require(json.skip(':'));
-            json.require(values.put(name, json.string()) == null);
+            json.require(json.skipNull() || values.put(name, json.scalar()) == null);
             if (values.size() > Attributes.MAX_COUNT) {
                 throw new IllegalArgumentException("attributes must have at most " + Attributes.MAX_COUNT + " names");
             }

@@ -41,7 +41,7 @@ public final class OutboxRelay implements AutoCloseable {
     private final FtqClient client;
     private final Clock clock;
     private final RefusedRows refused;
-    private final FullGroups groups;
+    private final WaitingGroups groups;
     private final HeldBatches held;
     private final RelaySweep owed;
     private final Thread thread = DaemonThreads.unstarted("ftq-outbox", this::run);
@@ -74,7 +74,7 @@ public final class OutboxRelay implements AutoCloseable {
         this.client = client;
         this.clock = clock;
         this.refused = new RefusedRows(clock);
-        this.groups = new FullGroups(table, clock);
+        this.groups = new WaitingGroups(table, clock);
         this.held = new HeldBatches(table, clock);
         this.owed = new RelaySweep(database, client, clock);
         this.refreshAtNanos = clock.monotonicNanos();
@@ -114,8 +114,9 @@ public final class OutboxRelay implements AutoCloseable {
     }
 
     /**
-     * Returns the row and the reason for each queue whose oldest row the cluster refuses, for full groups as
-     * {@code group 'KEY' of queue 'LABEL'}, and for up to 50 batches as {@code batch 'NAME'}.
+     * Returns the row and the reason for each queue whose oldest row the cluster refuses, for groups as
+     * {@code group 'KEY' of queue 'LABEL'}, for malformed rows without a group as {@code malformed rows of queue 'LABEL'},
+     * and for up to 50 batches as {@code batch 'NAME'}.
      */
     public Map<String, String> refusals() {
         Map<String, String> reasons = new TreeMap<>(refused.reasons());

@@ -72,12 +72,15 @@ final class OutboxTable {
             byte[] push,
             @Nullable String batch,
             boolean held,
-            @Nullable String fault) {
+            @Nullable Fault fault) {
         /** Returns whether it opens or closes a batch, and so waits for no queue. */
         boolean isAboutItsBatch() {
             return batch != null && queue.equals(NO_QUEUE);
         }
     }
+
+    /** Why a row is malformed, and the group that it names. */
+    record Fault(String reason, Optional<Label> group) {}
 
     /** A row of a query. It is empty if the query did not fetch its command. */
     private record Listed(RowKey key, Optional<Row> row) {}
@@ -261,8 +264,9 @@ final class OutboxTable {
                 + dialect().selected("batch") + " AS batch, " + commandColumns(withReadable, columnBytes)
                 + " FROM ftq_outbox o WHERE " + where + " AND " + dialect().onPrimary() + " ORDER BY id LIMIT "
                 + ROUND_ROWS;
-        Statements.Reader<Optional<Listed>> reader =
-                row -> row.getObject("longest") == null ? Optional.empty() : Optional.of(listed(row, columnBytes));
+        Statements.Reader<Optional<Listed>> reader = row -> row.getObject("longest") == null
+                ? Optional.empty()
+                : Optional.of(listed(row, withReadable, columnBytes));
         List<Optional<Listed>> found;
         try {
             found = durable
@@ -296,25 +300,27 @@ final class OutboxTable {
                 + " AS longest";
     }
 
-    private Listed listed(ResultSet row, int columnBytes) throws SQLException {
+    private Listed listed(ResultSet row, boolean withReadable, int columnBytes) throws SQLException {
         RowKey key = new RowKey(row.getLong("id"), row.getLong("token"));
         long longest = row.getLong("longest");
         if (longest > columnBytes && longest <= COLUMN_BYTES) {
             return new Listed(key, Optional.empty());
         }
         byte[] push = new byte[0];
-        String fault = null;
+        ReadableRow columns = new ReadableRow(dialect(), row);
+        Fault fault = null;
         if (longest > COLUMN_BYTES) {
-            fault = "a column has " + longest + " bytes, and a body has at most 1 MiB";
+            fault = new Fault(
+                    "a column has " + longest + " bytes, and a body has at most 1 MiB",
+                    withReadable ? columns.group() : Optional.empty());
         } else {
             try {
                 byte[] encoded = row.getBytes("push");
-                push = encoded == null ? QueueOps.encode(new ReadableRow(dialect(), row).command()) : encoded;
+                push = encoded == null ? QueueOps.encode(columns.command()) : encoded;
             } catch (IllegalArgumentException e) {
-                fault = String.valueOf(e.getMessage());
+                fault = new Fault(String.valueOf(e.getMessage()), columns.group());
             }
         }
-        // A row with '' as its batch is malformed, and waits in its queue.
         String batch = dialect().text(row, "batch");
         return new Listed(
                 key,

@@ -15,7 +15,10 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 
-/** Makes the command of a row that a plain INSERT has written. No message quotes a value, which may be secret or unprintable. */
+/**
+ * Makes the command of a row that a plain INSERT has written. An option that is empty or 0 counts as NULL, since Go and many ORMs write
+ * these for a field that is not set. No message quotes a value, which may be secret or unprintable.
+ */
 final class ReadableRow {
     /** The columns whose length the table does not bound. */
     static final List<String> LARGE_COLUMNS = List.of("body", "body_bytes", "attributes");
@@ -50,11 +53,21 @@ final class ReadableRow {
                     batchWithOnly("opens", Set.of("follow_up_queue", "body", "body_bytes", "within_ms")),
                     followUpQueue.get(),
                     body(),
-                    millis("within_ms", 1).orElse(BatchDefinition.DEFAULT_WITHIN_MILLIS),
+                    millis("within_ms").orElse(BatchDefinition.DEFAULT_WITHIN_MILLIS),
                     Optional.empty()));
         }
         require(!has("within_ms"), "within_ms needs follow_up_queue");
+        require(has("queue"), "queue must not be empty");
         return new QueueCommand.Push(QueueRef.of(label("queue").orElseThrow()), List.of(body()), options());
+    }
+
+    /** Returns the group, also of a malformed row; empty if the row has none, or one that no item can have. */
+    Optional<Label> group() throws SQLException {
+        try {
+            return label("group_key");
+        } catch (IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
     }
 
     private Label batchWithOnly(String verb, Set<String> allowed) throws SQLException {
@@ -73,16 +86,15 @@ final class ReadableRow {
     private PushOptions options() throws SQLException {
         require(has("dedup_key") == has("dedup_ms"), "dedup_key and dedup_ms must be set together");
         require(has("unique_key") || !row.getBoolean("replaces"), "replaces needs unique_key");
-        long delayMillis = millis("delay_ms", 0).orElse(0L);
+        long delayMillis = millis("delay_ms").orElse(0L);
         require(delayMillis == 0 || !has("due_at_ms"), "delay_ms and due_at_ms exclude each other");
-        String attributes = dialect.text(row, "attributes");
         return new PushOptions(
                 delayMillis,
                 label("dedup_key"),
-                millis("dedup_ms", 1).orElse(0L),
-                attributes == null ? Attributes.NONE : AttributesJson.parse(attributes),
+                millis("dedup_ms").orElse(0L),
+                text("attributes").map(AttributesJson::parse).orElse(Attributes.NONE),
                 number("due_at_ms").map(Instant::ofEpochMilli),
-                millis("ttl_ms", 0).orElse(0L),
+                millis("ttl_ms").orElse(0L),
                 label("group_key"),
                 label("unique_key"),
                 row.getBoolean("replaces"),
@@ -91,36 +103,47 @@ final class ReadableRow {
 
     private byte[] body() throws SQLException {
         String text = dialect.text(row, "body");
-        require((text == null) == has("body_bytes"), "exactly one of body and body_bytes must be set");
-        byte[] body = text == null ? row.getBytes("body_bytes") : Item.of(text);
+        byte[] bytes = row.getBytes("body_bytes");
+        boolean hasBytes = bytes != null && (text == null || bytes.length > 0);
+        require(hasBytes ? !has("body") : text != null, "exactly one of body and body_bytes must be set");
+        byte[] body = hasBytes || text == null ? bytes : Item.of(text);
         require(body.length <= Item.MAX_BYTES, "the body has more than " + Item.MAX_BYTES + " bytes");
         return body;
     }
 
     private Optional<Label> label(String column) throws SQLException {
         try {
-            return Optional.ofNullable(dialect.text(row, column)).map(Label::of);
+            return text(column).map(Label::of);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(column + " must have 1 to " + Label.MAX_BYTES + " bytes of UTF-8", e);
         }
     }
 
-    private Optional<Long> millis(String column, long least) throws SQLException {
+    private Optional<Long> millis(String column) throws SQLException {
         Optional<Long> millis = number(column);
         require(
-                millis.filter(value -> value < least || value > PushOptions.MAX_MILLIS)
+                millis.filter(value -> value < 0 || value > PushOptions.MAX_MILLIS)
                         .isEmpty(),
-                column + " must be between " + least + " ms and 366 days");
+                column + " must be between 0 ms and 366 days");
         return millis;
     }
 
     private Optional<Long> number(String column) throws SQLException {
         long value = row.getLong(column);
-        return row.wasNull() ? Optional.empty() : Optional.of(value);
+        boolean isPast = value < 0 && (column.equals("delay_ms") || column.equals("due_at_ms"));
+        return value == 0 || isPast ? Optional.empty() : Optional.of(value);
+    }
+
+    private Optional<String> text(String column) throws SQLException {
+        return Optional.ofNullable(dialect.text(row, column)).filter(text -> !text.isEmpty());
     }
 
     private boolean has(String column) throws SQLException {
-        return row.getObject(column) != null;
+        if (column.equals("body_bytes")) {
+            byte[] bytes = row.getBytes(column);
+            return bytes != null && bytes.length > 0;
+        }
+        return (NUMBER_COLUMNS.contains(column) ? number(column) : text(column)).isPresent();
     }
 
     private static void require(boolean condition, String fault) {

@@ -38,6 +38,12 @@ final class RefusedRows {
         return last != null && last.row().equals(row.key()) && last.reason().equals(reason);
     }
 
+    /** Returns whether this name waits for this row. */
+    boolean waitsFor(String name, OutboxTable.Row row) {
+        Refusal last = byName.get(name);
+        return last != null && last.row().equals(row.key());
+    }
+
     /** Returns whether an older row of this row's queue is refused. */
     boolean holdsBack(OutboxTable.Row row) {
         Refusal refusal = byName.get(row.queue());

@@ -44,7 +44,7 @@ final class Transfer {
     private final OutboxTable table;
     private final FtqClient client;
     private final RefusedRows refused;
-    private final FullGroups groups;
+    private final WaitingGroups groups;
     private final HeldBatches held;
     private final LongAdder moved;
     private final Set<String> heldInRound = new HashSet<>();
@@ -58,7 +58,7 @@ final class Transfer {
             OutboxTable table,
             FtqClient client,
             RefusedRows refused,
-            FullGroups groups,
+            WaitingGroups groups,
             HeldBatches held,
             LongAdder moved)
             throws SQLException, InterruptedException {
@@ -125,7 +125,7 @@ final class Transfer {
             }
         }
         if (caughtUp) {
-            // The rows of full groups are the oldest, and would otherwise fill every round.
+            // The rows of waiting groups are the oldest, and would otherwise fill every round.
             retryGroups();
         }
         boolean released = false;
@@ -203,7 +203,7 @@ final class Transfer {
 
     private static QueueCommand decode(Row row) {
         if (row.fault() != null) {
-            throw new RejectedException(Reason.MALFORMED, row.fault() + "; correct the row, or delete it");
+            throw new RejectedException(Reason.MALFORMED, row.fault().reason() + "; correct the row, or delete it");
         }
         try {
             QueueCommand command = QueueOps.decodeCommand(row.push());
@@ -227,7 +227,7 @@ final class Transfer {
             table.hold(row.key(), reason);
             heldInRound.add(batch);
             if (!row.held()) {
-                warn(row, "batch '" + batch + "'", reason);
+                warn(row, "later rows for batch '" + batch + "'", reason);
             }
             return;
         }
@@ -235,6 +235,9 @@ final class Transfer {
         Optional<String> group = groups.blamed(row, refusal.reason(), reason);
         if (group.isPresent()) {
             refused.removeIfItIs(row);
+            if (groups.setBehindAnother(group.get(), row)) {
+                return;
+            }
         } else {
             groups.awaitedBy(row).ifPresent(groups.refused().names()::remove);
         }
@@ -242,7 +245,10 @@ final class Transfer {
         String name = group.orElse(row.queue());
         boolean noted = waiting.has(name, row, reason);
         if (waiting.add(name, row, reason, refusal.reason() == Reason.NO_SUCH_QUEUE)) {
-            warn(row, group.orElse("queue '" + row.queue() + "'"), reason);
+            warn(
+                    row,
+                    group.map(WaitingGroups::laterRowsOf).orElse("later rows for queue '" + row.queue() + "'"),
+                    reason);
         }
         if (!noted) {
             table.noteRefusal(row.key(), reason);
@@ -252,7 +258,6 @@ final class Transfer {
     private static void warn(Row row, String waiting, String reason) {
         OutboxRelay.LOG.log(
                 System.Logger.Level.WARNING,
-                "row " + row.key().id() + " of ftq_outbox is refused, and later rows for " + waiting + " wait for it: "
-                        + reason);
+                "row " + row.key().id() + " of ftq_outbox is refused, and " + waiting + " wait for it: " + reason);
     }
 }

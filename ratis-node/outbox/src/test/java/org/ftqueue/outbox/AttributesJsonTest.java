@@ -21,6 +21,15 @@ class AttributesJsonTest {
     }
 
     @Test
+    void numbersAndBooleansKeepTheirTextAndNullIsAbsent() {
+        assertThat(AttributesJson.parse("{'a': 12345678901234567890, 'b': -1.50, 'c': true, 'd': null, 'e': 'null'}"
+                                .replace('\'', '"'))
+                        .values())
+                .isEqualTo(Map.of("a", "12345678901234567890", "b", "-1.50", "c", "true", "e", "null"));
+        assertThat(AttributesJson.parse("null").isEmpty()).isTrue();
+    }
+
+    @Test
     void sixteenNamesAreTheLimit() {
         assertThat(AttributesJson.parse(names(16)).values()).hasSize(16);
         assertThatIllegalArgumentException()
@@ -37,12 +46,12 @@ class AttributesJsonTest {
     @ValueSource(
             strings = {
                 "",
-                "null",
+                "null x",
                 "[]",
                 "{",
                 "{'a'}",
-                "{'a':1}",
-                "{'a':null}",
+                "{'a':01}",
+                "{'a':[]}",
                 "{'a':{}}",
                 "{'a':'b',}",
                 "{'a':'b'",

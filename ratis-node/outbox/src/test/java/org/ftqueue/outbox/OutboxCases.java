@@ -244,7 +244,7 @@ public abstract class OutboxCases {
         client.configure(QueueCommand.Configure.fairness(ref("jobs"), fair.withGroupMaxItems(1)))
                 .join();
         sql(
-                "INSERT INTO ftq_outbox (queue, body, group_key, delay_ms) VALUES ('jobs', '1', 'g', 0), ('jobs', '2', 'g', 0),"
+                "INSERT INTO ftq_outbox (queue, body, group_key, ttl_ms) VALUES ('jobs', '1', 'g', 0), ('jobs', '2', 'g', 0),"
                         + " ('jobs', '3', 'g', 0), ('jobs', '4', 'h', 0), ('jobs', '5', 'h', 0), ('jobs', '6', 'g', -1)");
         try (OutboxRelay relay = relay()) {
             relay.flush();
@@ -258,7 +258,7 @@ public abstract class OutboxCases {
 
             client.configure(QueueCommand.Configure.fairness(ref("jobs"), fair.withGroupMaxItems(0)))
                     .join();
-            sql("UPDATE ftq_outbox SET delay_ms = 0");
+            sql("UPDATE ftq_outbox SET ttl_ms = 0");
             eventually(() -> {
                 nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
                 return sql("SELECT id FROM ftq_outbox").isEmpty();
@@ -536,7 +536,7 @@ public abstract class OutboxCases {
         return type.cast(Proxy.newProxyInstance(OutboxCases.class.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
-    private static void eventually(Callable<Boolean> condition) {
+    static void eventually(Callable<Boolean> condition) {
         await().atMost(Duration.ofMinutes(2)).until(condition);
     }
 

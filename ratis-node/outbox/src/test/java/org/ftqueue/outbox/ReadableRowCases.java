@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.ftqueue.api.BatchInfo;
@@ -29,19 +30,17 @@ public abstract class ReadableRowCases {
     /** Columns beside {@code queue}, their values, and a part of the refusal. */
     private static final String MALFORMED = """
             delay_ms | 0 | exactly one of body and body_bytes
-            body, delay_ms | 'x', -1 | delay_ms must be between 0 ms and 366 days
+            body, ttl_ms | 'x', -1 | ttl_ms must be between 0 ms and 366 days
             body, ttl_ms | 'x', 9000000000000000000 | ttl_ms must be between
             body, delay_ms, due_at_ms | 'x', 1, 1 | exclude each other
             body, due_at_ms | 'x', 9223372036854775807 | between the years 1970 and 9999
             body, due_at_ms | 'x', 99999999999999 | at most 366 days
-            body, group_key | 'x', '' | group_key must have 1 to 255 bytes
             body, unique_key | 'x', REPEAT('ü', 200) | unique_key must have 1 to 255 bytes
-            body, batch | 'x', '' | batch must have 1 to 255 bytes
             body, dedup_key | 'x', 'k' | must be set together
             body, replaces | 'x', TRUE | replaces needs unique_key
             body, within_ms | 'x', 1 | within_ms needs follow_up_queue
             closes | TRUE | must have '' as its queue
-            body, attributes | 'x', '{"secret": 1}' | JSON object
+            body, attributes | 'x', '{"secret": []}' | JSON object
             body, attributes | 'x', '{"a b": "secret"}' | the name of an attribute
             body | REPEAT('x', 1048577) | the body has more than 1048576 bytes
             body, attributes | 'x', REPEAT(' ', 3000000) | a column has 3000000 bytes
@@ -72,7 +71,7 @@ public abstract class ReadableRowCases {
                     .results()
                     .map(found -> found.group())
                     .toList()) {
-                sql(insert);
+                sql(insert.replace("ftq.", ""));
             }
         }
         flush();
@@ -138,28 +137,69 @@ public abstract class ReadableRowCases {
     }
 
     @Test
-    protected void aMalformedRowIsReportedAndBlocksNoOtherQueue() throws Exception {
+    protected void aMalformedRowIsReportedAndHoldsBackOnlyItsGroup() throws Exception {
         List<String[]> cases =
                 MALFORMED.lines().map(line -> line.split(" \\| ")).toList();
         for (int i = 0; i < cases.size(); i++) {
             ftq.create("q" + i);
-            insert("queue, " + cases.get(i)[0], "'q" + i + "', " + cases.get(i)[1]);
-            insert("queue, body", "'q" + i + "', 'waits'");
-            insert("queue, body", "'jobs', 'passes'");
+            insert("queue, group_key, " + cases.get(i)[0], "'q" + i + "', 'g', " + cases.get(i)[1]);
+            insert("queue, group_key, body", "'q" + i + "', 'g', 'waits'");
+            insert("queue, group_key, body", "'q" + i + "', 'h', 'other'");
+            insert("queue, body", "'q" + i + "', 'none'");
         }
         OutboxRelay relay = flush();
-        assertThat(ftq.texts("jobs")).hasSameSizeAs(cases);
         for (int i = 0; i < cases.size(); i++) {
-            assertThat(ftq.texts("q" + i)).isEmpty();
-            assertThat(relay.refusals().get("q" + i)).contains(cases.get(i)[2]).doesNotContain("secret");
-            assertThat(sql("SELECT refusal FROM ftq_outbox WHERE refusal IS NOT NULL AND queue = 'q" + i + "'"))
+            assertThat(ftq.texts("q" + i)).as(cases.get(i)[2]).containsExactly("other", "none");
+            assertThat(relay.refusals().get("group 'g' of queue 'q" + i + "'"))
+                    .contains(cases.get(i)[2])
+                    .doesNotContain("secret");
+            assertThat(sql("SELECT refusal FROM ftq_outbox WHERE refusal NOT LIKE 'waits%' AND queue = 'q" + i + "'"))
                     .singleElement()
                     .asString()
                     .contains(cases.get(i)[2]);
         }
         sql("UPDATE ftq_outbox SET body = 'corrected' WHERE body IS NULL");
         relay.flush();
-        assertThat(ftq.texts("q0")).containsExactly("corrected", "waits");
+        assertThat(ftq.texts("q0")).containsExactly("other", "none", "corrected", "waits");
+    }
+
+    @Test
+    protected void anyNumberOfMalformedRowsWithoutAGroupHoldsBackNoValidRow() throws Exception {
+        // Only the cluster refuses the first two.
+        insert("queue, body, due_at_ms", "'jobs', 'far', 99999999999999");
+        insert("queue, body, due_at_ms", "'jobs', 'far too', 99999999999999");
+        insert("queue, body, group_key", "'jobs', 'x', REPEAT('ü', 200)");
+        sql("INSERT INTO ftq_outbox (queue) VALUES ('jobs')" + ", ('jobs')".repeat(600));
+        insert("queue, body", "'jobs', 'valid'");
+        AtomicLong nanos = new AtomicLong();
+        try (OutboxRelay relay = new OutboxRelay(database(), ftq.client(), nanos::get)) {
+            relay.flush();
+            assertThat(ftq.texts("jobs")).containsExactly("valid");
+            assertThat(relay.refusals()).containsOnlyKeys("malformed rows of queue 'jobs'");
+            assertThat(sql("SELECT id FROM ftq_outbox WHERE refusal LIKE 'is malformed%'"))
+                    .hasSize(603);
+
+            sql("UPDATE ftq_outbox SET due_at_ms = NULL");
+            nanos.addAndGet(Duration.ofSeconds(5).toNanos());
+            relay.start();
+            OutboxCases.eventually(() -> relay.refusals().toString().contains("row 3: group_key must have"));
+            assertThat(ftq.texts("jobs")).containsExactly("valid", "far", "far too");
+        }
+    }
+
+    @Test
+    protected void emptyValuesPastTimesAndNumbersAsAttributesWork() throws Exception {
+        insert("queue, body, attributes, group_key, delay_ms", "'jobs', 'a', '{\"userId\": 42}', '', -3");
+        insert(
+                "queue, body, body_bytes, attributes, unique_key, dedup_key, batch, follow_up_queue, due_at_ms, ttl_ms, dedup_ms, within_ms",
+                "'jobs', 'b', ?, '', '', '', '', '', 0, 0, 0, 0",
+                (Object) new byte[0]);
+        insert("queue, body, body_bytes, due_at_ms", "'jobs', '', ?, -62135596800000", (Object) Item.of("c"));
+        assertThat(flush().refusals()).isEmpty();
+        assertThat(ftq.texts("jobs")).containsExactly("a", "b", "c");
+        assertThat(ftq.items("jobs"))
+                .allMatch(item -> item.group().isEmpty() && item.dueAt().isEmpty());
+        assertThat(ftq.items("jobs").get(0).attributes().values()).isEqualTo(Map.of("userId", "42"));
     }
 
     @Test
@@ -172,7 +212,7 @@ public abstract class ReadableRowCases {
         insert("queue, batch, closes", "'', 'good', TRUE");
         OutboxRelay relay = flush();
         assertThat(ftq.texts("jobs")).containsExactly("follow-up");
-        assertThat(relay.refusals()).containsOnlyKeys("", "batch 'bad'");
+        assertThat(relay.refusals()).containsOnlyKeys("malformed rows of queue ''", "batch 'bad'");
         assertThat(relay.refusals().get("batch 'bad'")).contains("must not set delay_ms");
     }
 

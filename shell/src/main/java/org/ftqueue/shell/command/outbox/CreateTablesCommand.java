@@ -1,7 +1,10 @@
 package org.ftqueue.shell.command.outbox;
 
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import org.ftqueue.outbox.Once;
 import org.ftqueue.outbox.Outbox;
 import org.ftqueue.shell.environment.ExitCode;
@@ -33,6 +36,7 @@ final class CreateTablesCommand extends ShellCommand {
     protected ExitCode run(Invocation shell) throws IOException {
         DatabaseUrl url = options.url(shell.environment().variables());
         try (Database database = Database.of(url, shell)) {
+            createMissingSchema(database);
             Once.createTable(database);
             Outbox.createTables(database);
             Outbox.addReadableColumns(database);
@@ -40,6 +44,24 @@ final class CreateTablesCommand extends ShellCommand {
             throw new Failure(exitCode(e), "cannot create the tables in " + url + ": " + RelayLog.line(e.getMessage()));
         }
         return shell.print(Result.one(Field.everywhere("database", url.toString())));
+    }
+
+    /** On PostgreSQL, creates the schema if the search path is one quoted name, as from {@code ?schema=NAME}. */
+    private static void createMissingSchema(Database database) throws SQLException {
+        try (Connection connection = database.getConnection();
+                Statement statement = connection.createStatement()) {
+            if (!connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+                return;
+            }
+            String path;
+            try (ResultSet missing =
+                    statement.executeQuery("SELECT current_setting('search_path') WHERE current_schema() IS NULL")) {
+                path = missing.next() ? missing.getString(1) : "";
+            }
+            if (path.matches("\"[^\"$]++\"")) {
+                statement.execute("CREATE SCHEMA IF NOT EXISTS " + path);
+            }
+        }
     }
 
     /** By the class of the SQLSTATE. */
