@@ -14,7 +14,11 @@ import org.ftqueue.client.JobInterruptedError;
 import org.ftqueue.client.WorkHandler;
 
 /** The observations {@code ftqueue.push} and {@code ftqueue.process}. A tracer's context travels in the attributes of the item. */
-record JobObservations(ObservationRegistry registry, Returns returns) {
+record JobObservations(ObservationRegistry registry, Returns returns, JobScopes scopes) {
+    JobObservations(ObservationRegistry registry, Returns returns) {
+        this(registry, returns, new JobScopes());
+    }
+
     /** The counters of jobs that go back uncounted. The application may lack Micrometer's meters. */
     @FunctionalInterface
     interface Returns {
@@ -47,16 +51,17 @@ record JobObservations(ObservationRegistry registry, Returns returns) {
             ReceiverContext<Map<String, String>> context = new ReceiverContext<>(Map::get);
             context.setCarrier(item.attributes());
             AtomicReference<JobInterruptedError> interruption = new AtomicReference<>();
-            observation("process", queue, context)
-                    .highCardinalityKeyValue("messaging.message.id", item.id().toString())
-                    .observeChecked(() -> {
-                        try {
-                            handler.handle(item);
-                        } catch (JobInterruptedError ended) {
-                            // The worker has ended the run and reports why. A deployment is no error of the span.
-                            interruption.set(ended);
-                        }
-                    });
+            Observation attempt = observation("process", queue, context)
+                    .highCardinalityKeyValue("messaging.message.id", item.id().toString());
+            attempt.observeChecked(() -> {
+                scopes.add(item, attempt);
+                try {
+                    handler.handle(item);
+                } catch (JobInterruptedError ended) {
+                    // The worker has ended the run and reports why. A deployment is no error of the span.
+                    interruption.set(ended);
+                }
+            });
             if (interruption.get() != null) {
                 throw interruption.get();
             }

@@ -76,6 +76,7 @@ final class Supervisor {
         workers.removeIf(worker -> worker.ended().isDone());
         WorkerLog log = new WorkerLog(
                 method.toString(),
+                observations.scopes(),
                 observations.returns().of(method.queue()),
                 why -> failed(workerTask(method, handler), why));
         workers.add(declarations.client().work(method.options(), handler, log));

@@ -18,65 +18,77 @@ import org.ftqueue.wire.OneLine;
  * @param countReturn is called for each job that goes back uncounted
  * @param ended hears why the worker cannot go on
  */
-record WorkerLog(String worker, Runnable countReturn, Consumer<RuntimeException> ended) implements WorkListener {
+record WorkerLog(String worker, JobScopes scopes, Runnable countReturn, Consumer<RuntimeException> ended)
+        implements WorkListener {
     private static final Log LOG = LogFactory.getLog(Worker.class);
 
     @Override
     public void failed(WorkItem item, Throwable why, Duration delay) {
-        LOG.warn(about(item) + " failed and is ready again in " + delay.toMillis() + " ms", why);
+        scopes.logLast(
+                item, () -> LOG.warn(about(item) + " failed and is ready again in " + delay.toMillis() + " ms", why));
     }
 
     @Override
     public void dead(WorkItem item, Throwable why, Optional<Label> deadLetters) {
         String where = deadLetters.map(label -> " in '" + label + "'").orElse("");
-        LOG.error(about(item) + " is now a dead letter" + where, why);
+        scopes.logLast(item, () -> LOG.error(about(item) + " is now a dead letter" + where, why));
     }
 
     @Override
     public void returned(WorkItem item, Throwable why, Duration delay) {
         countReturn.run();
-        LOG.warn(about(item) + " went back uncounted and is ready again in " + delay.toMillis() + " ms", why);
+        scopes.logLast(
+                item,
+                () -> LOG.warn(
+                        about(item) + " went back uncounted and is ready again in " + delay.toMillis() + " ms", why));
     }
 
     @Override
     public void resultNotKept(WorkItem item, String why) {
-        LOG.warn(about(item) + " is done, but its result was not kept: " + why);
+        scopes.logLast(item, () -> LOG.warn(about(item) + " is done, but its result was not kept: " + why));
     }
 
     @Override
     public void blocked(WorkItem item, Throwable why) {
-        LOG.warn(about(item) + " is done, but its results cannot be pushed yet: " + why.getMessage());
+        scopes.log(
+                item,
+                () -> LOG.warn(about(item) + " is done, but its results cannot be pushed yet: " + why.getMessage()));
     }
 
     @Override
     public void checkpointBlocked(WorkItem item, String name, Throwable why) {
-        LOG.warn(about(item) + " waits, since checkpoint '" + OneLine.of(name) + "' cannot be stored yet: "
-                + why.getMessage());
+        scopes.log(
+                item,
+                () -> LOG.warn(about(item) + " waits, since checkpoint '" + OneLine.of(name)
+                        + "' cannot be stored yet: " + why.getMessage()));
     }
 
     @Override
     public void stopped(WorkItem item) {
-        LOG.info(about(item) + " has stopped with its worker, and goes on from its checkpoints");
+        scopes.logLast(
+                item, () -> LOG.info(about(item) + " has stopped with its worker, and goes on from its checkpoints"));
     }
 
     @Override
     public void cancelled(WorkItem item) {
-        LOG.info(about(item) + " was cancelled");
+        scopes.logLast(item, () -> LOG.info(about(item) + " was cancelled"));
     }
 
     @Override
     public void lost(WorkItem item) {
-        LOG.warn(about(item) + " has lost its lease, so its results are discarded");
+        scopes.logLast(item, () -> LOG.warn(about(item) + " has lost its lease, so its results are discarded"));
     }
 
     @Override
     public void unsettled(WorkItem item) {
-        LOG.warn(about(item) + " may be delivered again: the cluster has not confirmed its settlement");
+        scopes.logLast(
+                item,
+                () -> LOG.warn(about(item) + " may be delivered again: the cluster has not confirmed its settlement"));
     }
 
     @Override
     public void overdue(WorkItem item) {
-        LOG.warn(about(item) + " has timed out; its lease is no longer extended");
+        scopes.log(item, () -> LOG.warn(about(item) + " has timed out; its lease is no longer extended"));
     }
 
     @Override

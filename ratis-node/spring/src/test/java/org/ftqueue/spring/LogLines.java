@@ -21,7 +21,8 @@ final class LogLines extends AppenderBase<ILoggingEvent> implements AutoCloseabl
 
     @Override
     protected void append(ILoggingEvent event) {
-        lines.add(event.getLevel() + " " + event.getFormattedMessage());
+        String trace = event.getMDCPropertyMap().get("traceId");
+        lines.add(event.getLevel() + " " + (trace == null ? "" : "[" + trace + "] ") + event.getFormattedMessage());
     }
 
     List<String> lines() {

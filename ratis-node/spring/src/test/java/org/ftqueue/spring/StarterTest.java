@@ -37,6 +37,7 @@ import org.ftqueue.harness.Waits;
 import org.ftqueue.testing.FullNode;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.Test;
+import org.slf4j.MDC;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
@@ -248,6 +249,53 @@ class StarterTest {
             assertThat(seen).containsExactly("ftqueue.push root", "ftqueue.process root", "ftqueue.push child");
             assertThat(ftq.items("sent").get(0).attributes().values()).isEqualTo(Map.of("traceparent", "child"));
         });
+    }
+
+    @Test
+    void theLinesOfAFailedAndOfADeadJobAreInTheScopeOfTheirAttempts() {
+        ObservationRegistry registry = ObservationRegistry.create();
+        registry.observationConfig().observationHandler(new ObservationHandler<>() {
+            private int attempts;
+
+            @Override
+            public boolean supportsContext(Observation.Context context) {
+                return context instanceof ReceiverContext;
+            }
+
+            @Override
+            public void onStart(Observation.Context context) {
+                context.put("traceId", "attempt " + ++attempts);
+            }
+
+            @Override
+            public void onScopeOpened(Observation.Context context) {
+                MDC.put("traceId", context.getRequired("traceId"));
+            }
+
+            @Override
+            public void onScopeClosed(Observation.Context context) {
+                MDC.remove("traceId");
+            }
+        });
+        application
+                .withBean(ObservationRegistry.class, () -> registry)
+                .withBean(FtqQueue.class, () -> FtqQueue.named("receipts").maxDeliveries(2))
+                .run(context -> {
+                    try (LogLines log = new LogLines()) {
+                        InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
+                        context.getBean(Mailer.class).also = item -> {
+                            throw new IOException("busy");
+                        };
+                        context.getBean(FtqTemplate.class).push("receipts", List.of());
+                        ftq.runDueJobs();
+                        ftq.advance(Duration.ofMinutes(2));
+                        ftq.runDueJobs();
+                        await().atMost(Duration.ofMinutes(1))
+                                .untilAsserted(() -> assertThat(log.lines())
+                                        .anyMatch(line -> line.startsWith("WARN [attempt 1] "))
+                                        .anyMatch(line -> line.startsWith("ERROR [attempt 2] ")));
+                    }
+                });
     }
 
     private static <C> String inject(SenderContext<C> context) {
