@@ -12,6 +12,7 @@ import { applied, Session } from "./session.mjs";
 /** @typedef {{lease: string, item: {id: string, item: Buffer, deliveries: number}}} Taken */
 
 const LEASE_MILLIS = 30_000;
+const TIMEOUT_MILLIS = 300_000; // for one job
 const STOP_MILLIS = 10_000;
 const QUIET_ATTEMPTS = 7; // about a second
 const WAITING_HELPS = ["LIMIT_EXCEEDED", "NO_SPACE", "ACCESS_DENIED", "NO_SUCH_QUEUE"];
@@ -30,8 +31,34 @@ function crash(cause) {
   console.error("handler.mjs has ended:", cause);
   process.exit(1);
 }
-const handler = new Worker(new URL("handler.mjs", import.meta.url)).on("error", crash).on("exit", crash);
-await once(handler, "message");
+
+async function startHandler() {
+  const thread = new Worker(new URL("handler.mjs", import.meta.url)).on("error", crash).on("exit", crash);
+  await once(thread, "message");
+  return thread;
+}
+let handler = await startHandler();
+
+/**
+ * Runs one job in the handler's thread, and replaces that thread at the timeout.
+ * @param {string} body
+ * @returns {Promise<{results?: Uint8Array[], error?: string}>}
+ */
+async function callHandler(body) {
+  const timeout = new AbortController();
+  const timer = setTimeout(() => timeout.abort(), TIMEOUT_MILLIS);
+  try {
+    handler.postMessage(body);
+    return (await once(handler, "message", { signal: timeout.signal }))[0];
+  } catch {
+    // Not awaited: a thread in a blocking system call ends only after that call.
+    handler.off("exit", crash).terminate();
+    handler = await startHandler();
+    return { error: `timeout after ${TIMEOUT_MILLIS / 1000} s` };
+  } finally {
+    clearTimeout(timer);
+  }
+}
 
 /**
  * A full or missing queue for the result is no failure of the job. A result that can never fit is one.
@@ -65,8 +92,7 @@ async function run({ lease, item }) {
   const extending = setInterval(() => session.command("Work/Extend", { lease, leaseMillis: LEASE_MILLIS }), LEASE_MILLIS / 3);
   let failure;
   try {
-    handler.postMessage(item.item.toString());
-    const [{ results, error }] = await once(handler, "message");
+    const { results, error } = await callHandler(item.item.toString());
     if (!results) throw error;
     if (await finish({ lease, item }, results)) return;
     failure = { how: "UNCOUNTED", reason: "the worker stopped before the result could be stored" };

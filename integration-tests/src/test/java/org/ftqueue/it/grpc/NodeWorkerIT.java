@@ -195,6 +195,27 @@ class NodeWorkerIT {
     }
 
     @Test
+    void aHungJobFailsAtItsTimeoutAndTheWorkerGoesOnAndStops() throws Exception {
+        TestCluster cluster = SCENARIO.cluster();
+        FtqClient client = SCENARIO.client();
+        install(cluster.distribution().home());
+        edit("worker.mjs", "TIMEOUT_MILLIS = 300_000", "TIMEOUT_MILLIS = 500");
+        edit("handler.mjs", "  return `receipt", "  while (body === 'hang'); return `receipt");
+        List.of("hanging", "after")
+                .forEach(label -> client.create(Label.of(label)).join());
+        client.push(QueueRef.of(Label.of("hanging")), List.of("hang".getBytes(UTF_8), "{}".getBytes(UTF_8)))
+                .join();
+        Process worker = start("node", "worker.mjs", cluster.grpcAddress(cluster.awaitLeader()), "hanging", "after");
+
+        assertThat(client.pop(QueueRef.of(Label.of("after")), 1, TIMEOUT).join())
+                .hasSize(1);
+        worker.destroy();
+
+        assertExits(worker, 0);
+        assertThat(output()).contains("-0: \"timeout after 0.5 s");
+    }
+
+    @Test
     void anIdleWorkerStopsWithoutACluster() throws Exception {
         install(SCENARIO.cluster().distribution().home());
         edit("worker.mjs", "STOP_MILLIS = 10_000", "STOP_MILLIS = 100");
