@@ -2,6 +2,7 @@
 
 from . import commands
 from ._tasks._hooks import RunningJob
+from ._wire._push_hooks import OutgoingPush, around_push
 from ._worker._once.schema import create_once_table
 from .batches import AsyncBatches, Batches
 from .client import AsyncClient, AsyncTransaction, Client, Result, Transaction, connect, connect_async
@@ -62,6 +63,7 @@ __all__ = [
     "Moved",
     "Obstacle",
     "OutcomeUnknownError",
+    "OutgoingPush",
     "PermanentFailureError",
     "Progress",
     "Pushed",
@@ -84,6 +86,7 @@ __all__ = [
     "UnavailableError",
     "WorkItem",
     "WorkerFaultError",
+    "around_push",
     "commands",
     "connect",
     "connect_async",

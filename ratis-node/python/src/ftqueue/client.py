@@ -22,18 +22,20 @@ from ._connection._methods import (
     _awaitable,
     _awaitable_change,
     _awaitable_list,
+    _awaitable_push,
     _awaitable_sum,
     _blocking,
     _blocking_change,
     _blocking_iterator,
     _blocking_list,
+    _blocking_push,
     _blocking_sum,
     _like,
 )
 from ._connection._session import Callback, Request
 from ._connection._settings import Settings, resolve
 from ._connection._unread import WatchedFuture
-from ._wire import _group_steps, _listings
+from ._wire import _group_steps, _listings, _tracing
 from ._worker._handlers import HandlerTasks, HandlerThreads, stop_signals
 from ._worker._processes import HandlerProcesses
 from .batches import AsyncBatches, Batches
@@ -142,12 +144,12 @@ def _working(
         yield partial(engine.post, worker.stop_now)
 
 
-def _deferred(build: Callable[P, Command[T]]) -> Callable[Concatenate[_Steps, P], Result[T]]:
+def _deferred(build: Callable[P, Command[T]], traced: bool = False) -> Callable[Concatenate[_Steps, P], Result[T]]:
     @_like(build)
     def method(transaction: _Steps, /, *args: P.args, **kwargs: P.kwargs) -> Result[T]:
         if transaction._committed:
             raise RuntimeError("the transaction is committed; start a new one")
-        transaction._steps.append(build(*args, **kwargs))
+        transaction._steps.append(_tracing.traced({}, build, *args, **kwargs) if traced else build(*args, **kwargs))
         return Result(transaction._replies, len(transaction._steps) - 1)
 
     return method
@@ -210,7 +212,7 @@ class Client(_BaseClient):
     queue_id = qId = _blocking(commands.queue_id)
     size = qSize = _blocking(commands.size)
     qPush, qPop, qTop = _blocking(commands.qPush), _blocking(commands.qPop), _blocking(commands.qTop)
-    push = _blocking(commands.push)
+    push = _blocking_push(commands.push)
     top = _blocking(commands.top)
     purge = _blocking(commands.purge)
     move = _blocking(commands.move)
@@ -346,7 +348,7 @@ class AsyncClient(_BaseClient):
     queue_id = qId = _awaitable(commands.queue_id)
     size = qSize = _awaitable(commands.size)
     qPush, qPop, qTop = _awaitable(commands.qPush), _awaitable(commands.qPop), _awaitable(commands.qTop)
-    push = _awaitable(commands.push)
+    push = _awaitable_push(commands.push)
     top = _awaitable(commands.top)
     purge = _awaitable(commands.purge)
     move = _awaitable(commands.move)
@@ -505,7 +507,7 @@ class _Steps:
         self._replies: list[Any] = []
         self._committed = False
 
-    push = _deferred(commands.push)
+    push = _deferred(commands.push, traced=True)
     pop = _deferred(commands.pop)
     take = _deferred(commands.take)
     ack = _deferred(commands.ack)
@@ -531,7 +533,7 @@ class Transaction(_Steps):
     def commit(self) -> None:
         """Sends the operations, and raises like any other operation. It can be called once."""
         if self._must_send():
-            self._replies += self._client._execute(commands.transaction(self._steps))
+            self._replies += self._client._execute(_tracing.unmerged_transaction(self._steps))
 
     def __enter__(self) -> Transaction:
         return self
@@ -551,7 +553,7 @@ class AsyncTransaction(_Steps):
     async def commit(self) -> None:
         """See `Transaction.commit`."""
         if self._must_send():
-            self._replies += await self._client._execute(commands.transaction(self._steps))
+            self._replies += await self._client._execute(_tracing.unmerged_transaction(self._steps))
 
     async def __aenter__(self) -> AsyncTransaction:
         return self

@@ -18,7 +18,7 @@ from ._tasks._hooks import Hook, Hooks
 from ._tasks._periodic import Periodic
 from ._tasks._task_queues import TaskQueues
 from ._tasks._task_worker import Definition, TaskWorker
-from ._wire import _task_bodies
+from ._wire import _push_hooks, _task_bodies
 from ._wire._task_bodies import Call, UnknownTaskError
 from ._worker import _event_loop
 from ._worker._limits import Limits
@@ -257,8 +257,9 @@ class Task(Generic[P, R]):
 
     def enqueue(self, /, *args: P.args, **kwargs: P.kwargs) -> Job[R]:
         """Returns when the job is stored, and creates its queue if that is missing. Raises like `body` and `Client.push`."""
-        store = self._tasks._store
-        pushed = store.push(self.queue, self.body(*args, **kwargs), with_inherited_group(self._options))
+        store, body = self._tasks._store, self.body(*args, **kwargs)
+        with _push_hooks.pushing(False, self.queue, body, **with_inherited_group(self._options)) as options:
+            pushed = store.push(self.queue, body, options)
         return Job(store, self.queue, pushed.ids[0], pushed.stored)
 
     async def enqueue_async(self, /, *args: P.args, **kwargs: P.kwargs) -> Job[R]:

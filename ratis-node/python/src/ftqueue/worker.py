@@ -559,7 +559,7 @@ class Worker:
             dead = await self._give_back(run, settle, with_frames(reason, raised))
         finally:
             if not dead:
-                log.warning("item %s failed in delivery %d: %s", str(run), item.deliveries, told)
+                run.span_context.copy().run(log.warning, "item %s failed in delivery %d: %s", str(run), item.deliveries, told)
         if dead:
             await self._report_death(run, raised)
 

@@ -14,7 +14,7 @@ LAYERS = (
     ("_worker", "worker"),
     ("client", "batches", "jobs"),
     ("_tasks", "tasks", "testing", "__init__", "__main__"),
-    ("django",),
+    ("django", "opentelemetry"),
 )
 
 

@@ -7,6 +7,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Itera
 from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar
 
 from .. import commands
+from .._wire import _push_hooks
 from .._wire._listings import Page
 from ..commands import Command, Queue
 from ..errors import Reason, RejectedError
@@ -50,6 +51,30 @@ def _awaitable(build: Callable[P, Command[T]]) -> Callable[Concatenate[Awaiting,
     @_like(build)
     async def method(client: Awaiting, /, *args: P.args, **kwargs: P.kwargs) -> T:
         return await client._execute(build(*args, **kwargs))
+
+    return method
+
+
+def _blocking_push(build: Callable[P, Command[T]]) -> Callable[Concatenate[Blocking, P], T]:
+    @_like(build)
+    def method(client: Blocking, /, *args: P.args, **kwargs: P.kwargs) -> T:
+        if not _push_hooks.hooks:
+            return client._execute(build(*args, **kwargs))
+        with _push_hooks.pushing(False, *args, **kwargs) as options:
+            kwargs.update(options)
+            return client._execute(build(*args, **kwargs))
+
+    return method
+
+
+def _awaitable_push(build: Callable[P, Command[T]]) -> Callable[Concatenate[Awaiting, P], Coroutine[Any, Any, T]]:
+    @_like(build)
+    async def method(client: Awaiting, /, *args: P.args, **kwargs: P.kwargs) -> T:
+        if not _push_hooks.hooks:
+            return await client._execute(build(*args, **kwargs))
+        with _push_hooks.pushing(False, *args, **kwargs) as options:
+            kwargs.update(options)
+            return await client._execute(build(*args, **kwargs))
 
     return method
 

@@ -7,7 +7,7 @@ import socket
 import stat
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import nullcontext, suppress
-from contextvars import Context, copy_context
+from contextvars import copy_context
 from dataclasses import dataclass
 from functools import partial
 from inspect import iscoroutinefunction
@@ -53,7 +53,7 @@ class TaskWorker:
         application = Application(self.hooks.around_process, self.report_death, None if preload else launch, launch is not None)
         given = {"fair": len(queues) > 1, **given, "_application": application}
         # Not a copy, which would share mutable values such as Sentry's scope. But an initializer sets variables for the jobs.
-        handler = partial(self._handle, copy_context if given.get("initializer") else Context)
+        handler = partial(self._handle, bool(given.get("initializer")))
         options = WorkOptions(queues, handler, **given)
         if launch and launch.pipes:
             options.cluster = self.cluster.client
@@ -67,8 +67,8 @@ class TaskWorker:
                 log.info("the worker takes jobs from %s", ", ".join(queues))
                 self.cluster.client.work(queues, handler, **given)
 
-    def _handle(self, new_context: Callable[[], Context], item: WorkItem) -> None:
-        context = new_context()
+    def _handle(self, inherits: bool, item: WorkItem) -> None:
+        context = copy_context() if inherits else run_of(item).span_context.copy()
         context.run(handled.set, item)
         try:
             context.run(self.handler, item)

@@ -1,11 +1,13 @@
 """Passes the W3C trace context of an item on to its results, unless it would exceed a limit."""
 
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
 from .. import commands
 from ..commands import Command
+from . import _push_hooks
 from ._pushes import merged
 from ._serials import MOST_STEPS
 
@@ -16,14 +18,17 @@ class _Traced(Command[Any]):
 
 
 def traced(of_item: Mapping[str, str], build: Callable[..., Command[Any]], /, *args: Any, **options: Any) -> Command[Any]:
-    """Builds a push. It inherits the trace context from these attributes, unless it has its own."""
-    plain, own = build(*args, **options), options.get("attributes") or {}
-    if "traceparent" not in of_item or "traceparent" in own:
-        return plain
-    options["attributes"] = {**own, **{name: of_item[name] for name in ("traceparent", "tracestate") if name in of_item}}
-    try:
-        push = build(*args, **options)
-    except ValueError:
+    """Builds a deferred push within the hooks. Without a trace context of its own, it inherits that of these attributes."""
+    push = plain = build(*args, **options)
+    if _push_hooks.hooks:
+        with _push_hooks.pushing(True, *args, **options) as options:
+            push = build(*args, **options)
+    own = options.get("attributes") or {}
+    if "traceparent" in of_item and "traceparent" not in own:
+        options["attributes"] = {**own, **{name: of_item[name] for name in ("traceparent", "tracestate") if name in of_item}}
+        with suppress(ValueError):
+            push = build(*args, **options)
+    if push is plain:
         return plain
     return _Traced(push.encoded, push.decode, push.adds, plain, group=push.group)
 
@@ -34,6 +39,14 @@ def transaction(steps: Sequence[Command[Any]]) -> Command[list[Any]]:
         return commands.transaction(merged(steps, MOST_STEPS))
     except ValueError:
         return commands.transaction(merged(_untraced(steps), MOST_STEPS))
+
+
+def unmerged_transaction(steps: Sequence[Command[Any]]) -> Command[list[Any]]:
+    """As `transaction`, with a reply for each step."""
+    try:
+        return commands.transaction(steps)
+    except ValueError:
+        return commands.transaction(_untraced(steps))
 
 
 def fitting(earlier: Sequence[Command[Any]], steps: Sequence[Command[Any]]) -> Sequence[Command[Any]]:

@@ -8,7 +8,7 @@ from concurrent.futures import Future
 from functools import partial
 
 from ..errors import WorkerFaultError
-from . import _sqlalchemy_writes
+from . import _spans, _sqlalchemy_writes
 from ._exits import ExitIsSuccess
 from ._once import known
 from ._run import run_of
@@ -20,15 +20,16 @@ def call(handler: Callable[[WorkItem], object], item: WorkItem) -> BaseException
     run = run_of(item)
     token, exit_is_success, returned = handled.set(item), ExitIsSuccess(run), None
     try:
-        _sqlalchemy_writes.watch()
-        known.engines.adopt(run)
-        with exit_is_success:
-            returned = _waited(handler(item))
-        for result in _parts(returned):
+        with _spans.tracer.attempt(run):
+            _sqlalchemy_writes.watch()
+            known.engines.adopt(run)
             with exit_is_success:
-                _require_done(item, _waited(result))
-        run.require_finished()
-        require_no_interrupt(item)
+                returned = _waited(handler(item))
+            for result in _parts(returned):
+                with exit_is_success:
+                    _require_done(item, _waited(result))
+            run.require_finished()
+            require_no_interrupt(item)
     except BaseException as error:
         run.wind_down()
         return blame(item, error)
@@ -44,14 +45,15 @@ async def await_handler(handler: Callable[[WorkItem], object], item: WorkItem) -
     run = run_of(item)
     exit_is_success, returned = ExitIsSuccess(run), None
     try:
-        _sqlalchemy_writes.watch()
-        await known.engines.adopt_in_task(run)
-        with exit_is_success:
-            returned = await _awaited(handler(item))
-        for result in _parts(returned):
+        with _spans.tracer.attempt(run):
+            _sqlalchemy_writes.watch()
+            await known.engines.adopt_in_task(run)
             with exit_is_success:
-                _require_done(item, await _awaited(result))
-        run.require_finished()
+                returned = await _awaited(handler(item))
+            for result in _parts(returned):
+                with exit_is_success:
+                    _require_done(item, await _awaited(result))
+            run.require_finished()
     except BaseException as raised:
         if not isinstance(raised, GeneratorExit):
             await run.wind_down()

@@ -6,7 +6,6 @@ import threading
 import traceback
 from collections.abc import Callable
 from contextlib import suppress
-from contextvars import Context
 
 from .._connection._failures import DescribedError, portable
 from .._connection._tls import ACCESS_KEY
@@ -32,7 +31,7 @@ def log_death(item: WorkItem, line: str, raised: BaseException, logger: logging.
 
 def report_here(reporter: Reporter, item: WorkItem, line: str, raised: BaseException) -> None:
     """Reports in this thread; a task's own exception with the context variables that the task had."""
-    error, context = run_of(item).failure or (raised, Context())
+    error, context = run_of(item).failure or (raised, run_of(item).span_context.copy())
     try:
         context.run(reporter, item, line, error)
     except Exception:

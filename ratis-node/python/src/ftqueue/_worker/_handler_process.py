@@ -13,7 +13,7 @@ from itertools import count
 from .._connection._failures import DescribedError, describe, is_worker_fault, portable
 from ..errors import JobInterrupted, WorkerFaultError
 from ..items import Lease
-from . import _deaths, _presence
+from . import _deaths, _presence, _spans
 from ._calls import call
 from ._handlers import stop_signals
 from ._messages import CANCELLABLE, Message, Reply
@@ -32,6 +32,7 @@ def flush_output() -> None:
 def _flush_reports() -> None:
     """Sentry sends from a thread, and the next job may kill this process. That wait is bounded by Sentry's own timeout."""
     flush_output()
+    _spans.tracer.flush()
     if sentry := sys.modules.get("sentry_sdk"):
         with suppress(Exception):
             sentry.flush()

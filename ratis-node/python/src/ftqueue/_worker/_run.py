@@ -138,6 +138,8 @@ class Run:
     abandoned = False
     #: What a task has raised, and its context variables at that moment. An error tracker reads both.
     failure: tuple[BaseException, Context] | None = None
+    #: Has only the variables that make this attempt's span the current one. Run code in a copy of it.
+    span_context = Context()
     #: The handler has ended with `sys.exit(0)`.
     exited = False
     #: The handler has returned a str or bytes, which is no result.

@@ -10,7 +10,7 @@ from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from .. import commands
-from .._wire import _checkpoints, _tracing
+from .._wire import _checkpoints
 from .._wire._pushes import read_push
 from ..commands import Command
 from ..errors import JobInterrupted, PermanentFailureError
@@ -69,9 +69,9 @@ class _Recorded(WorkItem):
     #: The options of pushes, by their encoded form. The runs of a job share it, since `once` repeats pushes from their bytes.
     _options: dict[bytes, Mapping[str, Any]]
 
-    def push(self, queue: str | int, *items: bytes | str, **options: Any) -> Added:
-        added = super().push(queue, *items, **options)
-        if push := read_push(_tracing.traced(self.attributes, commands.push, queue, *items, **options).encoded):
+    def _add_push(self, command: commands.Command[Any], options: Mapping[str, Any]) -> Added:
+        added = super()._add_push(command, options)
+        if push := read_push(command.encoded):
             self._options[push.prefix] = options
         return added
 

@@ -23,9 +23,7 @@ def _push(build: Callable[P, Command[Any]]) -> Callable[Concatenate["WorkItem", 
     def push(item: "WorkItem", /, *args: P.args, **kwargs: P.kwargs) -> Added:
         """Pushes like `Client.push`, together with the enclosing step, the next checkpoint, or else the acknowledgement."""
         kwargs.update(item._run.inherited(kwargs))
-        added = item._run.add(_tracing.traced(item.attributes, build, *args, **kwargs))
-        item._run.batches.add(kwargs.get("batch"))
-        return added
+        return item._add_push(_tracing.traced(item.attributes, build, *args, **kwargs), kwargs)
 
     return push
 
@@ -112,6 +110,11 @@ class WorkItem(Item):
         if self._run.is_live:
             Steps.of(self._run).progress.add(done, total, text)
         return Added()
+
+    def _add_push(self, command: Command[Any], options: Mapping[str, Any]) -> Added:
+        added = self._run.add(command)
+        self._run.batches.add(options.get("batch"))
+        return added
 
     def _set_interrupted(self, interrupted: bool) -> None:
         self._run.interrupted, self._run.interrupt_pending = interrupted, False

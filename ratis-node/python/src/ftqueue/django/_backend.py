@@ -18,6 +18,7 @@ from django.tasks.signals import task_enqueued
 from django.utils import timezone
 
 from .. import commands
+from .._wire import _push_hooks
 from .._wire._task_bodies import Call, task_of
 from .._worker._work_item import with_inherited_group
 from ..client import Client
@@ -97,11 +98,13 @@ class Backend(BaseTaskBackend):
 
         if _once.records(self.settings, queue, body, options):
             _after_commits(enqueued)
-        elif not _in_transaction() or (outbox and connections[outbox].in_atomic_block):
-            push()
-            _after_commits(enqueued)
-        else:
-            _after_commits(push_after_commit)
+            return result
+        deferred = bool(_in_transaction()) and not (outbox and connections[outbox].in_atomic_block)
+        with _push_hooks.pushing(deferred, queue, body, **options) as with_attributes:
+            options.update(with_attributes)
+            if not deferred:
+                push()
+        _after_commits(push_after_commit if deferred else enqueued)
         return result
 
     def get_result(self, result_id: str) -> TaskResult:

@@ -1,5 +1,6 @@
 """Turns the properties of a task into the options of a push."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass, fields, replace
 from datetime import datetime, timedelta, timezone
 from typing import Any
@@ -16,12 +17,18 @@ _LATEST = timedelta(days=366)
 class _TaskWithOptions(Task):
     group: str | None = None
     unique: str | None = None
+    #: Pairs, so that the task stays hashable.
+    attributes: tuple[tuple[str, str], ...] = ()
 
 
-def using(task: Task, *, group: str | None = None, unique: str | None = None) -> Task:
+def using(
+    task: Task, *, group: str | None = None, unique: str | None = None, attributes: Mapping[str, str] | None = None
+) -> Task:
     """Returns a copy of the task with these options of `Client.push`, which `Task.using` lacks. Other backends ignore them."""
     if not isinstance(task, _TaskWithOptions):
         task = _TaskWithOptions(**{field.name: getattr(task, field.name) for field in fields(Task)})
+    if attributes is not None:
+        task = replace(task, attributes=tuple(attributes.items()))
     return replace(task, **{name: value for name, value in (("group", group), ("unique", unique)) if value is not None})
 
 
@@ -34,6 +41,8 @@ def push_options(task: Task, run_after: datetime | None) -> dict[str, Any]:
             raise InvalidTask(f"run_after must be at most {_LATEST.days} days ahead, not {run_after}")
         options["at"] = run_after
     if isinstance(task, _TaskWithOptions):
+        if task.attributes:
+            options["attributes"] = dict(task.attributes)
         if task.group is not None:
             options["group"] = task.group
         if task.unique is not None:

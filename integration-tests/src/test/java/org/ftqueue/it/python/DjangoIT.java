@@ -72,7 +72,8 @@ class DjangoIT {
             shell.set("PYTHONPATH", Python.project().resolve("src") + ":" + Python.project());
 
             assertThat(shell.run(PYTHON
-                            + " -B -m unittest tests.django_tasks.test_backend tests.django_tasks.test_released"))
+                            + " -B -m unittest tests.django_tasks.test_backend tests.django_tasks.test_released"
+                            + " tests.django_tasks.test_traces"))
                     .endsWith("\nOK\n")
                     .doesNotContain("Ran 0 tests");
         }
