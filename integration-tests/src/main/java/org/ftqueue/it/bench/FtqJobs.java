@@ -1,5 +1,6 @@
 package org.ftqueue.it.bench;
 
+import org.ftqueue.client.Worker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +23,7 @@ final class FtqJobs implements JobSystem {
     private final FtqSystem servers;
     private final NodeAddress leader;
     private final List<FtqClient> clients = new ArrayList<>();
+    private final List<Worker> workers = new ArrayList<>();
     private int reads;
 
     FtqJobs(Distribution distribution, boolean linked) {
@@ -49,7 +51,7 @@ final class FtqJobs implements JobSystem {
 
     @Override
     public void work(String queue, Consumer<byte[]> handler) {
-        connect().work(WorkOptions.of(queue).withParallel(PLACES), item -> handler.accept(item.bytes()));
+        workers.add(connect().work(WorkOptions.of(queue).withParallel(PLACES), item -> handler.accept(item.bytes())));
     }
 
     private FtqClient connect() {
@@ -78,6 +80,7 @@ final class FtqJobs implements JobSystem {
         if (!servers.home(servers.leader()).equals(leader)) {
             System.out.println("the leader has changed, so the clients used a follower; run it again");
         }
+        workers.forEach(Worker::close);
         clients.forEach(FtqClient::close);
         servers.close();
     }
