@@ -60,7 +60,7 @@ public class FtqTemplate {
         this.observations = observations;
         this.declarations = declarations;
         this.outbox = outbox;
-        this.afterCommit = new PushAfterCommit(declarations);
+        this.afterCommit = new PushAfterCommit(declarations, outbox != null);
     }
 
     /** As {@link #push(String, Object, PushOptions)}, without options. */

@@ -27,7 +27,7 @@ final class JobRollbackRules implements BeanPostProcessor, PriorityOrdered {
         @Override
         public void beforeCommit(TransactionExecution transaction) {
             if (transaction.isNewTransaction()) {
-                RunningJob.onThisThread().ifPresent(RunningJob::checkCommit);
+                RunningJob.onThisThread().ifPresent(job -> job.checkCommit(transaction));
             }
         }
     };

@@ -24,7 +24,7 @@ record OnceCommit(WorkItem item, OnceTransactions.Steps steps, Connection connec
     /** Runs the work in this thread's transaction. The outcome is stored after the work's own listeners, which may add to it. */
     void work(TransactionStatus transaction) throws Exception {
         TransactionSynchronizationManager.registerSynchronization(this);
-        steps.work(connection);
+        RunningJob.callInOnce(() -> steps.work(connection));
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void beforeCommit(boolean readOnly) {

@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -32,6 +33,7 @@ final class PushAfterCommit {
     private static final long OVERHEAD_BYTES = 1 << 10;
 
     private final Declarations declarations;
+    private final AtomicBoolean warnsOfBypass;
     private final AtomicLong unconfirmedBytes = new AtomicLong();
     private final Executor repeats = new ThreadPoolExecutor(
             0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DaemonThreads.named("ftq-push-after-commit"));
@@ -39,7 +41,8 @@ final class PushAfterCommit {
     /** The declared queues that no push has reached yet; null until the first push. */
     private volatile @Nullable Set<Label> unreached;
 
-    PushAfterCommit(Declarations declarations) {
+    PushAfterCommit(Declarations declarations, boolean hasOutbox) {
+        this.warnsOfBypass = new AtomicBoolean(hasOutbox);
         this.declarations = declarations;
     }
 
@@ -52,6 +55,11 @@ final class PushAfterCommit {
     /** As {@link #register}, for a callback of a transaction that has ended. */
     void sendNow(Label queue, QueueCommand.Push push) {
         requireSpace();
+        if (warnsOfBypass.getAndSet(false)) {
+            LOG.warn("a job for queue '" + queue
+                    + "' is pushed after its transaction has ended, so it bypasses the outbox"
+                    + " and a crash can lose it; give the listener phase = BEFORE_COMMIT. This is logged once");
+        }
         send(queue, push);
     }
 

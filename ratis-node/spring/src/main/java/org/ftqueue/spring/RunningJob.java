@@ -12,6 +12,7 @@ import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
 import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -33,8 +34,12 @@ final class RunningJob {
     /** Describes the last rollback where Spring's own rules would have committed. */
     private @Nullable String addedRollback;
 
-    private RunningJob(WorkItem item) {
+    private final OutsideOnce outsideOnce;
+    private boolean inOnce;
+
+    private RunningJob(WorkItem item, OutsideOnce outsideOnce) {
         this.item = item;
+        this.outsideOnce = outsideOnce;
         if (AfterCommit.inTransaction()) {
             surrounding = new TransactionSynchronization() {};
             TransactionSynchronizationManager.registerSynchronization(surrounding);
@@ -48,8 +53,9 @@ final class RunningJob {
     /** Returns the handler, with {@link JobRollbackRules} for its transactions, and with results that follow them. */
     static WorkHandler around(WorkHandler handler) {
         AtomicBoolean warned = new AtomicBoolean();
+        OutsideOnce outsideOnce = new OutsideOnce();
         return item -> {
-            RunningJob job = new RunningJob(followingTransactions(item));
+            RunningJob job = new RunningJob(followingTransactions(item), outsideOnce);
             JobRun.of(item).refuseCheckpointsWhile(() -> AfterCommit.isEnding() || inOwnTransaction());
             CURRENT.set(job);
             try {
@@ -92,11 +98,30 @@ final class RunningJob {
     }
 
     /** Throws if the worker's interrupt is pending: the job will not be acknowledged, and may have skipped some of its steps. */
-    void checkCommit() {
+    void checkCommit(TransactionExecution transaction) {
         if (item.wasInterrupted() && Thread.currentThread().isInterrupted()) {
             refusedCommit = new CancellationException("the job was interrupted, so its transaction is rolled back");
             throw refusedCommit;
         }
+        if (inOnce) {
+            outsideOnce.commits(item, transaction);
+        }
+    }
+
+    /** Calls the function of a once in this thread's transaction, and warns of the work that this does not cover. */
+    static void callInOnce(FtqTemplate.Work function) throws Exception {
+        RunningJob job = CURRENT.get();
+        if (job == null) {
+            function.run();
+            return;
+        }
+        job.inOnce = true;
+        try {
+            function.run();
+        } finally {
+            job.inOnce = false;
+        }
+        job.outsideOnce.checkListeners(job.item);
     }
 
     /** Notes that a result is a member of this batch. */

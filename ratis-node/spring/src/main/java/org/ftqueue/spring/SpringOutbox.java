@@ -11,10 +11,13 @@ import org.ftqueue.api.Label;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.OutboxRelay;
+import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -46,6 +49,16 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
             throw new IllegalStateException(
                     "cannot create the tables of the outbox: " + e.getMessage() + "; fix that, or " + OFF, e);
         }
+        if (routes(database)) {
+            LOG.warn("the DataSource routes to several databases, and only the outbox of its default one is relayed;"
+                    + " if jobs are pushed in the others, start an OutboxRelay for each");
+        }
+    }
+
+    private static boolean routes(@Nullable DataSource database) {
+        return database instanceof DelegatingDataSource proxy
+                ? routes(proxy.getTargetDataSource())
+                : database instanceof AbstractRoutingDataSource;
     }
 
     @Override
