@@ -223,6 +223,8 @@ class DefinitionsIT {
         done("queue reject loss " + done("queue take loss").split("\t")[0]);
         assertThat(prune(yaml)).isEqualTo("No changes.\n");
         assertThat(prune(yaml.replace("}}", "}, loss.dead: {}}"))).isEqualTo("No changes.\n");
+        done("queue set loss --max-leased 1");
+        assertThat(prune(yaml.replace("1h", "1h, maxItems: 9"))).contains("--prune resets maxLeased of queue 'loss'");
         refused(yaml.replace("keepDone: 1h", ""), "drops results of queue 'loss'; add --force");
         refused(yaml.replace("1h", "1h, fair: true"), "strict order ends");
         assertThat(done("apply --yes --force", yaml.replace("1h", "1h, fair: true, deadLetters: all.dead")))

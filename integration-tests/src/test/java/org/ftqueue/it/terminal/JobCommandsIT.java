@@ -1,6 +1,7 @@
 package org.ftqueue.it.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -180,6 +181,35 @@ class JobCommandsIT {
 
         assertThat(done("queue retry large --all --from-start")).isEqualTo("1\n");
         assertThat(done("queue status large " + id + " -o json")).contains("\"checkpoints\":{},\"progress\":null");
+    }
+
+    @Test
+    void theEndOfALeasedJobSaysThatItMayStillRun() {
+        for (String verb : List.of("cancel", "delete")) {
+            String id = leased("running-" + verb);
+            assertOneLine(0, "may still be running: " + id, "queue " + verb + " running-" + verb + " " + id);
+        }
+    }
+
+    @Test
+    void theCheckpointOfARelayGoesWithAWarning() {
+        done("queue create ftq.outbox.7");
+        assertOneLine(0, "pushed twice", "queue purge ftq.outbox.7 --yes");
+        assertOneLine(0, "pushed twice", "queue destroy ftq.outbox.7");
+    }
+
+    @Test
+    void aQueueThatBecomesFairSaysHowItsDeadMessagesKeepTheirTenants() {
+        done("queue create late");
+        done("queue push late a --attr AWS.MessageGroupId=acme");
+        done("queue reject late " + done("queue take late").split("\t", -1)[0]);
+
+        assertOneLine(0, "ftq queue set late.dead --fair on", "queue set late --fair on");
+        done("queue set late.dead --fair on");
+        await().until(() -> done("group list late.dead").contains("acme"));
+        done("queue retry late --all");
+
+        assertThat(done("group list late")).contains("acme");
     }
 
     @Test

@@ -40,6 +40,14 @@ public record SettingEffects(QueueDetails before, Configure change) {
                     + former.get() + "', and no longer count as its failures; to list them: ftq "
                     + ShellWord.line(List.of("queue", "items", former.get().toString())));
         }
+        if (endsStrictOrder()
+                && before.dead() > 0
+                && former.isPresent()
+                && !former.get().equals(label())) {
+            warnings.add("any SQS messages among the dead letters of queue '" + label()
+                    + "' are retried without their tenant, unless their queue is fair too: ftq "
+                    + ShellWord.line(List.of("queue", "set", former.get().toString(), "--fair", "on")));
+        }
         QueueSettings after = after();
         if (dropsResults()) {
             long millis = after.keepDoneMillis();

@@ -16,6 +16,7 @@ import org.ftqueue.text.ShellWord;
 /** Tells the operator what a restore undoes and repeats. */
 public final class RestoreNotes {
     private static final int MOST_WARNINGS = 20;
+    private static final Duration ONCE_KEEP = Duration.ofDays(7);
 
     private RestoreNotes() {}
 
@@ -38,6 +39,12 @@ public final class RestoreNotes {
                 + state.schedules().size());
         lines.add(
                 "jobs that finished since then run again, with the same idempotency keys; jobs pushed since then are lost");
+        lines.add(
+                "the jobs that a repeated job pushes get new idempotency keys, so their 'once' commits again unless it has a key of your own");
+        if (date(state).filter(date -> date.plus(ONCE_KEEP).isBefore(now)).isPresent()) {
+            lines.add("ftq: warning: by default 'once' forgets an effect after " + ONCE_KEEP.toDays()
+                    + " days, and this backup is older; delete the jobs that must not repeat before workers get them");
+        }
         lines.add(
                 "delays, leases and times to live continue where they stood; each schedule pushes once for its missed times");
         lines.add(

@@ -3,6 +3,7 @@ package org.ftqueue.shell.command.definitions;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueDetails;
@@ -83,6 +84,13 @@ record QueuePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
                 .forEach((key, value) -> plan.notes()
                         .add("queue '" + label + "' keeps '" + key + ": " + value.yaml()
                                 + "', which is not in the file; --prune resets it"));
+        Set<String> reset =
+                QueueKeys.written(differing.differingFrom(now.with(given))).keySet();
+        if (!isNew && !reset.isEmpty()) {
+            plan.warnings()
+                    .add("--prune resets " + String.join(", ", reset) + " of queue '" + label
+                            + "'; if an application declares such a setting, add it to the file");
+        }
         if (!after.equals(now)) {
             configure(
                     Change.of(

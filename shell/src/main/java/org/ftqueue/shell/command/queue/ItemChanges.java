@@ -20,6 +20,7 @@ import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
+import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Table;
 import org.ftqueue.wire.queue.QueueOps;
 
@@ -88,6 +89,15 @@ final class ItemChanges {
         return states.keySet().stream()
                 .filter(id -> state.equals(states.get(id)))
                 .toList();
+    }
+
+    /** Says that the handlers of the items which were leased have not ended yet. */
+    void warnOfRunning(Output output) {
+        List<ItemId> leased = had(Optional.of(ItemState.LEASED));
+        if (!leased.isEmpty()) {
+            output.remark("may still be running: " + ItemArguments.some(leased)
+                    + "; until its worker notices, the next job of its group or schedule can run beside it");
+        }
     }
 
     /**

@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.queue;
 
 import java.util.List;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.shell.render.Output;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -20,6 +21,14 @@ final class QueueArgument {
 
     boolean isGiven() {
         return label != null || id != null;
+    }
+
+    /** Warns before the item is deleted by which an outbox relay knows what it has pushed. It looks like a stuck job. */
+    void warnIfOfRelay(Output output) {
+        if (label != null && label.startsWith("ftq.outbox.")) {
+            output.remark("ftq: warning: this queue has the checkpoint of an outbox relay; without it, up to 500 rows"
+                    + " can be pushed twice. Keep it unless its database is gone");
+        }
     }
 
     /** As the person named it. */

@@ -44,6 +44,7 @@ final class QueueCancel extends ShellCommand implements DashedWords {
                     .remark("not cancelled, since dead already: " + ItemArguments.some(dead)
                             + "; 'ftq queue delete' removes dead letters");
         }
+        changes.warnOfRunning(shell.output());
         return changes.print("cancelled", Set.of(ItemState.READY, ItemState.DELAYED, ItemState.LEASED));
     }
 }

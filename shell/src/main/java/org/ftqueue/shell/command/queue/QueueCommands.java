@@ -206,6 +206,7 @@ public final class QueueCommands extends CommandGroup {
         @Override
         protected ExitCode run(Invocation shell) {
             Operations operations = new Operations(shell);
+            argument.warnIfOfRelay(shell.output());
             var done = destroy(new QueueCommand.Destroy(argument.queue(), !force), operations);
             return operations.print(done, Field.everywhere("destroyedItems", done.number()));
         }

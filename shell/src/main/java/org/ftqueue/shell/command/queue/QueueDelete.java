@@ -34,7 +34,9 @@ final class QueueDelete extends ShellCommand implements DashedWords {
     @Override
     protected ExitCode run(Invocation shell) {
         QueueRef queue = arguments.queue();
-        return new ItemChanges("delete", arguments, ids -> new QueueCommand.DeleteItems(queue, ids), shell)
-                .print("deleted", EnumSet.complementOf(EnumSet.of(ItemState.DONE)));
+        ItemChanges changes =
+                new ItemChanges("delete", arguments, ids -> new QueueCommand.DeleteItems(queue, ids), shell);
+        changes.warnOfRunning(shell.output());
+        return changes.print("deleted", EnumSet.complementOf(EnumSet.of(ItemState.DONE)));
     }
 }

@@ -41,6 +41,7 @@ final class QueuePurge extends ShellCommand implements DashedWords {
         QueueRef queue = argument.queue();
         Optional<Label> only = group.get();
         Operations operations = new Operations(shell);
+        argument.warnIfOfRelay(shell.output());
         shell.confirm(
                 "throw away all items" + group.display() + " of the queue " + argument.display(),
                 () -> group.count(queue, operations)
