@@ -22,7 +22,8 @@ from ._wire import _push_hooks, _task_bodies
 from ._wire._task_bodies import Call, UnknownTaskError
 from ._worker import _event_loop
 from ._worker._limits import Limits
-from ._worker._run import run_of
+from ._worker._presence import warn_once
+from ._worker._run import inside_once, run_of
 from ._worker._work_item import WorkItem, handled, with_inherited_group
 from .client import AsyncTransaction, Client, Transaction
 from .commands import Duration
@@ -257,6 +258,11 @@ class Task(Generic[P, R]):
 
     def enqueue(self, /, *args: P.args, **kwargs: P.kwargs) -> Job[R]:
         """Returns when the job is stored, and creates its queue if that is missing. Raises like `body` and `Client.push`."""
+        if inside_once.get():
+            warn_once(
+                f"task {self.name} is enqueued inside once, but not with its commit, so it stays after a rollback and a retry"
+                " repeats it; call enqueue_with(current_item(), ...)"
+            )
         store, body = self._tasks._store, self.body(*args, **kwargs)
         with _push_hooks.pushing(False, self.queue, body, **with_inherited_group(self._options)) as options:
             pushed = store.push(self.queue, body, options)

@@ -3,11 +3,12 @@
 import asyncio
 import sqlite3
 import tempfile
-from contextlib import closing
+from contextlib import AsyncExitStack, closing, suppress
 
 import psycopg
 
 import ftqueue
+from ftqueue import testing
 from ftqueue._worker._once import drivers
 from ftqueue._worker._once.database import resolved
 from tests.once.cases import BOOK, PORTS, Cases, PostgresCases, blocking
@@ -68,6 +69,30 @@ class OwnConnection(Cases):
         self.own.finish(self.own.execute(BOOK.format(4)))
         self.step_expect("balance=4")
 
+    def check_savepoints_in_sql(self):
+        async def write():
+            for cents in (1, 2, 4):
+                await self.own.execute("SAVEPOINT line")
+                await self.act(ftqueue.current_item(), f"book={cents} push={cents}")
+                await self.own.execute("rollback to savepoint line" if cents == 2 else "RELEASE SAVEPOINT line")
+
+        self.check_that_the_second_line_is_undone(write)
+
+    def check_that_the_second_line_is_undone(self, write):
+        pushed = testing.call(lambda item: self.own.finish(self.own.once(item, "a", write, None)), "")
+        self.assertEqual(([each.body for each in pushed], self.balance()), ([b"1", b"4"], 5))
+
+    def check_nested_transactions(self):
+        async def write():
+            for cents, end in ((1, ""), (2, "raise"), (4, "")):
+                with suppress(OSError):
+                    async with AsyncExitStack() as block:
+                        enter = block.enter_async_context if self.own.is_async else block.enter_context
+                        await resolved(enter(self.own.connection.transaction()))
+                        await self.act(ftqueue.current_item(), f"book={cents} push={cents} {end}")
+
+        self.check_that_the_second_line_is_undone(write)
+
     def test_an_open_transaction_is_refused_and_not_committed(self):
         self.own.finish(self.own.execute(self.begin))
         self.own.finish(self.own.execute(BOOK.format(1)))
@@ -81,6 +106,9 @@ class OnPostgres(OwnConnection, PostgresCases):
         self.beside = self.enterContext(psycopg.connect(POSTGRES, autocommit=True, prepare_threshold=None))
         super().setUp()
 
+    def test_a_savepoint_in_sql_takes_its_pushes_back(self):
+        self.check_savepoints_in_sql()
+
 
 class OnMySql(OwnConnection):
     """A subclass gives the module `driver`."""
@@ -90,6 +118,9 @@ class OnMySql(OwnConnection):
     def setUp(self):
         self.beside = self.enterContext(self.driver.connect(**MYSQL, autocommit=True))
         super().setUp()
+
+    def test_a_savepoint_in_sql_takes_its_pushes_back(self):
+        self.check_savepoints_in_sql()
 
 
 class OnSqlite(OwnConnection):

@@ -5,6 +5,7 @@ import json
 import os
 import subprocess
 import tempfile
+import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial
@@ -23,8 +24,9 @@ from django.tasks import task
 import ftqueue
 from ftqueue import testing
 from ftqueue._worker import _presence
+from ftqueue._worker._once import known, owed
 from ftqueue.django import _once, current_item, once
-from tests import REPOSITORY
+from tests import LIMIT, REPOSITORY, eventually
 from tests.django_tasks.settings import DATABASES, TASKS
 from tests.once.cases import BOOK, PORTS, Cases, PostgresCases, blocking
 from tests.once.links import MYSQL, OnMySql
@@ -237,13 +239,40 @@ class PostgresTest(InDjango, PostgresCases, TestCase):
 
     def test_a_hook_for_another_queue_system_waits_for_the_commit(self):
         other = mock.Mock()
-        self.run_twice_with(lambda: other.enqueue(connections["default"].in_atomic_block))
+        with self.assertLogs("ftqueue", "WARNING") as logged:
+            self.run_twice_with(lambda: other.enqueue(connections["default"].in_atomic_block))
+        self.assertRegex(logged.output[0], "skips the on_commit hook .*another_queue_system")
         other.enqueue.assert_called_once_with(False)
 
     def test_an_enqueue_that_a_crash_could_lose_is_logged(self):
         with self.assertLogs("ftqueue") as logged:
             testing.call(lambda _: once("a", lambda: transaction.on_commit(lambda: notify("late"))), "")
-        self.assertIn("without on_commit", logged.output[0])
+        self.assertIn("a task is enqueued after the commit", str(logged.output))
+
+    def test_a_safe_enqueue_gets_no_warning(self):
+        _presence.warn_once.cache_clear()
+        with self.assertNoLogs("ftqueue", "WARNING"):
+            testing.call(lambda _: once("a", lambda: notify("early")), "")
+            self.run_twice_with(partial(receipt.enqueue, "x"))
+
+    def test_an_idle_worker_sends_what_a_deleted_job_owes(self):
+        call_command("migrate", verbosity=0)
+        self.client.purge(self.client.create("default"))
+        self.step_queue("gone")
+        self.step_run("a job(book=5 push=x) crash")
+        self.step_delete("a")
+        self.step_queue("back")
+        self.sql(f"UPDATE ftq_once SET check_at_ms = {owed.UNCONFIRMED} WHERE check_at_ms > {owed.UNCONFIRMED}")
+
+        def idle(*args, **options):
+            eventually(lambda: self.client.size("next"))
+
+        with mock.patch.object(known, "_SWEEP_SECONDS", 0.05), mock.patch.object(ftqueue.Client, "work", idle):
+            call_command("ftqueue_worker", "--queue", "default", verbosity=0)
+        for thread in threading.enumerate():
+            if thread.name == "ftqueue-sweep":
+                thread.join(LIMIT)
+        self.step_expect("next=x owed=0")
 
     def test_an_atomic_block_around_it_is_refused(self):
         with self.assertRaisesRegex(ftqueue.WorkerFaultError, "transaction of its own"):

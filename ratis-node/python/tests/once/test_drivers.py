@@ -32,6 +32,9 @@ class PsycopgTest(OnPostgres, TestCase):
     def connect(self):
         return psycopg.connect(POSTGRES, row_factory=psycopg.rows.dict_row, options="-c lock_timeout=0")
 
+    def test_a_nested_transaction_takes_its_pushes_back(self):
+        self.check_nested_transactions()
+
     def test_the_function_has_the_lock_timeout_of_its_session(self):
         def handle(item):
             shown = item.once(self.own.connection, "a", lambda own: own.execute("SHOW lock_timeout").fetchone())
@@ -67,6 +70,9 @@ class AsyncPsycopgTest(OnPostgres, TestCase):
     def test_autocommit_is_off_inside(self):
         self.check_that_autocommit_is_off_inside()
 
+    def test_a_nested_transaction_takes_its_pushes_back(self):
+        self.check_nested_transactions()
+
     def test_the_push_of_another_task_is_not_stored(self):
         async def handle(item):
             inside, pushed = asyncio.Event(), asyncio.Event()
@@ -99,6 +105,9 @@ class AsyncpgTest(OnPostgres, TestCase):
 
     def connect(self):
         return asyncpg.connect(POSTGRES)
+
+    def test_a_nested_transaction_takes_its_pushes_back(self):
+        self.check_nested_transactions()
 
     def test_a_connection_of_a_pool_works(self):
         async def handle(item):

@@ -5,6 +5,7 @@ import unittest
 
 import ftqueue
 from ftqueue import commands, testing
+from ftqueue._worker import _savepoints
 from ftqueue._worker._once import dialects, outcome, schema
 from tests import REPOSITORY
 
@@ -38,6 +39,28 @@ class OnceTest(unittest.TestCase):
         with self.assertLogs("ftqueue", "INFO") as logged:
             testing.call(lambda item: [item.once(self.db, "a", self.book, key=17) for _ in range(5)], "")
         self.assertIn("has skipped 4 of", logged.output[0])
+
+    def test_a_plain_enqueue_inside_it_gets_a_warning(self):
+        tasks = ftqueue.Tasks()
+        safe, plain = (tasks.task(name=name)(lambda: None) for name in ("safe", "plain"))
+
+        def handle(item):
+            safe.enqueue()
+            item.once(self.db, "a", lambda: safe.enqueue_with(item) or plain.enqueue().id)
+
+        with testing.in_memory(tasks), self.assertLogs("ftqueue") as logged:
+            testing.call(handle, "")
+        (line,) = logged.output
+        self.assertIn("task plain is enqueued inside once", line)
+
+    def test_a_savepoint_that_is_set_again_keeps_the_earlier_pushes(self):
+        def write():
+            for statement in ("SAVEPOINT a", b"RELEASE a; SAVEPOINT a;", "ROLLBACK WORK TO a", "SELECT '; ROLLBACK TO a '"):
+                _savepoints.follow(self.db, statement)
+                ftqueue.current_item().push("next", statement[:2])
+
+        pushed = testing.call(lambda item: item.once(self.db, "a", write), "")
+        self.assertEqual([each.body for each in pushed], [b"SA", b"RO", b"SE"])
 
     def test_tasks_in_memory_run_twice(self):
         tasks, runs = ftqueue.Tasks(), []

@@ -18,8 +18,9 @@ from .._connection._failures import portable
 from .._worker import _deaths
 from .._worker._handler_process import HandlerProcess
 from .._worker._limits import Limits
+from .._worker._once.known import engines, sweeping
 from .._worker._relaunch import Launch
-from .._worker._run import run_of
+from .._worker._run import Cluster, run_of
 from .._worker._work_item import WorkItem, handled
 from .._worker._work_options import Application, WorkOptions
 from ..errors import RejectedError
@@ -47,6 +48,7 @@ class TaskWorker:
     tasks: Sequence[Definition]
     periodic: Sequence[Periodic]
     report_death: _deaths.Reporter = _deaths.log_death
+    sweep: Callable[[Cluster], None] = engines.sweep
 
     def work(self, queues: Sequence[str], given: Mapping[str, Any], launch: Launch | None = None, preload: bool = False) -> None:
         """Works like `Client.work` with the `given` options. Handler processes are forks with `preload`, or without `launch`."""
@@ -65,7 +67,8 @@ class TaskWorker:
         if self.cluster.prepare(queues, options.stop, schedules.declare, partial(self._check_limits, options)):
             with schedules.maintained(), nullcontext() if options.in_processes else self.hooks.around_process():
                 log.info("the worker takes jobs from %s", ", ".join(queues))
-                self.cluster.client.work(queues, handler, **given)
+                with sweeping(self.sweep, self.cluster.client):
+                    self.cluster.client.work(queues, handler, **given)
 
     def _handle(self, inherits: bool, item: WorkItem) -> None:
         context = copy_context() if inherits else run_of(item).span_context.copy()

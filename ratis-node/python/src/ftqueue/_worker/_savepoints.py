@@ -5,7 +5,11 @@ import re
 from ._output import next_number
 from ._run import current_run, inside_once
 
-_STATEMENT = re.compile(r"\s*(?:SAVEPOINT|(ROLLBACK)\s+TO(?:\s+SAVEPOINT)?)\s+([^\s;]+)", re.I)
+_STATEMENT = re.compile(
+    r"\s*(?:SAVEPOINT|(?:(ROLLBACK)(?:\s+WORK|\s+TRANSACTION)?\s+TO|(RELEASE))(?:\s+SAVEPOINT)?)\s+([^\s;]+)\s*;?", re.I
+)
+#: The bytes of a statement include its parameters.
+_MOST_BYTES = 1000
 
 
 def begins(savepoint: object) -> None:
@@ -24,10 +28,15 @@ def rolls_back(savepoint: object) -> int | None:
 
 
 def follow(connection: object, statement: object) -> int | None:
-    """Takes any SQL that has run, and returns as `rolls_back`."""
-    if found := isinstance(statement, str) and _STATEMENT.match(statement):
-        savepoint = id(connection), found[2]
+    """Takes any SQL, and returns as `rolls_back`. It reads no further than the commands on savepoints at its start."""
+    text = statement[:_MOST_BYTES].decode("latin-1") if isinstance(statement, bytes) else statement
+    since, position = None, 0
+    while found := isinstance(text, str) and _STATEMENT.match(text, position):
+        savepoint, position = (id(connection), found[3]), found.end()
         if found[1]:
-            return rolls_back(savepoint)
-        begins(savepoint)
-    return None
+            since = rolls_back(savepoint)
+        elif not found[2]:
+            begins(savepoint)
+        elif run := current_run():
+            run.output.by_context().savepoints.pop(savepoint, None)
+    return since

@@ -20,23 +20,36 @@ _EPILOGUE = ("POP_TOP", "LOAD_CONST")
 def only_enqueues(hook: object) -> bool:
     """Recognises `partial(task.enqueue, ...)`, and a lambda or function whose whole body is such a call, for a task of ours.
 
-    Warns of a function that names such a call beside other work, also with the backend of a test.
+    Warns of the application's other hooks, also with the backend of a test.
     """
     function = hook.func if isinstance(hook, partial) else hook
     if _is_ours(getattr(function, "__self__", None)):
         return getattr(function, "__name__", "") == "enqueue"
     function = getattr(function, "__func__", function)
     if not isinstance(function, FunctionType) or "enqueue" not in function.__code__.co_names:
+        _warn_of_skip(function)
         return False
     instructions = list(dis.get_instructions(function))
     places = _places_of_tasks(instructions, _variables(function))
-    if places and not _is_one_call(instructions, min(places)):
+    if not places:
+        _warn_of_skip(function)
+        return False
+    if not _is_one_call(instructions, min(places)):
         warn_once(
             f"a crash after the commit of once can lose the task that the on_commit hook {function.__qualname__} enqueues;"
             " call enqueue without on_commit, and it waits for the commit by itself"
         )
         return False
-    return bool(places) and _is_ours(places[min(places)])
+    return _is_ours(places[min(places)])
+
+
+def _warn_of_skip(function: object) -> None:
+    if not str(getattr(function, "__module__", "")).startswith(("ftqueue.", "django.tasks.")):
+        name = getattr(function, "__qualname__", type(function).__name__)
+        warn_once(
+            f"a crash after the commit of once skips the on_commit hook {name} for good;"
+            " if its work must happen, enqueue a task for it, without on_commit"
+        )
 
 
 def _is_one_call(instructions: list[dis.Instruction], start: int) -> bool:

@@ -15,7 +15,7 @@ from .._worker._once import call, dialects
 from .._worker._once.database import Answer, Database, with_marks
 from .._worker._once.known import KnownDatabases
 from .._worker._output import next_number
-from .._worker._run import run_of
+from .._worker._run import Cluster, run_of
 from .._worker._work_item import WorkItem, handled
 from ..client import Client
 from ..commands import Duration
@@ -83,6 +83,13 @@ def records(backend: Options, queue: str, body: bytes, options: Mapping[str, Any
     hooks = [_Hook(each) for each in connections.all(initialized_only=True) if each.in_atomic_block]
     database.enqueued.append((partial(database.item.push, queue, body, **options), hooks, next_number()))
     return True
+
+
+def sweep(cluster: Cluster) -> None:
+    """As `KnownDatabases.sweep`, for a thread that needs its connections for nothing else."""
+    if connections[DEFAULT_DB_ALIAS].vendor in ("postgresql", "mysql", "sqlite"):
+        databases.sweep(cluster)
+        connections.close_all()
 
 
 class _Hook:

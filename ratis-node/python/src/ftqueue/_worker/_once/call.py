@@ -26,6 +26,7 @@ from .database import Database, resolved
 from .guard import guarded
 from .outcome import Outcome
 from .row import MissingTableError, Row, RowGoneError
+from .statements import following_savepoints
 
 Key = str | int | uuid.UUID
 KEEP = timedelta(days=7)
@@ -194,7 +195,7 @@ class _Call:
 
     async def _record(self, run: Run, database: Database) -> Outcome:
         """Calls the function, and holds back what it adds to the item, since the transaction can still fail."""
-        with run.scope() as scope:
+        with run.scope() as scope, following_savepoints(database.connection):
             value = await self._call(database)
             steps = commands_of(run.output.plain_of([scope]))
         # A coroutine hears of an interrupt by its cancellation, which it may have swallowed.

@@ -6,21 +6,26 @@ A failure here fails no job: the sweep sends what is left.
 
 import logging
 import os
+import threading
 import time
 import weakref
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from typing import Any
 
 from ..._connection._failures import describe
 from ...errors import FtqError, WorkerFaultError
-from .._run import Run
+from .._run import Cluster, Run
 from . import drivers, owed
+from .sweep import Sweep
 
 _MOST = 8
 #: A database that hangs or has no table must not slow the jobs that do not use it.
 _SLOW_SECONDS, _PAUSE_SECONDS = 1, 60
+_SWEEP_SECONDS = 60.0
+#: Short, so that a row which stays is not hidden from a relay.
+_POSTPONE_MILLIS = 1000
 
 log = logging.getLogger("ftqueue")
 
@@ -50,6 +55,16 @@ class KnownDatabases:
                 if not has_no_table:
                     log.warning("any pushes that item %s owes wait for a later once or a relay: %s", run.id, describe(error))
 
+    def sweep(self, cluster: Cluster) -> None:
+        """Sends what ended jobs owe. Blocks, and logs a failure. It connects to no database if the cluster has seen no `once`."""
+        for source in list(self._sources):
+            try:
+                drivers.finish(None, _sweep(cluster, source))
+            except (FtqError, WorkerFaultError) as error:  # The worker reports an outage, and without the table nothing is owed.
+                log.debug("no pushes of ended jobs are sent: %s", error)
+            except Exception as error:
+                log.warning("any pushes that ended jobs owe wait in ftq_once: %s", describe(error))
+
     async def adopt_in_task(self, run: Run) -> None:
         with suppress(FtqError):
             if self._sources and (report := await owed.recent_report(run, suspends=True, named=False)):
@@ -76,6 +91,30 @@ async def _adopt(run: Run, source: Callable[[], Any]) -> None:
         async with drivers.opened(found) as database:
             if not await database.is_in_transaction():
                 await owed.adopt(run, database)
+
+
+async def _sweep(cluster: Cluster, source: Callable[[], Any]) -> None:
+    if (report := owed.read_report(cluster)) and report.set_id and (found := source()) is not None:
+        async with drivers.opened(found) as database:
+            rounds = Sweep()
+            while await rounds.run(database, cluster, _POSTPONE_MILLIS):
+                pass
+
+
+@contextmanager
+def sweeping(sweep: Callable[[Cluster], None], cluster: Cluster) -> Iterator[None]:
+    """Sweeps each minute on a thread, until the block ends. The next call of `once` would do that too, but may be days away."""
+    ended = threading.Event()
+
+    def repeat() -> None:
+        while not ended.wait(_SWEEP_SECONDS):
+            sweep(cluster)
+
+    threading.Thread(target=repeat, name="ftqueue-sweep", daemon=True).start()
+    try:
+        yield
+    finally:
+        ended.set()
 
 
 engines = KnownDatabases()

@@ -17,7 +17,7 @@ from django.tasks import DEFAULT_TASK_QUEUE_NAME, task_backends
 from ...._tasks import _reload, _work_command
 from ...._tasks._task_worker import Definition, TaskWorker
 from ...._worker._relaunch import Launch
-from ... import _declarations, _registry
+from ... import _declarations, _once, _registry
 from ..._backend import Backend
 from ..._handler import DEATH_LOG, Handler
 from ..._limits import limits_of
@@ -64,7 +64,7 @@ class Command(BaseCommand):
         pid = self._launch.worker_pid if self._launch else os.getpid()
         handler = Handler(backend, flags["name"] or f"{socket.gethostname()}:{pid}", hooks)
         tasks = [Definition(each.module_path, each.queue_name, each.func, limits_of(each)) for each in _registry.tasks()]
-        worker = TaskWorker(backend.settings.cluster, handler, hooks, tasks, periodic, handler.report_death)
+        worker = TaskWorker(backend.settings.cluster, handler, hooks, tasks, periodic, handler.report_death, _once.sweep)
         try:
             worker.work(queues, _work_command.work_options(flags), self._launch, flags["preload"])
         except _work_command.EXPLAINED as error:
