@@ -19,6 +19,7 @@ import org.ftqueue.client.ClusterProbe;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.MemberProbe;
 import org.ftqueue.client.RelayAccess;
+import org.ftqueue.client.RemoteWork;
 import org.ftqueue.client.StateReader;
 import org.ftqueue.client.Worker;
 import org.ftqueue.text.TextLines;
@@ -39,6 +40,7 @@ class ClientJarTest {
             MemberProbe.class,
             StateReader.class,
             RelayAccess.class,
+            RemoteWork.class,
             QueueCodec.class,
             WorkCodec.class,
             SettingEffects.class,

@@ -10,7 +10,7 @@ import org.ftqueue.tls.AccessKey;
 public final class ChildProcesses {
     private static final String PREFIX = "FTQ_";
     private static final Set<String> ALWAYS_SECRET =
-            Set.of("FTQ_ACCESS_KEY", "FTQ_PASSWORD", "FTQ_DATABASE_URL", "FTQ_DATABASE_PASSWORD");
+            Set.of("FTQ_ACCESS_KEY", "FTQ_PASSWORD", "FTQ_DATABASE_URL", "FTQ_DATABASE_PASSWORD", "FTQ_URL_SECRET");
 
     private ChildProcesses() {}
 

@@ -49,9 +49,20 @@ class GeneratedJobsIT {
         }
     }
 
+    @Test
+    void aRouteIsExact() throws Exception {
+        try (JobDatabase database = new JobDatabase(directory.resolve("jobs.db"));
+                Interpreter route = new RouteInterpreter()) {
+            assertExact(database, route);
+        }
+    }
+
     private void assertExact(JobDatabase database, Interpreter interpreter) throws IOException {
-        List<JobCase> cases = LongStream.of(Tier.seeds(PROGRAMS))
-                .mapToObj(seed -> JobCase.of(seed, Tier.sized(false, seed % EXHAUSTIVE_EVERY == 0)))
+        // Programs without once have few shapes.
+        int programs = interpreter.hasOnce() ? PROGRAMS : Math.max(1, PROGRAMS / 4);
+        List<JobCase> cases = LongStream.of(Tier.seeds(programs))
+                .mapToObj(seed ->
+                        JobCase.of(seed, Tier.sized(false, seed % EXHAUSTIVE_EVERY == 0), interpreter.hasOnce()))
                 .flatMap(all -> all.stream().limit(CASES_OF_A_PROGRAM))
                 .toList();
         try (JobSite site = new JobSite(database, interpreter)) {
@@ -59,7 +70,7 @@ class GeneratedJobsIT {
             List<JobCase.Cause> struck =
                     trials.stream().flatMap(trial -> trial.causes().stream()).toList();
             System.out.println(
-                    trials.size() + " cases of " + PROGRAMS + " programs met these faults: " + counts(struck.stream()));
+                    trials.size() + " cases of " + programs + " programs met these faults: " + counts(struck.stream()));
             assertNoViolation(trials);
             assertThat(struck).as("most faults strike").hasSizeGreaterThan(cases.size() / 2);
         }

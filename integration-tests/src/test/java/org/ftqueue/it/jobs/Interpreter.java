@@ -37,6 +37,11 @@ interface Interpreter extends AutoCloseable {
      */
     CompletableFuture<String> start(NodeAddress node, String queue, boolean graceful, Director director);
 
+    /** Returns false if it runs only steps, pushes and loops with checkpoints. */
+    default boolean hasOnce() {
+        return true;
+    }
+
     @Override
     void close();
 }

@@ -52,9 +52,10 @@ record JobCase(long seed, ProgramModel program, List<Fault> faults, Sequel seque
     }
 
     /** Returns cases that end one program at each of its points, in random order: by every cause, or by a random one. */
-    static List<JobCase> of(long seed, boolean everyCause) {
+    static List<JobCase> of(long seed, boolean everyCause, boolean withOnce) {
         Dice dice = new Dice(seed);
-        ProgramModel program = new ProgramModel(ProgramGenerator.program(dice));
+        ProgramModel program =
+                new ProgramModel(withOnce ? ProgramGenerator.program(dice) : ProgramGenerator.programWithoutOnce(dice));
         List<JobCase> cases = new ArrayList<>();
         for (ProgramModel.Point point : program.points()) {
             for (Fault first : everyCause ? faultsAt(point) : List.of(anyFaultAt(point, dice))) {

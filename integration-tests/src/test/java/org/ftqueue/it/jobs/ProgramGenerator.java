@@ -25,8 +25,22 @@ final class ProgramGenerator {
         return block("job", generator.several(1, 2, generator::part) + generator.several(0, 1, generator::push));
     }
 
+    static String programWithoutOnce(Dice dice) {
+        ProgramGenerator generator = new ProgramGenerator(dice);
+        return block("job", generator.several(1, 2, generator::plainPart) + generator.several(0, 1, generator::push));
+    }
+
+    private String plainPart() {
+        return oneOf(this::plainStep, () -> loopWithCheckpoints(this::plainStep));
+    }
+
+    private String plainStep() {
+        return stepWith(several(0, 1, () -> stepWith("")));
+    }
+
     private String part() {
-        return oneOf(this::unit, this::threads, this::loopOnData, this::loopWithCheckpoints, this::branches);
+        return oneOf(
+                this::unit, this::threads, this::loopOnData, () -> loopWithCheckpoints(this::unit), this::branches);
     }
 
     private String unit() {
@@ -71,9 +85,10 @@ final class ProgramGenerator {
         });
     }
 
-    private String loopWithCheckpoints() {
+    private String loopWithCheckpoints(Supplier<String> unit) {
         return block(
-                "each-unsaved " + name("c") + " " + dice.oneOf(1, 2), inLoop(() -> several(0, 1, this::push) + unit()));
+                "each-unsaved " + name("c") + " " + dice.oneOf(1, 2),
+                inLoop(() -> several(0, 1, this::push) + unit.get()));
     }
 
     /** Only a repeated run takes the first branch. */

@@ -83,8 +83,10 @@ final class Trials {
 
     private void conclude(List<Trial> ended) {
         List<Trial> trials = new ArrayList<>(ended);
-        trials.add(begin(LAST_DEBTOR));
-        callOnceWhileOwed(new ConcurrentLinkedQueue<>(trials));
+        if (site.interpreter().hasOnce()) {
+            trials.add(begin(LAST_DEBTOR));
+            callOnceWhileOwed(new ConcurrentLinkedQueue<>(trials));
+        }
         sideBySide(trials, Trial::conclude);
     }
 

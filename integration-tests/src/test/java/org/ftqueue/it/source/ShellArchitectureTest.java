@@ -62,7 +62,8 @@ class ShellArchitectureTest {
             commands("sqs"),
             commands("support", "command.cluster", "command.doctor"),
             commands("top"),
-            commands("work")));
+            commands("work", "command.work.route"),
+            commands("work.route")));
 
     private static final JavaClasses SHELL = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

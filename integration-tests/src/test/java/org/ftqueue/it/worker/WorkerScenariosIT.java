@@ -35,6 +35,7 @@ import org.ftqueue.client.Worker;
 import org.ftqueue.client.WorkerClock;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.it.process.Python;
+import org.ftqueue.it.route.TestRoute;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
@@ -173,12 +174,30 @@ class WorkerScenariosIT {
                             "waiting() { : >'" + waiting + "'; }; [ $(cat) = good ] && exit; "
                                     + program(handler.replace(AFTER_GOOD, ""))));
                     InProcessFtq ftq = new InProcessFtq(UserEnvironment.at(home), clock::connect);
-                    var ended = timingOutAt(waiting, clock, () -> ftq.run(words));
-                    return (ended.code() == 0 || ended.err().contains("1 of " + count(handler) + " runs failed")
-                                    ? "returns "
-                                    : "error ")
-                            + ended.err();
+                    return endOf(timingOutAt(waiting, clock, () -> ftq.run(words)), handler);
                 });
+    }
+
+    @Test
+    void ftqWorkWithUrl(@TempDir Path home) throws Exception {
+        UserEnvironment user = UserEnvironment.at(home).with("FTQ_URL_SECRET", TestRoute.SECRET);
+        try (RouteHandlers route = new RouteHandlers()) {
+            assertFollowsTheTable(Level.NEWEST, RouteHandlers::applies, (node, handler, clock) -> {
+                String url = route.serve(handler.replace(AFTER_GOOD, ""), clock);
+                if (handler.equals("yields")) {
+                    return "returns " + route.workUntilStopped(node);
+                }
+                String words = "work jobs --backoff 2s..10m --limit 1s --lease 1h --url " + url + " --connect " + node
+                        + " --count " + count(handler) + (handler.equals("waits") ? "" : " --until-empty")
+                        + (handler.equals("inherits") ? " --same-group" : "");
+                return endOf(new InProcessFtq(user, clock::connect).run(words.split(" ")), handler);
+            });
+        }
+    }
+
+    private static String endOf(Ended ended, String handler) {
+        boolean returns = ended.code() == 0 || ended.err().contains("1 of " + count(handler) + " runs failed");
+        return (returns ? "returns " : "error ") + ended.err();
     }
 
     /** Runs a command, and lets the timeout of its program pass when that creates the file. */

@@ -165,6 +165,12 @@ final class HeldItem {
         timer = thread.schedule(loop.options().limit().toMillis(), this::takesTooLong);
     }
 
+    void restartTimeoutUnlessOverdue() {
+        if (!overdue) {
+            restartTimeout();
+        }
+    }
+
     /** Suspends the timeout for a checkpoint. If that has passed, ends the run and returns false. */
     boolean beginSave() {
         if (overdue) {
@@ -276,6 +282,8 @@ final class HeldItem {
     void failed(Throwable thrown) {
         if (denied.isPresent()) {
             returnUncounted(denied.get());
+        } else if (thrown instanceof RemoteWork.AttemptFailure remote) {
+            failedRemotely(remote);
         } else if (thrown instanceof WorkerFaultException fault) {
             suspect(fault);
         } else if (thrown instanceof LinkageError) {
@@ -287,6 +295,38 @@ final class HeldItem {
         } else {
             count(How.RELEASE, thrown);
         }
+    }
+
+    private void failedRemotely(RemoteWork.AttemptFailure why) {
+        Duration shortest = why.delay
+                .filter(delay -> delay.compareTo(SHORTEST_UNCOUNTED_DELAY) > 0)
+                .orElse(SHORTEST_UNCOUNTED_DELAY);
+        if (why.mayStillRun && !overdue) {
+            leaveLeased();
+        } else if (loop.isStopped() && !overdue) {
+            long delayMillis = why.delay.orElse(Duration.ZERO).toMillis();
+            giveBack(new GiveBack(lease(), How.UNCOUNTED, delayMillis, ""), why);
+        } else if (why.blame == RemoteWork.Blame.JOB) {
+            Duration delay = why.delay.orElseGet(() -> loop.delayAfter(item.deliveries()));
+            giveBack(new GiveBack(lease(), How.RELEASE, delay.toMillis(), FailureText.of(why)), why);
+        } else if (why.blame == RemoteWork.Blame.APPLICATION && loop.excuses().hasExcusesLeft(item)) {
+            postpone(why, shortest);
+        } else {
+            postponeOrCount(why, shortest);
+        }
+    }
+
+    /** Lets the lease expire at the handler's timeout, so that no delivery runs beside work that cannot be interrupted. */
+    private void leaveLeased() {
+        state = State.SETTLING;
+        long leftMillis = loop.options()
+                .limit()
+                .minusNanos(loop.client().dispatcher().nowNanos() - startedNanos)
+                .toMillis();
+        loop.requests()
+                .send(new Extend(lease(), Math.max(1, Math.min(leftMillis, Lease.MAX_MILLIS))), cluster)
+                .thenAccept(outcome -> tell(listener -> listener.unsettled(item)))
+                .exceptionally(loop::broken);
     }
 
     private void count(How how, Throwable why) {

@@ -69,6 +69,11 @@ final class ItemSaves implements JobSteps.Holder {
     }
 
     @Override
+    public CompletableFuture<Void> restartTimeout() {
+        return unlessEnded(held::restartTimeoutUnlessOverdue);
+    }
+
+    @Override
     public boolean isStopping() {
         return loop.isStopped();
     }

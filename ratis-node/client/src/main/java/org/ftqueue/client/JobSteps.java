@@ -37,6 +37,9 @@ final class JobSteps {
         /** Ends the run, for another worker to continue it. */
         CompletableFuture<Void> handOver();
 
+        /** Gives the handler its whole time again, unless that has passed. */
+        CompletableFuture<Void> restartTimeout();
+
         boolean isStopping();
 
         void report(Progress progress);
@@ -105,14 +108,22 @@ final class JobSteps {
     }
 
     void checkpoint(String name, @Nullable String json) {
+        checkpoint(Map.of(name, Objects.requireNonNullElse(json, "null")));
+    }
+
+    void checkpoint(Map<String, String> jsonByName) {
         Scope scope = output.scope();
-        requireAllowed(name, scope);
-        if (stepNames.contains(name)) {
-            throw usedTwice(name);
-        }
-        save(checked(name, json), scope::isWithin);
-        checkpointNames.add(name);
-        stopIf(stopsAfter.test(name));
+        List<Checkpoint> values = new ArrayList<>();
+        jsonByName.forEach((name, json) -> {
+            requireAllowed(name, scope);
+            if (stepNames.contains(name)) {
+                throw usedTwice(name);
+            }
+            values.add(checked(name, json));
+        });
+        save(values, scope::isWithin);
+        checkpointNames.addAll(jsonByName.keySet());
+        stopIf(jsonByName.keySet().stream().anyMatch(stopsAfter));
     }
 
     String step(String name, Callable<@Nullable String> work) throws Exception {
@@ -130,7 +141,9 @@ final class JobSteps {
         try {
             String json = work.call();
             requireAllowed(name, step);
-            value = save(checkedStep(name, json), step::equals);
+            Checkpoint checkpoint = checkedStep(name, json);
+            save(List.of(checkpoint), step::equals);
+            value = checkpoint.json();
         } finally {
             output.endStep(step, value != null);
             if (value == null) {
@@ -174,12 +187,11 @@ final class JobSteps {
                 + "' is used twice in one run; give each step its own name, such as one with the number of its page");
     }
 
-    /** Returns the value when it is stored with the commands of these owners. */
-    private String save(Checkpoint checkpoint, Predicate<Scope> owners) {
-
+    /** Returns when the values are stored with the commands of these owners. */
+    private void save(List<Checkpoint> checkpoints, Predicate<Scope> owners) {
         saving.lock();
         try {
-            Save save = makingSpace(() -> takeRequest(checkpoint, owners));
+            Save save = makingSpace(() -> takeRequest(checkpoints, owners));
             await(holder().save(save));
             synchronized (stored) {
                 for (QueueCommand step : QueueOps.steps(save.request())) {
@@ -188,7 +200,6 @@ final class JobSteps {
                     }
                 }
             }
-            return checkpoint.json();
         } finally {
             saving.unlock();
         }
@@ -256,12 +267,12 @@ final class JobSteps {
     }
 
     /** Removes the commands of these owners from the output, unless they do not fit. */
-    private Save takeRequest(Checkpoint checkpoint, Predicate<Scope> owners) {
-        List<Checkpoint> values = new ArrayList<>(List.of(checkpoint));
+    private Save takeRequest(List<Checkpoint> checkpoints, Predicate<Scope> owners) {
+        List<Checkpoint> values = new ArrayList<>(checkpoints);
         synchronized (output) {
             Predicate<Entry> which = output.goingWith(owners);
             List<Entry> entries = output.entries(which);
-            if (entries.isEmpty()) {
+            if (entries.isEmpty() && values.size() == 1) {
                 return new Save(values.get(0).name(), values.get(0), entries);
             }
             BatchOrder.require(Entry.commandsOf(entries), Entry.commandsOf(output.entries(which.negate())));

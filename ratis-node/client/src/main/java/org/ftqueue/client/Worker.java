@@ -103,6 +103,10 @@ public final class Worker implements AutoCloseable {
         }
     }
 
+    void setPaused(boolean paused) {
+        thread.execute(() -> loop.setPaused(paused));
+    }
+
     private void awaitEnd() {
         try {
             loop.ended().join();

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
+import org.ftqueue.shell.command.work.route.TraceHeaders;
 
 /** Makes the variables that tell a program about its item. No attribute or label can keep a program from starting. Thread-safe. */
 final class ItemVariables {
@@ -47,6 +48,7 @@ final class ItemVariables {
         queue.ifPresent(label -> variables.put(QUEUE, withoutNul(label.toString())));
         group.ifPresent(name -> variables.put(GROUP, withoutNul(name.toString())));
         batch.ifPresent(name -> variables.put(BATCH, withoutNul(name.toString())));
+        TraceHeaders.of(attributes).forEach((name, value) -> variables.put(name.toUpperCase(Locale.ROOT), value));
         Map<String, String> sorted = new TreeMap<>(attributes);
         add(variables, sorted, UnaryOperator.identity());
         add(variables, sorted, ItemVariables::underscored);

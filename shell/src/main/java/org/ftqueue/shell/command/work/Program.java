@@ -87,6 +87,10 @@ final class Program implements AutoCloseable {
             String mark = MARKS + RUNS.incrementAndGet();
             builder.environment().putAll(secrets);
             builder.environment().keySet().removeIf(ItemVariables::isOfAnItem);
+            if (variables.containsKey("TRACEPARENT")) {
+                // The worker's own belongs to another trace.
+                builder.environment().remove("TRACESTATE");
+            }
             builder.environment().putAll(variables);
             builder.environment().put(ProcessTree.MARK, mark);
             Process run = begin(builder);

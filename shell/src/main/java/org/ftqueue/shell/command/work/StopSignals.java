@@ -40,6 +40,11 @@ final class StopSignals implements AutoCloseable {
         }
     }
 
+    /** Completes at the first signal. */
+    CompletableFuture<Void> first() {
+        return first.copy();
+    }
+
     int received() {
         return received.get();
     }

@@ -18,6 +18,8 @@ import org.ftqueue.client.WorkOptions;
 import org.ftqueue.client.Worker;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.env.ChildProcesses;
+import org.ftqueue.shell.command.work.route.RouteAddress;
+import org.ftqueue.shell.command.work.route.RouteWorker;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -37,7 +39,10 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "work",
-        customSynopsis = "ftq work [OPTIONS] LABEL… -- PROGRAM [ARGUMENT…]",
+        customSynopsis = {
+            "ftq work [OPTIONS] LABEL… -- PROGRAM [ARGUMENT…]",
+            "       ftq work [OPTIONS] LABEL… --url URL"
+        },
         description = {
             "Run a program for each item of a queue, until Ctrl-C.",
             "The item is its standard input. Exit code 0 acknowledges the item; after any other, or if this",
@@ -53,13 +58,18 @@ import picocli.CommandLine.Spec;
             "A long job saves its state with 'ftq queue checkpoint' and FTQ_LEASE; its next run gets it as",
             "JSON in FTQ_CHECKPOINTS. A checkpoint restarts --limit, and after Ctrl-C it ends the program.",
             "",
+            "With --url, each item is posted as JSON to a route of your application, with the bearer token",
+            "in FTQ_URL_SECRET. The route answers {\"outcome\":\"done\"}, or continue, retry or reject. No item is",
+            "taken until it answers {\"probe\":true} with done. See docs/clients/http.md.",
+            "",
             "Exit code 1 if items failed until --count or --until-empty ended it, 5 if it may not take items,",
-            "7 if the program cannot be run."
+            "7 if the program cannot be run, or the route does not check the secret."
         },
         footer = {
             "",
             "Examples:",
             "  ftq work photos --parallel 4 --grace 20s -- ./resize.sh",
+            "  ftq work mail --parallel 16 --url http://127.0.0.1:3000/jobs",
             "  ftq work urgent jobs -- python3 work.py          urgent ones first",
             "  ftq work pages --to words -- wc -w               push what it prints, exactly once",
             "  ftq work reports --keep-output -- ./report.sh    for 'ftq queue status'",
@@ -80,11 +90,17 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
     @Parameters(arity = "0..*", paramLabel = "LABEL", description = "Queues; after --, the program and its arguments.")
     private List<String> words = List.of();
 
+    @Option(names = "--url", paramLabel = "URL", description = "Post each item to this route, and run no program.")
+    private String url;
+
+    @Option(names = "--insecure", description = "With --url: allow plain HTTP beyond this machine.")
+    private boolean insecure;
+
     @Option(
             names = "--parallel",
             paramLabel = "N",
             defaultValue = "1",
-            description = "How many programs run at once (default: 1).")
+            description = "How many programs or requests run at once (default: 1).")
     private int parallel;
 
     @Option(
@@ -130,7 +146,8 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
     @Option(
             names = "--limit",
             paramLabel = "DURATION",
-            description = "Timeout for each run; it ends the program and all that it started (default: 1h).")
+            description =
+                    "Timeout for each run; it ends the program and all that it started (default: 1h; with --url: 5m).")
     private Duration limit;
 
     @Option(
@@ -175,13 +192,15 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
         int dashes = arguments.indexOf("--");
         int programWords = dashes < 0 ? 0 : arguments.size() - dashes - 1;
         List<String> labels = words.subList(0, words.size() - programWords);
-        if (labels.isEmpty() || programWords == 0) {
-            throw Failure.usage("which queue, and which program? 'ftq work LABEL -- PROGRAM'");
+        if (labels.isEmpty() || (programWords == 0 && url == null)) {
+            throw Failure.usage(
+                    "which queue, and which program? 'ftq work LABEL -- PROGRAM', or 'ftq work LABEL --url URL'");
         }
-        if (sameGroup && to == null) {
+        Optional<RouteAddress> route = route(programWords > 0, shell);
+        if (sameGroup && to == null && route.isEmpty()) {
             throw Failure.usage("--same-group goes with --to, which names the queue of the output");
         }
-        if (sameBatch && to == null) {
+        if (sameBatch && to == null && route.isEmpty()) {
             throw Failure.usage("--same-batch goes with --to, which names the queue of the new members");
         }
         if ((lines || raw && !keepOutput) && to == null || lines && raw) {
@@ -203,10 +222,29 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
         if (keepOutput) {
             new Operations(shell).neededLevel().requireResults("--keep-output");
         }
+        if (route.isPresent()) {
+            return post(options, route.get(), new QueueLabels(byId), shell);
+        }
         try (Program program =
                 Program.of(words.subList(labels.size(), words.size()), secrets(shell), shell.environment())) {
             return work(options, program, new QueueLabels(byId), shell);
         }
+    }
+
+    private Optional<RouteAddress> route(boolean hasProgram, Invocation shell) {
+        if (url == null) {
+            if (insecure) {
+                throw Failure.usage("--insecure goes with --url");
+            }
+            return Optional.empty();
+        } else if (hasProgram) {
+            throw Failure.usage("give --url or a program, not both");
+        } else if (!rejectOn.isEmpty()) {
+            throw Failure.usage("--reject-on goes with a program; a route answers {\"outcome\":\"reject\"}");
+        } else if (passSecrets) {
+            throw Failure.usage("--pass-secrets goes with a program; a route gets only FTQ_URL_SECRET");
+        }
+        return Optional.of(RouteAddress.of(url, insecure, shell.environment().variables()));
     }
 
     /** With the access key that is in use, also if it came from a file. */
@@ -228,6 +266,7 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
     private WorkOptions options(List<String> labels) {
         WorkOptions options = WorkOptions.of(labels.toArray(String[]::new)).withParallel(parallel);
         options = lease == null ? options : options.withLease(lease);
+        options = url == null ? options : options.withLimit(RouteWorker.DEFAULT_LIMIT);
         options = limit == null ? options : options.withLimit(limit);
         options = count == null ? options : options.withCount(count);
         options = backoff == null ? options : withBackoff(options);
@@ -264,34 +303,56 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
 
     private ExitCode work(WorkOptions options, Program program, QueueLabels labels, Invocation shell)
             throws InterruptedException {
-        FtqClient client = shell.client();
-        shell.clients().usesSession(client);
+        FtqClient client = client(shell);
         try (StopSignals signals = new StopSignals();
-                WorkReport report = new WorkReport(shell.output(), shell.statusLine(), labels)) {
-            WorkHandler handler = new ItemProgram(
-                    program,
-                    new OutputUse(Optional.ofNullable(to).map(QueueRef::of), cut(), sameBatch, keepOutput),
-                    Set.copyOf(rejectOn),
-                    labels,
-                    report,
-                    signals);
-            try (Worker worker = client.work(options, handler, report)) {
-                signals.obey(
-                        () -> {
-                            Optional.ofNullable(grace).ifPresentOrElse(worker::stop, worker::stop);
-                            report.finishing();
-                        },
-                        worker::stopNow);
-                report.unread().thenRun(worker::stopNow);
-                report.resultQueueGone().thenRun(worker::stop);
-                worker.ended().get();
-            } catch (ExecutionException e) {
-                throw failure(e.getCause());
-            } finally {
-                awaitReaders(report, signals);
+                WorkReport report = new WorkReport(shell.output(), shell.statusLine(), labels, false)) {
+            WorkHandler handler = new ItemProgram(program, outputUse(), Set.copyOf(rejectOn), labels, report, signals);
+            return awaitEnd(client.work(options, handler, report), report, signals);
+        }
+    }
+
+    private ExitCode post(WorkOptions options, RouteAddress address, QueueLabels labels, Invocation shell)
+            throws InterruptedException {
+        FtqClient client = client(shell);
+        try (StopSignals signals = new StopSignals();
+                WorkReport report = new WorkReport(shell.output(), shell.statusLine(), labels, true);
+                RouteWorker route =
+                        new RouteWorker(address, options, new RouteCommand(outputUse(), labels, report, signals))) {
+            if (route.awaitApplication(signals.first())) {
+                return awaitEnd(route.start(client, report), report, signals);
             }
+            awaitReaders(report, signals);
             return end(signals.received(), report);
         }
+    }
+
+    private static FtqClient client(Invocation shell) {
+        FtqClient client = shell.client();
+        shell.clients().usesSession(client);
+        return client;
+    }
+
+    private OutputUse outputUse() {
+        return new OutputUse(Optional.ofNullable(to).map(QueueRef::of), cut(), sameBatch, keepOutput);
+    }
+
+    private ExitCode awaitEnd(Worker worker, WorkReport report, StopSignals signals) throws InterruptedException {
+        try (worker) {
+            signals.obey(
+                    () -> {
+                        Optional.ofNullable(grace).ifPresentOrElse(worker::stop, worker::stop);
+                        report.finishing();
+                    },
+                    worker::stopNow);
+            report.unread().thenRun(worker::stopNow);
+            report.resultQueueGone().thenRun(worker::stop);
+            worker.ended().get();
+        } catch (ExecutionException e) {
+            throw failure(e.getCause());
+        } finally {
+            awaitReaders(report, signals);
+        }
+        return end(signals.received(), report);
     }
 
     private static Failure failure(Throwable why) {

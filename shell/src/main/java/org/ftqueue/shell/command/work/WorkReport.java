@@ -33,6 +33,7 @@ final class WorkReport implements WorkListener, AutoCloseable {
     private final ErrorLines errors;
     private final Optional<StatusLine> status;
     private final QueueLabels labels;
+    private final boolean posts;
     private final Printer out = Printer.start("work-output", this::unwritten);
     private final Printer err = Printer.start("work-errors", this::unwritten);
     private final Map<WorkItem, Long> startNanos = new LinkedHashMap<>();
@@ -61,8 +62,14 @@ final class WorkReport implements WorkListener, AutoCloseable {
         }
     }
 
-    /** @param status where somebody watches */
-    WorkReport(Output output, Optional<StatusLine> status, QueueLabels labels) {
+    /**
+     * Starts the threads that print.
+     *
+     * @param status where somebody watches
+     * @param posts whether jobs go to a route, whose requests cannot be terminated
+     */
+    WorkReport(Output output, Optional<StatusLine> status, QueueLabels labels, boolean posts) {
+        this.posts = posts;
         this.output = output;
         this.errors = new ErrorLines(output.err());
         this.status = status;
@@ -150,7 +157,8 @@ final class WorkReport implements WorkListener, AutoCloseable {
         failed++;
         remark(name(item) + " goes back uncounted: " + reason(why) + "; " + again(delay));
         row(item, new End("failed", Optional.of(why), Optional.of(delay), false, Optional.empty()));
-        if (why instanceof RejectedException refusal && refusal.reason() == Reason.NO_SUCH_QUEUE) {
+        // A route names its own queues, so one wrong job must not end the worker.
+        if (!posts && why instanceof RejectedException refusal && refusal.reason() == Reason.NO_SUCH_QUEUE) {
             resultQueueGone.complete(refusal);
         }
     }
@@ -203,17 +211,20 @@ final class WorkReport implements WorkListener, AutoCloseable {
 
     @Override
     public void resultNotKept(WorkItem item, String why) {
-        remark(name(item) + " is done, but its output is not kept: " + why);
+        remark(name(item) + " is done, but its " + (posts ? "result" : "output") + " is not kept: " + why);
     }
 
     @Override
     public void unsettled(WorkItem item) {
-        remark(name(item) + " may be delivered again: the cluster has not confirmed its settlement");
+        remark(name(item) + " may be delivered again"
+                + (posts ? " when its lease expires" : ": the cluster has not confirmed its settlement"));
     }
 
     @Override
     public void overdue(WorkItem item) {
-        remark(name(item) + " runs longer than --limit allows; it is terminated");
+        if (!posts) {
+            remark(name(item) + " runs longer than --limit allows; it is terminated");
+        }
     }
 
     @Override
@@ -239,7 +250,8 @@ final class WorkReport implements WorkListener, AutoCloseable {
     /** Ctrl-C was pressed. */
     synchronized void finishing() {
         if (!startNanos.isEmpty()) {
-            remark("finishing " + startNanos.size() + "; Ctrl-C again terminates them and releases their items");
+            remark("finishing " + startNanos.size() + "; Ctrl-C again "
+                    + (posts ? "exits, and leaves their items leased" : "terminates them and releases their items"));
         }
     }
 
@@ -256,7 +268,7 @@ final class WorkReport implements WorkListener, AutoCloseable {
 
     // ---- lines and rows
 
-    private void remark(String line) {
+    void remark(String line) {
         say(err, () -> errors.failure(line));
     }
 
@@ -284,7 +296,7 @@ final class WorkReport implements WorkListener, AutoCloseable {
                 Field.onlyData("lease", item.lease().toString()),
                 Field.onlyData("delivery", item.deliveries()),
                 Field.onlyData("millis", millis),
-                Field.onlyData("exitCode", exitCode(end)),
+                Field.onlyData("exitCode", posts ? OptionalInt.empty() : exitCode(end)),
                 Field.onlyData("reason", end.why().map(WorkReport::reason)),
                 Field.onlyData("delayMillis", end.delay().map(Duration::toMillis)),
                 Field.onlyData("id", item.id()),
@@ -347,7 +359,7 @@ final class WorkReport implements WorkListener, AutoCloseable {
         return text.toString();
     }
 
-    private static String name(WorkItem item) {
+    static String name(WorkItem item) {
         String text = item.text();
         return "'" + (text.length() > LONGEST_NAME ? text.substring(0, LONGEST_NAME - 1) + "…" : text) + "'";
     }

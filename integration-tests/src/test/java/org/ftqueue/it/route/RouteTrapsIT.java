@@ -1,0 +1,235 @@
+package org.ftqueue.it.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.WorkOptions;
+import org.ftqueue.client.WorkerClock;
+import org.ftqueue.harness.Waits;
+import org.ftqueue.it.route.TestRoute.Reply;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The ways in which jobs over HTTP are usually lost, doubled or killed. A counted failure makes a dead letter here, unless a test allows more. */
+class RouteTrapsIT extends RouteFixture {
+    private static final WorkOptions OPTIONS =
+            WorkOptions.of("jobs").withDelays(Duration.ZERO, Duration.ZERO).withLease(Duration.ofHours(1));
+
+    private PostingWorker worker;
+    private CompletableFuture<Void> ended;
+
+    private void start(WorkOptions options, FtqClient own) {
+        worker = closedAfter(new PostingWorker(route.url(), options));
+        ended = worker.start(own);
+        closedAfter(() -> {
+            worker.close();
+            ended.get(Waits.SECONDS, TimeUnit.SECONDS);
+        });
+    }
+
+    private void awaitTold(String text) {
+        await().untilAsserted(() -> assertThat(worker.told()).contains(text));
+    }
+
+    private void assertEndsAs(ItemId id, ItemState end) {
+        await().until(() -> {
+            ItemState state = status(id).state();
+            return state == ItemState.DONE || state == ItemState.DEAD;
+        });
+        assertThat(status(id).state()).as(worker.told()).isEqualTo(end);
+    }
+
+    @Test
+    void nothingIsTakenBeforeTheApplicationIsReady() throws IOException {
+        serve(job -> TestRoute.DONE);
+        route.intercept(new Reply(401, ""));
+        ItemId id = push("a");
+        start(OPTIONS, client);
+
+        await().until(() -> route.intercepted() >= 3);
+        assertThat(worker.item()).isNull();
+        assertThat(worker.told()).contains("taking no jobs", "HTTP 401 Unauthorized (check FTQ_URL_SECRET");
+
+        route.intercept(null);
+        assertEndsAs(id, ItemState.DONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 302, 307})
+    void aLoginPageIsNoSuccessAndNoRedirectIsFollowed(int code) throws IOException {
+        TestRoute login = closedAfter(new TestRoute(job -> TestRoute.DONE));
+        login.intercept(TestRoute.DONE);
+        serve(job -> TestRoute.DONE);
+        start(OPTIONS, client);
+        assertEndsAs(push("before"), ItemState.DONE);
+
+        route.intercept(new Reply(code, "<html><h1>Sign in</h1></html>", Map.of("Location", login.url())));
+        ItemId id = push("a");
+        awaitTold("failed: HTTP " + code);
+        route.intercept(null);
+
+        assertEndsAs(id, ItemState.DONE);
+        assertThat(route.jobs()).hasSize(2);
+        assertThat(login.intercepted()).isZero();
+    }
+
+    @Test
+    void aDeploymentEndsNeitherJobsNorTheWorker() throws IOException {
+        serve(job -> TestRoute.DONE);
+        start(OPTIONS.withParallel(4), client);
+        assertEndsAs(push("before"), ItemState.DONE);
+
+        route.stopListening();
+        List<ItemId> ids = Stream.generate(() -> push("a")).limit(12).toList();
+        awaitTold("failed: no connection");
+        route.intercept(new Reply(404, ""));
+        route.listen();
+        awaitTold("HTTP 404");
+        route.intercept(TestRoute.DONE);
+        awaitTold("without the secret");
+        assertThat(ids).filteredOn(id -> status(id).failure().isPresent()).hasSizeBetween(1, 4);
+        route.intercept(null);
+
+        ids.forEach(id -> assertEndsAs(id, ItemState.DONE));
+        assertThat(route.jobs()).hasSize(13);
+        assertThat(ended).isNotDone();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {429, 503})
+    void aBusyApplicationPausesTheWorker(int code) throws IOException {
+        serve(job -> new Reply(code, "", Map.of("Retry-After", "1800")));
+        ItemId first = push("a");
+        ItemId second = push("b");
+        start(OPTIONS, client);
+
+        awaitTold("failed: HTTP " + code);
+
+        assertThat(status(first).deliveries()).isZero();
+        assertThat(status(first).dueAt().orElseThrow()).isAfter(Instant.now().plus(Duration.ofMinutes(20)));
+        assertThat(status(second).state()).isEqualTo(ItemState.READY);
+    }
+
+    /** Status 0 is a closed connection, after which some clients repeat a POST. */
+    @ParameterizedTest
+    @ValueSource(ints = {504, 0})
+    void aJobThatAProxyHasCutOffIsNotPostedAgainWhileItMayRun(int code) throws IOException {
+        serve(job -> new Reply(code, ""));
+        ItemId id = push("a");
+        WorkerClock clock = new WorkerClock();
+        start(
+                OPTIONS.withLimit(Duration.ofMinutes(5)).withCount(1),
+                closedAfter(clock.connect(ClientOptions.of(cluster.addresses()))));
+        awaitTold("may still run");
+
+        clock.pass(Duration.ofSeconds(329));
+        assertThat(worker.item().wasInterrupted()).isFalse();
+        assertThat(status(id).state()).isEqualTo(ItemState.LEASED);
+        clock.pass(Duration.ofSeconds(2));
+
+        assertEndsAs(id, ItemState.DEAD);
+        assertThat(route.jobs()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aShutdownLeavesTheLeaseOfARunningRequest(boolean cutOff) throws IOException {
+        serve(job -> cutOff ? new Reply(504, "") : new CompletableFuture<Reply>().get());
+        ItemId id = push("a");
+        start(OPTIONS.withLimit(Duration.ofHours(2)), client);
+        await().until(() -> route.jobs().size() == 1);
+
+        worker.stop(cutOff ? Duration.ofHours(1) : Duration.ZERO);
+        ended.join();
+
+        Instant deadline = Instant.parse(route.jobs().get(0).field("deadline"));
+        assertThat(status(id).state()).isEqualTo(ItemState.LEASED);
+        assertThat(status(id).dueAt().orElseThrow()).isBetween(deadline, deadline.plus(Duration.ofMinutes(2)));
+    }
+
+    @Test
+    void anOutcomeSoonAfterTheDeadlineCounts() throws IOException {
+        CompletableFuture<Reply> late = new CompletableFuture<>();
+        serve(job -> late.get());
+        ItemId id = push("a");
+        start(OPTIONS.withLimit(Duration.ofMillis(1)), client);
+
+        awaitTold("no answer within --limit 1ms");
+        late.complete(TestRoute.DONE);
+
+        assertEndsAs(id, ItemState.DONE);
+    }
+
+    @Test
+    void aLongJobInPartsNeedsOneDelivery() throws IOException {
+        serve(job -> job.checkpoints().size() == 10
+                ? TestRoute.DONE
+                : Reply.json("{'outcome':'continue','checkpoints':{'part"
+                        + job.checkpoints().size() + "':true}}"));
+        ItemId id = push("a");
+        start(OPTIONS, client);
+
+        assertEndsAs(id, ItemState.DONE);
+        assertThat(route.jobs()).hasSize(11);
+    }
+
+    /** The application restarts at once, so each crash counts. */
+    @Test
+    void aJobThatCrashesTheApplicationDiesAlone() throws IOException {
+        allowDeliveries(3);
+        CyclicBarrier crash = new CyclicBarrier(4);
+        AtomicInteger running = new AtomicInteger();
+        serve(job -> {
+            if (!job.field("delivery").equals("3")) {
+                crash.await();
+                return new Reply(502, "");
+            }
+            running.incrementAndGet();
+            await().dontCatchUncaughtExceptions()
+                    .pollDelay(Duration.ofMillis(50))
+                    .until(() -> client.size(JOBS).join() == 0);
+            return running.getAndDecrement() > 1 || job.field("item").equals("bad")
+                    ? new Reply(502, "")
+                    : TestRoute.DONE;
+        });
+        ItemId bad = push("bad");
+        List<ItemId> healthy = List.of(push("a"), push("b"), push("c"));
+        start(OPTIONS.withParallel(4), client);
+
+        assertEndsAs(bad, ItemState.DEAD);
+        healthy.forEach(id -> assertEndsAs(id, ItemState.DONE));
+    }
+
+    @Test
+    void errorPagesBecomeDistinctReasonsWithoutHtml() throws IOException {
+        serve(job -> job.body().length() > 100_000 ? new Reply(413, "") : new Reply(500, job.field("item")));
+        ItemId express = push(
+                "<!DOCTYPE html>\n<title>Error</title>\n<body>\n<pre>Error: no &#39;to&#39;<br> &nbsp;at send</pre>");
+        ItemId styled =
+                push("<!DOCTYPE html><STYLE>p {}</STYLE><script>a()</script><p>1 < 2</p><!--" + "x".repeat(50_000));
+        ItemId large = push("x".repeat(150_000));
+
+        work("--until-empty");
+
+        assertThat(reason(express)).isEqualTo("HTTP 500 Internal Server Error: Error: no 'to'");
+        assertThat(reason(styled)).isEqualTo("HTTP 500 Internal Server Error: 1 < 2");
+        assertThat(reason(large)).startsWith("HTTP 413 Content Too Large (raise the body limit");
+        assertThat(ftq("queue failures jobs").out().lines().filter(line -> line.contains("HTTP")))
+                .hasSize(3);
+    }
+}

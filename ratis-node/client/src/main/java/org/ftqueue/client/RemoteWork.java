@@ -1,0 +1,71 @@
+package org.ftqueue.client;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a handler needs beyond the API if its work runs in another process, which it cannot interrupt. For FTQueue's own libraries, not for
+ * applications. Thread-safe.
+ */
+public final class RemoteWork {
+    private RemoteWork() {}
+
+    /** The likely cause of a failure, which decides whether it uses up a delivery. */
+    public enum Blame {
+        /** It counts. */
+        JOB,
+        /** It counts if it happens again after other jobs have succeeded. */
+        UNCLEAR,
+        /** It counts only after ten uncounted deliveries. */
+        APPLICATION
+    }
+
+    /** Ends an attempt, and never the worker. Its message is stored with the item. */
+    public static final class AttemptFailure extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        final Blame blame;
+        final transient Optional<Duration> delay;
+        final boolean mayStillRun;
+
+        /**
+         * Describes the failure.
+         *
+         * @param delay replaces the backoff if the job is blamed, and is otherwise its lower bound
+         * @param mayStillRun whether the item must stay leased until the handler's timeout
+         */
+        public AttemptFailure(String reason, Blame blame, Optional<Duration> delay, boolean mayStillRun) {
+            super(reason, null, false, false);
+            this.blame = blame;
+            this.delay = delay;
+            this.mayStillRun = mayStillRun;
+        }
+
+        /** For work that has ended, and gets the usual backoff. */
+        public AttemptFailure(String reason, Blame blame) {
+            this(reason, blame, Optional.empty(), false);
+        }
+
+        @Override
+        @SuppressWarnings("OverrideThrowableToString") // The stored failure has no use for the name of this class.
+        public String toString() {
+            return String.valueOf(getMessage());
+        }
+    }
+
+    /** Stops or resumes taking items. That takes effect before the end of any handler that still runs. */
+    public static void setPaused(Worker worker, boolean paused) {
+        worker.setPaused(paused);
+    }
+
+    /** As {@link WorkItem#checkpoint}, for one or more values that are stored all or none. */
+    public static void checkpoint(WorkItem item, Map<String, String> jsonByName) {
+        item.run().steps().checkpoint(jsonByName);
+    }
+
+    /** Restarts the handler's timeout, unless that has passed. Blocks for a moment. */
+    public static void restartTimeout(WorkItem item) {
+        item.run().steps().holder().restartTimeout().join();
+    }
+}

@@ -1,0 +1,49 @@
+package org.ftqueue.shell.command.work;
+
+import java.util.Optional;
+import org.ftqueue.api.Label;
+import org.ftqueue.client.RemoteWork.AttemptFailure;
+import org.ftqueue.client.RemoteWork.Blame;
+import org.ftqueue.client.WorkItem;
+import org.ftqueue.shell.command.work.route.RouteHost;
+
+/** Gives the worker of a route the options, the output and the signals of {@code ftq work}. */
+record RouteCommand(OutputUse use, QueueLabels labels, WorkReport report, StopSignals signals) implements RouteHost {
+    @Override
+    public Optional<Label> begin(WorkItem item) throws InterruptedException {
+        // Unread lines must not pile up.
+        report.awaitWritten();
+        report.started(item);
+        return labels.of(item);
+    }
+
+    @Override
+    public void addResult(WorkItem item, byte[] result) throws AttemptFailure {
+        if (use.to().isEmpty()) {
+            item.result(result);
+            return;
+        }
+        try {
+            Results results = use.newResults();
+            results.add(result, result.length);
+            use.addTo(item, results);
+        } catch (ProgramFailure tooLarge) {
+            throw new AttemptFailure("the result is too large: " + tooLarge, Blame.JOB);
+        }
+    }
+
+    @Override
+    public boolean pushesJoinTheBatch() {
+        return use.sameBatch();
+    }
+
+    @Override
+    public void awaitStop() {
+        signals.await(Long.MAX_VALUE);
+    }
+
+    @Override
+    public void remark(String line) {
+        report.remark(line);
+    }
+}

@@ -1,0 +1,24 @@
+package org.ftqueue.shell.command.work.route;
+
+import java.util.Optional;
+import org.ftqueue.api.Label;
+import org.ftqueue.client.RemoteWork.AttemptFailure;
+import org.ftqueue.client.WorkItem;
+
+/** The command around a {@link RouteWorker}. Called on several threads at once. */
+public interface RouteHost {
+    /** Notes the start of a delivery, and returns the label of its queue if that is known. May block. */
+    Optional<Label> begin(WorkItem item) throws InterruptedException;
+
+    /** Adds the route's result to the item's acknowledgement. */
+    void addResult(WorkItem item, byte[] result) throws AttemptFailure;
+
+    /** Returns whether a job's pushes become members of its batch. */
+    boolean pushesJoinTheBatch();
+
+    /** Blocks until the worker was told to stop, or the thread is interrupted. Keeps the interrupt. */
+    void awaitStop();
+
+    /** Tells the operator. Must not block. */
+    void remark(String line);
+}
