@@ -193,6 +193,11 @@ final class BinaryMessages {
                                 List.of(new SqsCommands.LargeAttribute("k", "String", Item.of("v")))))),
                 new SqsCommands.SqsStartMove(Label.of("no such queue"), "t", Optional.of(Label.of("next")), 50),
                 new SqsCommands.SqsCancelMove(Label.of("no such queue"), 7),
+                new SqsCommands.PushJobs(
+                        Label.of("no such queue"),
+                        "t",
+                        List.of(new QueueCommand.Push(QueueRef.of(Label.of("no such queue")), List.of(Item.of(42)))),
+                        0),
                 new QueueCommand.Configure(
                         NO_QUEUE, Optional.empty(), Optional.of(true), OptionalLong.of(7), OptionalLong.empty()),
                 new QueueCommand.ChangeLimits(OptionalInt.of(10), OptionalLong.empty(), OptionalLong.of(1_000)),

@@ -31,6 +31,15 @@ public final class JobBuilder {
     private long ttlMillis;
     private final JobPast past = new JobPast();
 
+    /** The cause of the exception for a body above the limit. */
+    public static final class ItemTooLarge extends IllegalArgumentException {
+        private static final long serialVersionUID = 1;
+
+        private ItemTooLarge(int bytes) {
+            super("it has " + bytes + " bytes, and the limit is " + Item.MAX_BYTES);
+        }
+    }
+
     /** Sets a field from its text. An empty text is no value, except for a body. */
     public void set(RecordField field, String text) {
         if (field == RecordField.IGNORED
@@ -115,7 +124,7 @@ public final class JobBuilder {
         if (body != null) {
             throw new IllegalArgumentException("item and itemBase64 are given; use only one of them");
         } else if (bytes.length > Item.MAX_BYTES) {
-            throw new IllegalArgumentException("it has " + bytes.length + " bytes, and the limit is " + Item.MAX_BYTES);
+            throw new ItemTooLarge(bytes.length);
         }
         body = bytes;
     }

@@ -11,6 +11,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.SqsCommands;
 
 /** Pushes the jobs of one queue, until all are stored or the cluster has refused them for some seconds. */
@@ -20,6 +21,7 @@ final class Producer extends Actor {
     private final Conditions.Jobs jobs;
     private int pushed;
     private int refusals;
+    private int httpRequests;
 
     Producer(World world, Client client, Conditions.Jobs jobs) {
         super(world, client);
@@ -31,13 +33,23 @@ final class Producer extends Actor {
         if (pushed >= jobs.items() || refusals > MOST_REFUSALS) {
             stop();
         } else if (jobs.ttlMillis() == 0 && world.dice.percent(jobs.sqsPercent())) {
-            client.sendAsSdk(
-                    new SqsCommands.SqsSend(
-                            jobs.queue(), client.newToken(), next(SqsCommands.MAX_BATCH, this::message)),
-                    outcome -> answered(SqsCommands.MAX_BATCH, outcome));
+            client.sendAsSdk(overHttp(client.newToken()), outcome -> answered(SqsCommands.MAX_BATCH, outcome));
         } else {
             client.send(push(), outcome -> answered(jobs.batch(), outcome));
         }
+    }
+
+    private QueueCommand.Sqs overHttp(String token) {
+        return ++httpRequests % 2 == 0
+                ? new SqsCommands.PushJobs(jobs.queue(), token, next(SqsCommands.MAX_BATCH, this::job), 0)
+                : new SqsCommands.SqsSend(jobs.queue(), token, next(SqsCommands.MAX_BATCH, this::message));
+    }
+
+    private QueueCommand.Push job(int number) {
+        return new QueueCommand.Push(
+                QueueRef.of(jobs.queue()),
+                List.of(body(number)),
+                withKeys(PushOptions.NONE.delayedBy(jobs.delayMillis()), number));
     }
 
     private QueueCommand push() {

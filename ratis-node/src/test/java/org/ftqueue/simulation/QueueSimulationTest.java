@@ -83,6 +83,7 @@ class QueueSimulationTest {
                 .contains(
                         "Push",
                         "SqsSend",
+                        "PushJobs",
                         "scheduled push",
                         "Items with a result",
                         "child batch finished",

@@ -157,6 +157,12 @@ final class RepeatedCommands {
                 Label.of("other"),
                 "t" + round,
                 List.of(new SqsCommands.Message(BODY, Attributes.NONE, BODY.length, 5, Optional.empty(), "", false))));
+        plain(round -> new SqsCommands.PushJobs(
+                Label.of("other"),
+                "t" + round,
+                List.of(new QueueCommand.Push(
+                        QueueRef.of(Label.of("other")), List.of(BODY), PushOptions.NONE.delayedBy(5_000))),
+                0));
         plain(RepeatedCommands::receive);
         plain(round -> new SqsCommands.SqsCancelMove(DEAD, round));
         receiving(

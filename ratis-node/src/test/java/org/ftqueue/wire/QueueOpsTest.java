@@ -97,6 +97,7 @@ class QueueOpsTest {
                         "'push' that answers ids",
                         "'sqs-set-queue'",
                         "'sqs-send'",
+                        "'push-jobs'",
                         "'sqs-send' with more than 16000 bytes of attributes",
                         "'transaction'");
     }

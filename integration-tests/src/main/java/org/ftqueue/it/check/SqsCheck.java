@@ -20,6 +20,7 @@ public final class SqsCheck {
     private final Map<String, Sent> sent = new LinkedHashMap<>();
     private final Map<String, Deque<String>> awaitedByGroup = new HashMap<>();
     private final Map<String, Integer> receiveCounts = new HashMap<>();
+    private final Map<String, Pushed> pushed = new LinkedHashMap<>();
     private final Set<String> deleted = new HashSet<>();
 
     /** An answer about one message. No two messages have the same body. */
@@ -27,6 +28,9 @@ public final class SqsCheck {
 
     /** The answer to a send, or to its repetition. {@code group} is empty on a standard queue. */
     public record Sent(String body, String group, String messageId) implements Step {}
+
+    /** The answer to a push of the JSON API, or to its repetition. The first receive tells the {@code MessageId}. */
+    public record Pushed(String body, String itemId) implements Step {}
 
     /** One message in the answer to a receive. */
     public record Received(String body, String messageId, int receiveCount) implements Step {}
@@ -42,6 +46,8 @@ public final class SqsCheck {
         for (Step step : history) {
             if (step instanceof Sent send) {
                 check.send(send);
+            } else if (step instanceof Pushed push) {
+                check.push(push);
             } else if (step instanceof Received receive) {
                 check.receive(receive);
             } else {
@@ -51,6 +57,9 @@ public final class SqsCheck {
         check.sent.values().stream()
                 .filter(send -> !check.receiveCounts.containsKey(send.body()))
                 .forEach(send -> check.violations.add("lost: " + send));
+        check.pushed.values().stream()
+                .filter(push -> !check.receiveCounts.containsKey(push.body()))
+                .forEach(push -> check.violations.add("lost: " + push));
         return check.violations;
     }
 
@@ -63,7 +72,17 @@ public final class SqsCheck {
         }
     }
 
+    private void push(Pushed push) {
+        Pushed first = pushed.putIfAbsent(push.body(), push);
+        if (first != null && !first.equals(push)) {
+            violations.add("another id: " + push + " repeats " + first);
+        }
+    }
+
     private void receive(Received receive) {
+        if (pushed.containsKey(receive.body())) {
+            sent.putIfAbsent(receive.body(), new Sent(receive.body(), "", receive.messageId()));
+        }
         Sent send = sent.get(receive.body());
         if (send == null) {
             violations.add("never sent: " + receive);

@@ -28,6 +28,12 @@ public final class SqsConnection implements AutoCloseable {
         return connection.send(request);
     }
 
+    /** As {@link #call}, for a push of the JSON API. */
+    public CompletableFuture<HttpConnection.Response> push(String queue, String json, UUID idempotencyKey) {
+        return connection.send("POST /v1/queues/" + queue + "/jobs HTTP/1.1\r\nHost: localhost\r\nIdempotency-Key: "
+                + idempotencyKey + "\r\nContent-Length: " + json.length() + "\r\n\r\n" + json);
+    }
+
     /** Begins to close the connection, which fails a request in flight. */
     @Override
     public void close() {

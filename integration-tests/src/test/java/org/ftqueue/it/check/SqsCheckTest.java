@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,5 +51,21 @@ class SqsCheckTest {
             case "receive" -> new SqsCheck.Received(words[1], words[2], Integer.parseInt(words[3]));
             default -> new SqsCheck.Deleted(words[1]);
         };
+    }
+
+    @Test
+    void aPushOfTheJsonApiIsStoredOnce() {
+        var push = new SqsCheck.Pushed("j", "1-0");
+        var first = new SqsCheck.Received("j", "x", 1);
+
+        assertThat(SqsCheck.violations(List.of(push, push, first))).isEmpty();
+        assertThat(SqsCheck.violations(List.of(push)))
+                .singleElement()
+                .asString()
+                .startsWith("lost");
+        assertThat(SqsCheck.violations(List.of(push, new SqsCheck.Pushed("j", "1-1"), first)))
+                .hasSize(1);
+        assertThat(SqsCheck.violations(List.of(push, first, new SqsCheck.Received("j", "y", 1))))
+                .hasSize(1);
     }
 }

@@ -5,11 +5,13 @@ import static org.ftqueue.it.sqs.SqsAssertions.assertError;
 
 import java.io.InputStream;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.util.Map;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.ftqueue.it.process.TestCluster;
@@ -148,6 +150,29 @@ class SqsAccessIT {
             assertDenied(queue::receive);
         }
         assertThat(admin.done("queue", "pop", "beside")).isEqualTo("hello\n");
+    }
+
+    @Test
+    void theJsonApiTakesTheKeyAsABearerToken() throws Exception {
+        admin.done("queue", "create", "json");
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, trusting(authority).getTrustManagers(), null);
+        JsonCaller api = new JsonCaller(HttpClient.newBuilder().sslContext(tls).build(), endpoint);
+        String jobs = "/v1/queues/json/jobs";
+        String job = "{\"item\":\"a\"}";
+        String key = key("web", "push", "json");
+        String[] web = {"Idempotency-Key", "k", "Authorization", "Bearer " + key};
+        String[] staff = {"Idempotency-Key", "k", "Authorization", "bearer " + key("staff", "push,read,manage", "json")
+        };
+
+        api.post(jobs, job).isError(401, "ACCESS_DENIED", "Authorization: Bearer");
+        String id = api.post(jobs, job, web).ids().get(0);
+        assertThat(api.post(jobs, job, staff).ids()).doesNotContain(id);
+        api.post("/v1/queues/other/jobs", job, web).isError(403, "ACCESS_DENIED", "push");
+        api.get(jobs + "/" + id + "?wait=60s", web).isError(403, "ACCESS_DENIED", "read");
+        api.post(jobs + "/" + id + "/cancel", "", web).isError(403, "ACCESS_DENIED", "manage");
+        assertThat(api.get(jobs + "/" + id, staff).status()).isEqualTo(200);
+        assertThat(api.post(jobs + "/" + id + "/cancel", "", staff).status()).isEqualTo(200);
     }
 
     private static String key(String name, String rights, String queue) {

@@ -535,7 +535,8 @@ public sealed interface QueueCommand {
                     SqsCommands.SqsSettle,
                     SqsCommands.SqsDelete,
                     SqsCommands.SqsStartMove,
-                    SqsCommands.SqsCancelMove {
+                    SqsCommands.SqsCancelMove,
+                    SqsCommands.PushJobs {
         /** Returns the label of the queue that it is about. */
         Label queue();
     }

@@ -325,6 +325,49 @@ public final class SqsCommands {
     /** Answer: how many messages the task has moved; -1 if it is neither running nor cancelled. */
     public record SqsCancelMove(Label queue, long task) implements QueueCommand.Sqs {}
 
+    /**
+     * The push of the JSON API: stores all jobs or none. Answer: an id for each, which a retry with the same token gets again. From level 7 on.
+     *
+     * @param jobs each pushes one item to {@code queue}, and has neither a key nor a batch
+     * @param halvings as {@link SqsSend#halvings}
+     */
+    public record PushJobs(Label queue, String token, List<QueueCommand.Push> jobs, int halvings)
+            implements QueueCommand.Sqs {
+        /** Most jobs in one command. */
+        public static final int MAX_JOBS = QueueCommand.Transaction.MAX_OPERATIONS;
+
+        public PushJobs {
+            jobs = List.copyOf(jobs);
+            requireText("a token", token, 0, 63);
+            require("the number of jobs", jobs.size(), 1, MAX_JOBS);
+            require("halvings", halvings, 0, MAX_HALVINGS);
+            for (QueueCommand.Push job : jobs) {
+                if (job.items().size() != 1
+                        || !job.queue().equals(QueueRef.of(queue))
+                        || job.options().key().isPresent()
+                        || job.options().batch().isPresent()) {
+                    throw new IllegalArgumentException(
+                            "each job is one item for the command's queue, without a key or a batch");
+                }
+            }
+        }
+
+        /** Returns the transaction that its first attempt amounts to. */
+        public QueueCommand.Transaction asTransaction() {
+            return new QueueCommand.Transaction(jobs.stream()
+                    .<QueueCommand>map(QueueCommand.PushForIds::new)
+                    .toList());
+        }
+
+        /** Returns the most runs of consecutive ids in its answer. A unique job can get the id of an older one. */
+        public int mostRuns() {
+            long unique = jobs.stream()
+                    .filter(job -> job.options().unique().isPresent())
+                    .count();
+            return (int) Math.min(jobs.size(), 2 * unique + 1);
+        }
+    }
+
     /** Answer: {@link SqsReplies.Description}. */
     public record SqsDescribe(Label queue) implements QueueCommand.Query.Sqs {}
 

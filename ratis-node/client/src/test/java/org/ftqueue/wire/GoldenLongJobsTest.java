@@ -23,6 +23,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.SeenJob;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.QueueOps;
@@ -41,6 +42,12 @@ class GoldenLongJobsTest {
         return Map.of(
                 "command-checkpoint",
                 Checkpoint.of(LEASE, "row", "7"),
+                "command-push-jobs",
+                new SqsCommands.PushJobs(
+                        Label.of("jobs"),
+                        "t",
+                        List.of(new QueueCommand.Push(QueueRef.of(Label.of("jobs")), List.of(Item.of(42)))),
+                        0),
                 "command-send-once",
                 new SendOnce(1042, 2, true),
                 "command-cancel",

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -151,9 +152,9 @@ final class HttpCodec {
         return head == null ? 0 : announcedBytes;
     }
 
-    /** Returns the header fields of the unfinished request; empty until all have arrived. */
-    Map<String, String> fields() {
-        return head == null ? Map.of() : head.fields();
+    /** Returns the unfinished request; empty until its header fields have arrived. */
+    Optional<HttpRequest> head() {
+        return Optional.ofNullable(head);
     }
 
     /** Drops all input. */

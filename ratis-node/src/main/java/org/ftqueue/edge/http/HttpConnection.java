@@ -209,7 +209,7 @@ final class HttpConnection implements Connection.Handler {
         if (closing) {
             return;
         }
-        HttpResponse refusal = responder.refusal(status, why, codec.fields());
+        HttpResponse refusal = responder.refusal(status, why, codec.head());
         finishing = true;
         dropInput();
         send(refusal, false);

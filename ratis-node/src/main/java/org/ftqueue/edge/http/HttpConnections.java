@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -28,9 +28,9 @@ public final class HttpConnections {
         /**
          * Returns the answer to input that is no acceptable request.
          *
-         * @param fields the request's header fields; empty if they have not arrived
+         * @param head the request without its body; empty if its header fields have not arrived
          */
-        default HttpResponse refusal(int status, String why, Map<String, String> fields) {
+        default HttpResponse refusal(int status, String why, Optional<HttpRequest> head) {
             return Page.plain(status, why + "\n").response();
         }
 

@@ -25,7 +25,7 @@ record BrowserGuard(boolean loopback, List<String> ownHosts) {
                 || fields.containsKey("referer")
                 || fields.containsKey("sec-fetch-site")) {
             throw SqsError.ACCESS_DENIED.because(
-                    "This port takes no requests from web browsers. Use an SDK or the AWS command line.");
+                    "This port takes no requests from web browsers. Call it from a server or a command line.");
         }
         if (get
                 && loopback

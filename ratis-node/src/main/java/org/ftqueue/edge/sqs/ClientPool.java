@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.ftqueue.api.Identity;
+import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
@@ -26,7 +27,7 @@ import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clients of one port. All connections of a caller share four, each with a pipelined session; a further one is opened only when
+ * The clients of one port. All connections of a caller share five, each with a pipelined session; a further one is opened only when
  * one has as many requests as a client may have waits. Thread-safe: its state is confined to the port's thread.
  */
 final class ClientPool {
@@ -52,12 +53,13 @@ final class ClientPool {
         ADDS,
         RECEIVES,
         LATE_DELETES,
+        STATUS,
         OTHER;
 
         static Kind of(QueueCommand command) {
             if (command instanceof SqsReceive) {
                 return RECEIVES;
-            } else if (command instanceof SqsDelete) {
+            } else if (command instanceof SqsDelete || command instanceof JobCommand.Cancel) {
                 return LATE_DELETES;
             }
             return QueueOps.growth(command).kind() == Growth.Kind.ADDS ? ADDS : OTHER;
@@ -111,6 +113,22 @@ final class ClientPool {
                         .whenComplete((outcome, failure) -> onThread(() -> waits.remove(end)));
             }
         };
+    }
+
+    /** Reads a job when it has ended, when the wait is over, or when the port stops. Port's thread only. */
+    CompletableFuture<Outcome> status(
+            Identity caller, QueueCommand.Query.Status job, Duration wait, CompletableFuture<Void> abandoned) {
+        return call(new Lane(caller, Kind.STATUS), client -> {
+            if (stopping || wait.isZero()) {
+                return client.read(job);
+            }
+            CompletableFuture<Answer> ended = client.statusWaiting(job.queue(), job.id(), wait);
+            Runnable end = () -> ended.cancel(false);
+            waits.add(end);
+            var unused = abandoned.thenRun(end);
+            return ended.whenComplete((answer, failure) -> onThread(() -> waits.remove(end)))
+                    .exceptionallyCompose(cancelled -> client.read(job));
+        });
     }
 
     private CompletableFuture<Outcome> call(Lane lane, Function<FtqClient, CompletableFuture<Answer>> request) {

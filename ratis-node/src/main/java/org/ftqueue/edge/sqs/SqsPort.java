@@ -1,6 +1,7 @@
 package org.ftqueue.edge.sqs;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ftqueue.config.SqsConfig;
@@ -9,6 +10,8 @@ import org.ftqueue.edge.http.HttpRequest;
 import org.ftqueue.edge.http.HttpResponse;
 import org.ftqueue.edge.sqs.action.SqsError;
 import org.ftqueue.edge.sqs.action.SqsException;
+import org.ftqueue.edge.sqs.json.JobRequest;
+import org.ftqueue.edge.sqs.json.JsonError;
 import org.ftqueue.env.Connection;
 import org.ftqueue.env.OutputBudget;
 import org.ftqueue.env.Randomness;
@@ -27,7 +30,7 @@ record SqsPort(
     /** Returns the responder of a new connection. */
     HttpConnections.Responder responder() {
         return new HttpConnections.Responder() {
-            private @Nullable SqsExchange current;
+            private @Nullable Exchange current;
             private String owner = "";
 
             @Override
@@ -37,20 +40,27 @@ record SqsPort(
 
             @Override
             public void respond(HttpRequest request, Connection connection, Consumer<HttpResponse> answer) {
-                current = new SqsExchange(SqsPort.this, Encoding.of(request.fields()), connection, response -> {
+                Consumer<HttpResponse> once = response -> {
                     current = null;
                     answer.accept(response);
-                });
+                };
+                current = JobRequest.isOne(request)
+                        ? new JsonExchange(SqsPort.this, connection, once)
+                        : new SqsExchange(SqsPort.this, Encoding.of(request.fields()), connection, once);
                 current.start(request, caller -> owner = caller.name());
             }
 
             @Override
-            public HttpResponse refusal(int status, String why, Map<String, String> fields) {
+            public HttpResponse refusal(int status, String why, Optional<HttpRequest> head) {
+                if (head.filter(JobRequest::isOne).isPresent()) {
+                    return JsonError.ofPort(status, why).response(true);
+                }
                 SqsError error = Stream.of(SqsError.REQUEST_TIMEOUT, SqsError.SERVICE_UNAVAILABLE)
                         .filter(retryable -> retryable.status() == status)
                         .findFirst()
                         .orElse(SqsError.INVALID_PARAMETER);
-                return failure(Encoding.of(fields), status, error.because(why), true);
+                return failure(
+                        Encoding.of(head.map(HttpRequest::fields).orElse(Map.of())), status, error.because(why), true);
             }
 
             @Override

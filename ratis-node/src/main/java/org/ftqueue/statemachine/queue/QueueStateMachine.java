@@ -59,6 +59,7 @@ import org.ftqueue.statemachine.queue.delivery.DeliveryCursor;
 import org.ftqueue.statemachine.queue.delivery.Next;
 import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.paging.QueueBacklog;
+import org.ftqueue.statemachine.queue.sqs.JobPushes;
 import org.ftqueue.statemachine.queue.sqs.SqsDeletes;
 import org.ftqueue.statemachine.queue.sqs.SqsMemory;
 import org.ftqueue.statemachine.queue.sqs.SqsQueues;
@@ -107,6 +108,7 @@ public final class QueueStateMachine implements StateMachine {
     private final SqsMemory sqs = new SqsMemory(queues);
     private final SqsTasks tasks;
     private final SqsSends sends;
+    private final JobPushes jobPushes;
     private final SqsReceives receives;
     private final Deliveries deliveries;
     private final Expiries expiries;
@@ -146,6 +148,7 @@ public final class QueueStateMachine implements StateMachine {
         this.tasks = new SqsTasks(queues, bookkeeping, cursor, pushes, sqs);
         Takes takes = new Takes(queues, cursor);
         this.sends = new SqsSends(queues, pushes, sqs);
+        this.jobPushes = new JobPushes(queues, handlers, sqs);
         SqsDeletes deletes = new SqsDeletes(queues, sqs);
         this.receives = new SqsReceives(queues, handlers, cursor, takes, deliveries, deletes, sqs);
         handlers.set(List.of(
@@ -155,6 +158,7 @@ public final class QueueStateMachine implements StateMachine {
                 tasks.handlers(),
                 new SqsQueues(queues, handlers, sqs).handlers(),
                 sends.handlers(),
+                jobPushes.handlers(),
                 receives.handlers(),
                 deletes.handlers(),
                 deliveries.handlers(),
@@ -166,7 +170,7 @@ public final class QueueStateMachine implements StateMachine {
                 new Transactions(queues, cursor, handlers, batches).handlers(),
                 batches.handlers(),
                 new Management(queues, scheduled).handlers(),
-                new Queries(queues, scheduled, store, chunks, traffic).handlers()));
+                new Queries(queues, scheduled, store, chunks, traffic, sqs::chosenSalt).handlers()));
     }
 
     /** See {@link org.ftqueue.statemachine.Replica#limitGroupReferences}. */
@@ -385,6 +389,7 @@ public final class QueueStateMachine implements StateMachine {
             QueueCommand command = QueueOps.decodeCommand(bytes);
             Handler.Call call = new Handler.Call(nowNanos, caller);
             return (command instanceof SqsCommands.SqsSend send && sends.isRetry(call, send))
+                    || (command instanceof SqsCommands.PushJobs push && jobPushes.isRetry(call, push))
                     || (command instanceof SqsCommands.SqsReceive receive && receives.isRetry(call, receive))
                     || (command instanceof SqsCommands.SqsSetQueue set
                             && set.create()

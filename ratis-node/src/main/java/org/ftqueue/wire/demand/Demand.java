@@ -104,6 +104,8 @@ public record Demand(Kind kind, long mostBytes) {
             QueueCommand plain = step instanceof QueueCommand.PushForIds forIds ? forIds.push() : step;
             if (plain instanceof QueueCommand.Push push) {
                 bytes += fairBytes(push.items().size(), 1);
+            } else if (plain instanceof SqsCommands.PushJobs push) {
+                bytes += fairBytes(push.jobs().size(), push.jobs().size());
             } else if (plain instanceof SqsCommands.SqsSend send) {
                 bytes += fairBytes(send.messages().size(), send.messages().size());
             }

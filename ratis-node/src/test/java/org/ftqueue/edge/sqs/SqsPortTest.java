@@ -100,6 +100,20 @@ class SqsPortTest {
     }
 
     @Test
+    void theJsonApiGetsTheRefusalsOfThePortInItsOwnForm() {
+        Peer peer = new Peer("POST /v1/queues/a/jobs HTTP/1.1\r\nHost: a\r\nContent-Length: 9000000\r\n\r\n");
+
+        assertThat(peer.received).startsWith("HTTP/1.1 413").contains("{\"reason\":\"TOO_LARGE\",\"hint\":");
+    }
+
+    @Test
+    void anSdkMayHaveAnEndpointBelowV1() {
+        new Peer(head(2).replace("POST / ", "POST /v1/ ")).write("{}");
+
+        assertThat(requests).hasSize(1);
+    }
+
+    @Test
     void aChunkedRequestAfterContinueReachesTheActionAndTheConnectionStays() {
         Peer peer = new Peer(
                 JSON

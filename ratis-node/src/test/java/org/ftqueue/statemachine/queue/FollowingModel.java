@@ -102,7 +102,7 @@ public final class FollowingModel {
             model.endCommand();
             return;
         }
-        QueueCommand asNative = command instanceof SqsCommands.SqsReceive receive ? receive.asTake(1) : command;
+        QueueCommand asNative = sqs.rejectedAs(command);
         List<QueueCommand> steps = QueueOps.steps(asNative);
         // A rejection does not show how many items the steps before it got.
         boolean undecidable = steps.size() > 1

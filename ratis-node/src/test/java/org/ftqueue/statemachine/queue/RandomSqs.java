@@ -10,12 +10,15 @@ import org.ftqueue.api.Attributes;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.SqsCommands.Change;
 import org.ftqueue.api.SqsCommands.Handle;
 import org.ftqueue.api.SqsCommands.LargeAttribute;
 import org.ftqueue.api.SqsCommands.Message;
+import org.ftqueue.api.SqsCommands.PushJobs;
 import org.ftqueue.api.SqsCommands.SqsCancelMove;
 import org.ftqueue.api.SqsCommands.SqsClear;
 import org.ftqueue.api.SqsCommands.SqsDelete;
@@ -37,6 +40,7 @@ public final class RandomSqs {
     private SqsCancelMove cancel = new SqsCancelMove(Label.of(0), 1);
     private int serial;
     private boolean fourth;
+    private boolean seventh;
 
     public RandomSqs(Random random) {
         this.random = random;
@@ -44,6 +48,7 @@ public final class RandomSqs {
 
     public QueueCommand command(Level level) {
         fourth = level.isAtLeast(Level.FOURTH);
+        seventh = level.isAtLeast(Level.SEVENTH);
         if (!earlier.isEmpty() && random.nextInt(6) == 0) {
             return recent(earlier);
         }
@@ -68,6 +73,15 @@ public final class RandomSqs {
                     label(), token, random.nextBoolean() ? Optional.empty() : Optional.of(label()), random.nextInt(3));
         } else if (dice < 23) {
             return cancel;
+        } else if (dice < 28 && seventh) {
+            Label queue = label();
+            return new PushJobs(
+                    queue,
+                    token,
+                    Stream.generate(() -> job(queue))
+                            .limit(1 + random.nextInt(4))
+                            .toList(),
+                    0);
         } else if (dice < 50) {
             return new SqsSend(
                     label(),
@@ -130,6 +144,14 @@ public final class RandomSqs {
                 fifo ? "d" + serial / (1 + random.nextInt(2)) : "",
                 random.nextInt(10) == 0,
                 large);
+    }
+
+    /** A body that is a multiple of 3 would need a large attribute. */
+    private QueueCommand.Push job(Label queue) {
+        serial += serial % 3 == 2 ? 2 : 1;
+        PushOptions options = recent(List.of(
+                PushOptions.NONE, PushOptions.NONE.inGroup(Label.of("g0")), PushOptions.NONE.uniqueBy(label())));
+        return new QueueCommand.Push(QueueRef.of(queue), List.of(Item.of(serial)), options);
     }
 
     private Label label() {

@@ -474,7 +474,7 @@ class SqsCommandsTest {
         assertThat(describe(DEAD).ready()).isEqualTo(3);
     }
 
-    private static Permissions having(List<String> grants) {
+    static Permissions having(List<String> grants) {
         AccessStateMachine access = new AccessStateMachine();
         List<AccessCommand> commands = new ArrayList<>(List.of(
                 new AccessCommand.Grant(new AccessGrant("root", Rights.of(Right.ADMIN), "*")),

@@ -46,6 +46,13 @@ final class SqsModel {
                     .flatMap(receipt -> receipt.id().stream())
                     .toList();
             require(ids.equals(sentByToken.computeIfAbsent(send.token(), token -> push(send))), send, "gets other ids");
+        } else if (command instanceof SqsCommands.PushJobs push) {
+            require(
+                    SqsOps.PUSH_JOBS
+                            .decodeReply(reply)
+                            .equals(sentByToken.computeIfAbsent(push.token(), token -> pushJobs(push))),
+                    push,
+                    "gets other ids");
         } else if (command instanceof SqsReceive receive) {
             receive(receive, SqsOps.RECEIVE.decodeReply(reply).deliveries());
         } else {
@@ -72,6 +79,25 @@ final class SqsModel {
             }
         }
         return ids;
+    }
+
+    private List<ItemId> pushJobs(SqsCommands.PushJobs push) {
+        List<ItemId> ids = new ArrayList<>();
+        for (QueueCommand job : push.asTransaction().operations()) {
+            QueueModel.Expected answer = model.apply(job);
+            require(answer.reason() == null, push, "is stored despite " + answer.reason());
+            ids.addAll(ItemCodec.decodePushed(answer.reply()).ids());
+        }
+        return ids;
+    }
+
+    /** Returns the command that must be rejected for the same reason as this one. */
+    QueueCommand rejectedAs(QueueCommand command) {
+        if (command instanceof SqsCommands.PushJobs push) {
+            require(!sentByToken.containsKey(push.token()), push, "is a retry, and is rejected");
+            return push.asTransaction();
+        }
+        return command instanceof SqsReceive receive ? receive.asTake(1) : command;
     }
 
     private Optional<Label> tenantOf(SqsSend send, SqsCommands.Message message) {

@@ -34,6 +34,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.SqsCommands.Change;
 import org.ftqueue.api.SqsCommands.LargeAttribute;
+import org.ftqueue.api.SqsCommands.PushJobs;
 import org.ftqueue.api.SqsCommands.SqsClear;
 import org.ftqueue.api.SqsCommands.SqsDelete;
 import org.ftqueue.api.SqsCommands.SqsReceive;
@@ -180,6 +181,13 @@ class SqsPropertyTest {
             }
             for (QueuedItem added : without(items, before)) {
                 sentNanos.put(added.id(), nowNanos);
+                if (command instanceof PushJobs push) {
+                    assertThat(SqsOps.PUSH_JOBS.decodeReply(reply)).contains(added.id());
+                    assertThat(push.token().isEmpty()
+                                    || sentWithToken.add(added.id().queueId() + Arrays.toString(added.body())))
+                            .isTrue();
+                    continue;
+                }
                 assertThat(SqsOps.SEND.decodeReply(reply).receipts())
                         .contains(new Receipt(Status.DONE, Optional.of(added.id())));
                 assertThat(((SqsSend) command).token().isEmpty() || sentWithToken.add(Arrays.toString(added.body())))

@@ -4,11 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.check.SqsCheck;
 import org.ftqueue.it.load.UserThreads;
@@ -51,7 +54,9 @@ final class SqsUser implements UserThreads.User {
 
     @Override
     public void step(SplittableRandom random) throws InterruptedException {
-        if (random.nextInt(3) > 0) {
+        if (!fifo && random.nextInt(4) == 0) {
+            push(random);
+        } else if (random.nextInt(fifo ? 3 : 2) > 0) {
             send(fifo ? "g" + random.nextInt(GROUPS) : "", random.nextInt(4) == 0 ? 2 : 1);
         } else {
             receiveAndDelete(1 + random.nextInt(4), 0);
@@ -65,6 +70,22 @@ final class SqsUser implements UserThreads.User {
         UUID invocationId = UUID.randomUUID();
         for (int i = 0; i < times; i++) {
             history.add(new SqsCheck.Sent(body, group, text(call("SendMessage", fields, invocationId), "MessageId")));
+        }
+    }
+
+    /** Pushes one or two jobs through the JSON API, with one key at up to three nodes. */
+    private void push(SplittableRandom random) throws InterruptedException {
+        List<String> bodies =
+                Stream.generate(() -> "j" + ++sent).limit(1 + random.nextInt(2)).toList();
+        String json =
+                bodies.stream().map(body -> "{\"item\":\"" + body + "\"}").collect(Collectors.joining(",", "[", "]"));
+        UUID key = UUID.randomUUID();
+        if (random.nextBoolean()) {
+            caller.pushAndLoseAnswer(queue, json, key);
+        }
+        for (int times = 1 + random.nextInt(2); times > 0; times--) {
+            Iterator<?> ids = caller.push(queue, json, key).iterator();
+            bodies.forEach(body -> history.add(new SqsCheck.Pushed(body, (String) ids.next())));
         }
     }
 

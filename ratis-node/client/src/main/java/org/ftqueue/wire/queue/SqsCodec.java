@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.SqsReplies.Definition;
@@ -51,6 +52,13 @@ public final class SqsCodec {
     }
 
     // ---- messages
+
+    /** Returns the reply of {@link SqsOps#PUSH_JOBS}. */
+    public static byte[] ids(List<ItemId> ids) {
+        WireWriter out = new WireWriter().u16(ids.size());
+        ids.forEach(id -> ItemCodec.id(out, id));
+        return out.toByteArray();
+    }
 
     /** Returns the reply of {@link SqsOps#SEND}. */
     public static byte[] stored(Stored stored) {

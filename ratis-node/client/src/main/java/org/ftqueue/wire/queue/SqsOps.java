@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
@@ -14,6 +15,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.SqsCommands.Change;
 import org.ftqueue.api.SqsCommands.Handle;
 import org.ftqueue.api.SqsCommands.Message;
+import org.ftqueue.api.SqsCommands.PushJobs;
 import org.ftqueue.api.SqsCommands.SqsCancelMove;
 import org.ftqueue.api.SqsCommands.SqsClear;
 import org.ftqueue.api.SqsCommands.SqsDelete;
@@ -36,7 +38,7 @@ import org.ftqueue.wire.WireWriter;
 /** The rows of {@link QueueOps} for {@code SqsCommands}. Must not use that class, which adds these rows while it is initialised. */
 public final class SqsOps {
     /** Bounds what one remembered token or id takes of the heap. */
-    private static final int TOKEN_BYTES = 40;
+    static final int TOKEN_BYTES = 40;
 
     /** All numbers and choices of a queue together have fewer characters. */
     private static final int SHORT_SETTINGS = 80;
@@ -144,6 +146,8 @@ public final class SqsOps {
             Growth.always(Growth.Kind.KEEPS, 0),
             (list, payload) -> "");
 
+    public static final Op<PushJobs, List<ItemId>> PUSH_JOBS = PushJobsRow.op();
+
     static final List<Op<?, ?>> ALL = List.of(
             SET_QUEUE,
             CLEAR,
@@ -156,7 +160,8 @@ public final class SqsOps {
             LIST,
             DELETE,
             SET_QUEUE_WITH_ARN,
-            SEND_LARGE);
+            SEND_LARGE,
+            PUSH_JOBS);
 
     private SqsOps() {}
 
@@ -192,11 +197,14 @@ public final class SqsOps {
         return send.messages().stream().anyMatch(message -> !message.large().isEmpty());
     }
 
-    /** Returns a send or a receive with these {@link SqsSend#halvings}; empty if it has them already, or is another command. */
+    /** Returns a send, a push or a receive with these {@link SqsSend#halvings}; empty if it has them already, or is another command. */
     public static Optional<byte[]> withHalvings(byte[] command, int halvings) {
         int last = command.length - 1;
         if (last < 1
-                || !(SEND.begins(command) || SEND_LARGE.begins(command) || RECEIVE.begins(command))
+                || !(SEND.begins(command)
+                        || SEND_LARGE.begins(command)
+                        || RECEIVE.begins(command)
+                        || PUSH_JOBS.begins(command))
                 || command[last] == halvings) {
             return Optional.empty();
         }

@@ -7,14 +7,13 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.UUID;
-import org.ftqueue.api.ItemId;
 
-/** The checksums that SDKs verify, and the ids that are derived from hashes. */
-final class Checksums {
+/** The checksums that SDKs verify. */
+public final class Checksums {
     private Checksums() {}
 
-    static MessageDigest digest(String algorithm) {
+    /** Returns a new digest of an algorithm that every JDK has. */
+    public static MessageDigest digest(String algorithm) {
         try {
             return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException e) {
@@ -38,19 +37,9 @@ final class Checksums {
         return HexFormat.of().formatHex(md5.digest());
     }
 
-    static void addWithLength(MessageDigest digest, byte[] bytes) {
+    /** Adds the bytes after their length. */
+    public static void addWithLength(MessageDigest digest, byte[] bytes) {
         digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).array());
         digest.update(bytes);
-    }
-
-    /** Returns the {@code MessageId} of an item. It is a UUID, which Spring Cloud AWS requires. */
-    static String messageId(long salt, ItemId id) {
-        return UUID.nameUUIDFromBytes(ByteBuffer.allocate(24)
-                        .putLong(salt)
-                        .putInt(id.era())
-                        .putInt(id.queueId())
-                        .putLong(id.number())
-                        .array())
-                .toString();
     }
 }

@@ -28,6 +28,7 @@ import org.ftqueue.api.SqsCommands.SqsReceive;
 import org.ftqueue.api.SqsCommands.SqsSettle;
 import org.ftqueue.api.SqsReplies.Delivery;
 import org.ftqueue.api.SqsReplies.Received;
+import org.ftqueue.wire.MessageIds;
 import org.ftqueue.wire.queue.SqsOps;
 
 /** One {@code ReceiveMessage}. */
@@ -126,7 +127,7 @@ final class Receive {
             attributes.sort(Comparator.comparing(MessageAttribute::name));
         }
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("MessageId", Checksums.messageId(received.salt(), item.id()));
+        fields.put("MessageId", MessageIds.of(received.salt(), item.id()));
         fields.put("ReceiptHandle", Settlements.handle(received.epoch(), delivery));
         fields.put("MD5OfBody", Checksums.hex("MD5", bytes));
         fields.put("Body", body);

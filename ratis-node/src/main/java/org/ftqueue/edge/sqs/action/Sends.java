@@ -20,6 +20,7 @@ import org.ftqueue.api.SqsCommands.Message;
 import org.ftqueue.api.SqsCommands.SqsSend;
 import org.ftqueue.api.SqsReplies.Receipt;
 import org.ftqueue.api.SqsReplies.Status;
+import org.ftqueue.wire.MessageIds;
 import org.ftqueue.wire.queue.SqsOps;
 
 /** {@code SendMessage} and {@code SendMessageBatch}. */
@@ -162,7 +163,7 @@ final class Sends {
         Entries.requireDone(result.receipt().status());
         ItemId id = result.receipt().id().orElseThrow();
         Map<String, Object> fields = entry.checksums();
-        fields.put("MessageId", Checksums.messageId(result.salt(), id));
+        fields.put("MessageId", MessageIds.of(result.salt(), id));
         if (fifo) {
             fields.put("SequenceNumber", sequenceNumber(id.number()));
         }

@@ -65,6 +65,10 @@ public final class RecentKeys {
         return end - first >= capacity >> halvings;
     }
 
+    long size() {
+        return end - first;
+    }
+
     /** Forgets the oldest rows beyond its capacity, halved so many times. */
     void trim(int halvings) {
         if (isFull(halvings)) {

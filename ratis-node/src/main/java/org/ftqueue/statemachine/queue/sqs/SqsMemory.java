@@ -20,10 +20,17 @@ public final class SqsMemory {
     /** Precedes it in a snapshot, in place of the number of schedules or queues. */
     static final int MARK = Integer.MIN_VALUE;
 
+    /** Precedes the tokens of pushes in a snapshot, from level 7 on. */
+    private static final int PUSHES_MARK = Integer.MIN_VALUE + 2;
+
+    /** Most rows of the two tables that forget nothing early, together. */
+    private static final int PROMISED_ROWS = 1 << 21;
+
     private final RecentKeys changes = new RecentKeys(1 << 14, TimeUnit.HOURS.toNanos(24));
     private final RecentKeys sends = new RecentKeys(1 << 19, TimeUnit.MINUTES.toNanos(15));
     private final RecentKeys receives = new RecentKeys(1 << 18, TimeUnit.MINUTES.toNanos(5));
-    private final RecentKeys deduplicationIds = new RecentKeys(1 << 21, TimeUnit.MINUTES.toNanos(5));
+    private final RecentKeys deduplicationIds = new RecentKeys(PROMISED_ROWS, TimeUnit.MINUTES.toNanos(5));
+    private final RecentKeys pushes = new RecentKeys(PROMISED_ROWS, TimeUnit.MINUTES.toNanos(15));
     private final List<RecentKeys> tables = List.of(changes, sends, receives, deduplicationIds);
     private final QueueTable queues;
 
@@ -49,9 +56,19 @@ public final class SqsMemory {
         return receives;
     }
 
-    /** Returns the numbers of FIFO messages, by their deduplication ids. Nothing may be added while it is full. */
+    /** Returns the numbers of FIFO messages, by their deduplication ids. Ask {@link #hasSpaceFor} before adding. */
     RecentKeys deduplicationIds() {
         return deduplicationIds;
+    }
+
+    /** Returns the ids of the pushes of the JSON API, by their tokens. Ask {@link #hasSpaceFor} before adding. */
+    RecentKeys pushes() {
+        return pushes;
+    }
+
+    /** Returns whether so many rows may be added to {@link #deduplicationIds} or {@link #pushes}. */
+    boolean hasSpaceFor(int rows, int halvings) {
+        return deduplicationIds.size() + pushes.size() + rows <= PROMISED_ROWS >> halvings;
     }
 
     /** Returns the key for a list of texts. */
@@ -88,12 +105,18 @@ public final class SqsMemory {
         return salt;
     }
 
+    /** Returns the salt without choosing it; 0 if there is none yet. */
+    public long chosenSalt() {
+        return salt;
+    }
+
     /** Returns {@link SqsReplies.Received#epoch}. */
     long epoch() {
         return salt + queues.idEra().tag();
     }
 
     public void timePasses(long stampNanos) {
+        pushes.timePasses(stampNanos);
         for (int i = 0; i < tables.size(); i++) {
             tables.get(i).timePasses(stampNanos);
         }
@@ -105,13 +128,17 @@ public final class SqsMemory {
     }
 
     public long heldBytes() {
-        return changes.heldBytes() + sends.heldBytes() + receives.heldBytes() + deduplicationIds.heldBytes();
+        return changes.heldBytes()
+                + sends.heldBytes()
+                + receives.heldBytes()
+                + deduplicationIds.heldBytes()
+                + pushes.heldBytes();
     }
 
     // ---- snapshots
 
     /** Its state at one moment. */
-    public record Frozen(long salt, List<RecentKeys.Frozen> tables) {
+    public record Frozen(long salt, List<RecentKeys.Frozen> tables, RecentKeys.Frozen pushes) {
         /** Writes nothing for a cluster that SQS programs do not use. */
         public void writeTo(DataOutputStream out) throws IOException {
             if (salt != 0 || tables.stream().anyMatch(table -> table.first() < table.end())) {
@@ -121,28 +148,37 @@ public final class SqsMemory {
                     table.writeTo(out);
                 }
             }
+            if (pushes.first() < pushes.end()) {
+                out.writeInt(PUSHES_MARK);
+                pushes.writeTo(out);
+            }
         }
     }
 
     public Frozen freeze() {
-        return new Frozen(salt, tables.stream().map(RecentKeys::freeze).toList());
+        return new Frozen(salt, tables.stream().map(RecentKeys::freeze).toList(), pushes.freeze());
     }
 
     public void clear() {
         salt = 0;
         tables.forEach(RecentKeys::clear);
+        pushes.clear();
     }
 
     /** Reads what {@link Frozen#writeTo} wrote, and returns the int that follows it. */
     public int read(DataInputStream in) throws IOException {
         int next = in.readInt();
-        if (next != MARK) {
-            return next;
+        if (next == MARK) {
+            salt = in.readLong();
+            for (RecentKeys table : tables) {
+                table.read(in);
+            }
+            next = in.readInt();
         }
-        salt = in.readLong();
-        for (RecentKeys table : tables) {
-            table.read(in);
+        if (next == PUSHES_MARK) {
+            pushes.read(in);
+            next = in.readInt();
         }
-        return in.readInt();
+        return next;
     }
 }

@@ -125,7 +125,7 @@ public final class SqsSends {
         RecentKeys.Row original = memory.deduplicationIds().get(key);
         if (original != null && original.value() >= sqs.purgedBelow()) {
             return done(queue, original.value());
-        } else if (memory.deduplicationIds().isFull(halvings)) {
+        } else if (!memory.hasSpaceFor(1, halvings)) {
             return failed(Status.TOO_MANY_IDS);
         }
         if (!sqs.isUsed()) {

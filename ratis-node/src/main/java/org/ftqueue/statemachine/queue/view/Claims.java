@@ -260,6 +260,8 @@ public final class Claims {
                 fairResults.countPush(queue, turns, push);
                 notePush(queue, FairQueues.groupOf(queue, push.options()));
             }
+        } else if (plain instanceof SqsCommands.PushJobs push) {
+            push.jobs().forEach(this::countInFairQueue);
         } else if (plain instanceof SqsCommands.SqsSend send) {
             for (QueueView queue : existing(QueueOps.growth(send))) {
                 send.messages()

@@ -35,6 +35,7 @@ final class ItemListing {
     private final @Nullable QueueView deadLetters;
     private final ItemReply reply;
     private final TextSearch search;
+    private final MessageIdSearch messageId;
     private int examined;
 
     /** @param deadLetters null if the queue has none, or the caller may not see them */
@@ -44,7 +45,9 @@ final class ItemListing {
             Query.Items query,
             QueueView queue,
             @Nullable QueueView deadLetters,
-            ItemReply reply) {
+            ItemReply reply,
+            long sqsSalt) {
+        this.messageId = new MessageIdSearch(sqsSalt, query.filter().match());
         this.store = store;
         this.reader = new ColdReader(chunks, store);
         this.query = query;
@@ -86,9 +89,10 @@ final class ItemListing {
         return query.filter().state().orElse(state) == state;
     }
 
-    private boolean isFilteredOut(StoredItem item) {
+    private boolean isFilteredOut(QueueView owner, StoredItem item) {
         Optional<Label> group = query.filter().group();
         return (query.filter().failed() && item.extras().failure() == null)
+                || messageId.excludes(owner, item)
                 || (group.isPresent()
                         && !group.equals(Optional.ofNullable(item.extras().group())));
     }
@@ -135,19 +139,20 @@ final class ItemListing {
         if (source.holdsDone()) {
             DoneItem done = DoneItem.read(source, item, reader, store, reply.stampNanos());
             return done == null
-                    || isFilteredOut(done.item())
+                    || isFilteredOut(queue, done.item())
                     || !(search.matches(done.item(), false)
+                            || messageId.matches(queue, done.item())
                             || done.note().result().filter(search::matches).isPresent())
                     || reply.addDone(queue, done.item(), done.note());
         }
         boolean dead = source.id() != queue.id();
         ItemState state = source.tracked().stateOf(item);
         ItemState shown = dead ? ItemState.DEAD : state;
-        if (!wants(shown) || isFilteredOut(item) || (dead && !DeadLetters.belongsTo(queue, source, item))) {
+        if (!wants(shown) || isFilteredOut(source, item) || (dead && !DeadLetters.belongsTo(queue, source, item))) {
             return true;
         }
         StoredItem whole = reader.withBody(item);
-        return !search.matches(whole, state == ItemState.LEASED)
+        return !(search.matches(whole, state == ItemState.LEASED) || messageId.matches(source, whole))
                 || reply.add(new WireWriter(128), source, whole, state, shown);
     }
 }

@@ -3,6 +3,7 @@ package org.ftqueue.statemachine.queue.view;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
@@ -40,9 +41,17 @@ public final class Queries {
     private final ItemStore store;
     private final Chunks chunks;
     private final Traffic traffic;
+    private final LongSupplier sqsSalt;
     private final PackDirectories directories = new PackDirectories();
 
-    public Queries(QueueTable queues, ScheduledPushes scheduled, ItemStore store, Chunks chunks, Traffic traffic) {
+    public Queries(
+            QueueTable queues,
+            ScheduledPushes scheduled,
+            ItemStore store,
+            Chunks chunks,
+            Traffic traffic,
+            LongSupplier sqsSalt) {
+        this.sqsSalt = sqsSalt;
         this.queues = queues;
         this.scheduled = scheduled;
         this.store = store;
@@ -131,7 +140,13 @@ public final class Queries {
         QueueView dead = deadLettersOf(queue);
         QueueView visible = dead != null && call.caller().has(Right.READ, dead.label()) ? dead : null;
         ItemListing listing = new ItemListing(
-                store, chunks, list, queue, visible, new ItemReply(queues, call.stampNanos(), list.bodyBytes()));
+                store,
+                chunks,
+                list,
+                queue,
+                visible,
+                new ItemReply(queues, call.stampNanos(), list.bodyBytes()),
+                sqsSalt.getAsLong());
         QueueView done = queues.read(-queue.id());
         return new Result.Scan(
                 list.filter().state().equals(Optional.of(ItemState.DONE))

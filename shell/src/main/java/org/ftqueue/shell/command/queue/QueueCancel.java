@@ -36,6 +36,7 @@ final class QueueCancel extends ShellCommand implements DashedWords {
 
     @Override
     protected ExitCode run(Invocation shell) {
+        arguments.findMessageIds(shell);
         QueueRef queue = arguments.queue();
         ItemChanges changes = new ItemChanges("cancel", arguments, ids -> new JobCommand.Cancel(queue, ids), shell);
         List<ItemId> dead = changes.had(Optional.of(ItemState.DEAD));

@@ -33,6 +33,7 @@ final class QueueDelete extends ShellCommand implements DashedWords {
 
     @Override
     protected ExitCode run(Invocation shell) {
+        arguments.findMessageIds(shell);
         QueueRef queue = arguments.queue();
         ItemChanges changes =
                 new ItemChanges("delete", arguments, ids -> new QueueCommand.DeleteItems(queue, ids), shell);

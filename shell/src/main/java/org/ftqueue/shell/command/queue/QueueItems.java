@@ -94,6 +94,7 @@ final class QueueItems extends ShellCommand implements DashedWords {
 
     @Override
     protected ExitCode run(Invocation shell) {
+        arguments.findMessageIds(shell);
         if (count != null && count < 1) {
             throw Failure.usage("--count is " + count + "; it must be at least 1");
         }

@@ -80,6 +80,7 @@ final class QueueRetry extends ShellCommand implements DashedWords {
 
     @Override
     protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
+        arguments.findMessageIds(shell);
         QueueRef queue = arguments.queue();
         if (all == !arguments.ids().isEmpty()) {
             throw Failure.usage(

@@ -53,6 +53,7 @@ final class QueueStatus extends ShellCommand implements DashedWords {
 
     @Override
     protected ExitCode run(Invocation shell) {
+        arguments.findMessageIds(shell);
         QueueRef queue = arguments.queue();
         List<ItemId> ids = arguments.ids();
         if (ids.size() != 1) {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "gateway",
         description = {
-            "Serve the SQS protocol on this machine, and pass each request to a node that works.",
+            "Serve SQS and the JSON API on this machine, and pass each request to a node that works.",
             "An SDK knows one address only; the gateway knows all nodes, and leaves one that is dead or hangs.",
             "Every caller has the rights of the gateway's certificate or access key.",
             "Prints its endpoint when it listens. SIGTERM or Ctrl-C stops it after the requests in progress."
