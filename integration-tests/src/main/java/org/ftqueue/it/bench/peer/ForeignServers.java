@@ -65,7 +65,7 @@ public final class ForeignServers implements AutoCloseable {
         start(Map.of(), command);
     }
 
-    void start(Map<String, String> variables, List<String> command) throws IOException {
+    public void start(Map<String, String> variables, List<String> command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("log-" + processes.size()).toFile());
@@ -134,7 +134,7 @@ public final class ForeignServers implements AutoCloseable {
     }
 
     /** They and their descendants. */
-    List<ProcessHandle> running() {
+    public List<ProcessHandle> running() {
         List<ProcessHandle> all = new ArrayList<>();
         for (Process process : processes) {
             // Some are started by a script.
