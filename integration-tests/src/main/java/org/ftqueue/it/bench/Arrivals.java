@@ -22,6 +22,8 @@ final class Arrivals implements AutoCloseable {
     private static final int WORKERS = 4;
     private static final int JOB_BYTES = 200;
     private static final double TICK_MILLIS = 10;
+    private static final int LONE_JOBS = 1_000;
+    private static final double RESTING_SHARE = 0.05;
 
     private final JobSystem system;
     private final Function<byte[], CompletableFuture<?>> push;
@@ -60,6 +62,39 @@ final class Arrivals implements AutoCloseable {
                 .start();
     }
 
+    /**
+     * Runs jobs until the servers' compilers rest, or the time is over. Most come one at a time, which makes most entries.
+     *
+     * @return the compilers' last share of the CPU time
+     */
+    double warmUp(double mostSeconds) throws Exception {
+        long begun = System.nanoTime();
+        double share;
+        do {
+            CompilerTime before = CompilerTime.of(system.pids());
+            for (int job = 0; job < LONE_JOBS; job++) {
+                push.apply(job(System.nanoTime())).join();
+                nextWaitMillis();
+            }
+            turn(300, 0.5, 0);
+            turn(30, 0.3, 0);
+            share = CompilerTime.of(system.pids()).shareSince(before);
+        } while (share > RESTING_SHARE && System.nanoTime() - begun < mostSeconds * 1e9);
+        return share;
+    }
+
+    private static byte[] job(long dueNanos) {
+        return (dueNanos + " ".repeat(JOB_BYTES)).substring(0, JOB_BYTES).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private double nextWaitMillis() throws InterruptedException {
+        Long nanos = waitNanos.poll(1, TimeUnit.MINUTES);
+        if (nanos == null) {
+            throw new IllegalStateException("a job has not begun within a minute");
+        }
+        return nanos / 1e6;
+    }
+
     /** Blocks until all jobs have begun. Equal seeds give equal arrivals. */
     Turn turn(double perSecond, double seconds, long seed) throws Exception {
         int jobs = (int) Math.ceil(perSecond * seconds);
@@ -71,7 +106,7 @@ final class Arrivals implements AutoCloseable {
         long due = System.nanoTime();
         while (pushes.size() < jobs) {
             due += (long) (random.nextExponential() / perSecond * 1e9);
-            byte[] job = (due + " ".repeat(JOB_BYTES)).substring(0, JOB_BYTES).getBytes(StandardCharsets.UTF_8);
+            byte[] job = job(due);
             while (due - System.nanoTime() > 0) {
                 LockSupport.parkNanos(due - System.nanoTime());
             }
@@ -80,11 +115,7 @@ final class Arrivals implements AutoCloseable {
         pushes.forEach(CompletableFuture::join);
         List<Double> waits = new ArrayList<>();
         while (waits.size() < jobs) {
-            Long nanos = waitNanos.poll(1, TimeUnit.MINUTES);
-            if (nanos == null) {
-                throw new IllegalStateException("only " + waits.size() + " of " + jobs + " jobs have begun");
-            }
-            waits.add(nanos / 1e6);
+            waits.add(nextWaitMillis());
         }
         CompilerTime after = CompilerTime.of(pids);
         long ticks = after.allTicks() - before.allTicks() - (after.compilerTicks() - before.compilerTicks());

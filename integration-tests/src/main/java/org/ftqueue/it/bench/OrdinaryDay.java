@@ -16,8 +16,7 @@ import org.ftqueue.it.process.Distribution;
 /** Measures the time until a job starts on a nearly idle cluster. The systems run at once, and take turns with the same {@link Arrivals}. */
 public final class OrdinaryDay {
     private static final RoundTrip ZONES = new RoundTrip(2);
-    private static final int WARM_UP_RATE = 600;
-    private static final double PEER_WARM_UP_SECONDS = 2;
+    private static final int BACKLOG_ROUNDS = 3;
 
     private final int rounds;
     private final double seconds;
@@ -29,7 +28,7 @@ public final class OrdinaryDay {
     private OrdinaryDay(List<Double> numbers) {
         rounds = numbers.isEmpty() ? 4 : numbers.get(0).intValue();
         seconds = numbers.size() > 1 ? numbers.get(1) : 4;
-        warmUpSeconds = numbers.size() > 2 ? numbers.get(2) : 80;
+        warmUpSeconds = numbers.size() > 2 ? numbers.get(2) : 150;
     }
 
     /** Prints a table. The arguments are rounds, seconds of a turn at the lower rate, seconds of warm-up, and flags. */
@@ -62,10 +61,17 @@ public final class OrdinaryDay {
                 systems.put(Peer.RABBITMQ.toString(), new RabbitJobs(linked));
             }
             Distribution.baseline().ifPresent(other -> systems.put("baseline", new FtqJobs(other, linked)));
-            systems.put(FtqSystem.NAME, new FtqJobs(Distribution.ofSystemProperty(), linked));
+            JobSystem ours = new FtqJobs(Distribution.ofSystemProperty(), linked);
+            systems.put(FtqSystem.NAME, ours);
             compare(systems, roundTrip, false);
             if (linked) {
                 compareProducers(systems);
+                for (int round = 0; round < BACKLOG_ROUNDS; round++) {
+                    notes.add(String.format(
+                            Locale.ROOT,
+                            "workers that begin on a backlog: p99 is %.1f times the median",
+                            BacklogStart.slowness(ours.servers())));
+                }
             } else {
                 // Python's client would move to the leader's advertised address, and so behind a link.
                 compare(systems, roundTrip, true);
@@ -81,9 +87,15 @@ public final class OrdinaryDay {
             for (Map.Entry<String, JobSystem> each : systems.entrySet()) {
                 Arrivals load = new Arrivals(each.getValue(), python);
                 loads.put(each.getKey(), load);
-                double warmUp = python || each.getValue() instanceof RabbitJobs ? PEER_WARM_UP_SECONDS : warmUpSeconds;
-                for (int second = 0; second < warmUp; second++) {
-                    load.turn(WARM_UP_RATE, 1, second);
+                boolean cold = !python && each.getValue() instanceof FtqJobs;
+                double share = load.warmUp(cold ? warmUpSeconds : 0);
+                if (cold) {
+                    notes.add(String.format(
+                            Locale.ROOT,
+                            "%s at %s: after the warm-up, compilers took %.0f %% of the nodes' CPU time",
+                            each.getKey(),
+                            roundTrip,
+                            100 * share));
                 }
                 if (roundTrip.equals(ZONES)) {
                     roundTrip.applyTo(each.getValue().servers().links());

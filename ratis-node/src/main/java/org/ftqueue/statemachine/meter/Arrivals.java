@@ -52,9 +52,15 @@ final class Arrivals {
 
     /** Returns a time that is not after the arrival of this item; 0 if it knows none. */
     long earliestNanos(long number) {
+        // A queue that keeps up delivers its newest items, and one with a backlog those before all marks.
+        if (size == 0 || number < numbers[0]) {
+            return 0;
+        } else if (number >= numbers[size - 1]) {
+            return stamps[size - 1];
+        }
         int found = Arrays.binarySearch(numbers, 0, size, number);
         int floor = found >= 0 ? found : -found - 2;
-        return floor < 0 ? 0 : stamps[floor];
+        return stamps[floor];
     }
 
     long heldBytes() {

@@ -47,6 +47,11 @@ public final class JobMeter {
     private long periodBeganNanos;
     private long trimmedNanos;
 
+    // What the last event of this entry has looked up. The next is mostly of the same queue.
+    private @Nullable QueueJobs lastQueue;
+    private QueueSeries.@Nullable Series lastSeries;
+    private int lastSeriesId;
+
     /** The items of one take have equal holders, and often end together. */
     private Take lastTake = new Take(new byte[0], new WorkerKey("", ""), 0);
 
@@ -100,6 +105,20 @@ public final class JobMeter {
                 destroyed(((JobEvents.Destroyed) event).queueId());
             }
         }
+        forgetLookups();
+    }
+
+    private void forgetLookups() {
+        lastQueue = null;
+        lastSeries = null;
+    }
+
+    private QueueSeries.Series seriesOf(int queueId, Label label) {
+        if (lastSeries == null || lastSeriesId != queueId) {
+            lastSeries = series.of(queueId, label);
+            lastSeriesId = queueId;
+        }
+        return lastSeries;
     }
 
     private void arrived(Entry entry, JobEvents.Arrived event) {
@@ -118,7 +137,7 @@ public final class JobMeter {
             queue.started(waitMillis, event.balance(), nowNanos);
         }
         // A follower shows the series too, so that Prometheus has a sample from before it leads.
-        QueueSeries.Series histograms = series.of(event.queueId(), event.queue());
+        QueueSeries.Series histograms = seriesOf(event.queueId(), event.queue());
         if (entry.own()) {
             histograms.waitTime().add(waitMillis);
         }
@@ -136,7 +155,7 @@ public final class JobMeter {
             queue.settledBy(take.worker(), event.ending(), runMillis, nowNanos);
         }
         if (entry.own() && take != null) {
-            series.of(event.queueId(), event.queue()).runTime().add(runMillis);
+            seriesOf(event.queueId(), event.queue()).runTime().add(runMillis);
         }
     }
 
@@ -154,6 +173,7 @@ public final class JobMeter {
     }
 
     private void destroyed(int queueId) {
+        forgetLookups();
         series.remove(queueId);
         QueueJobs queue = queues.remove(queueId);
         if (queue != null) {
@@ -163,7 +183,8 @@ public final class JobMeter {
 
     /** Returns the figures of a queue, or null if there is no place. The rates of new figures count from so long ago. */
     private @Nullable QueueJobs admit(int queueId, Label label, long agoMillis) {
-        QueueJobs queue = queues.get(queueId);
+        QueueJobs queue = lastQueue != null && lastQueue.id == queueId ? lastQueue : queues.get(queueId);
+        lastQueue = queue;
         if (queue != null || !queues.admits()) {
             return queue;
         }

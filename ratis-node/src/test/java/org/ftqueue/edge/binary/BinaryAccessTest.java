@@ -58,8 +58,8 @@ class BinaryAccessTest {
     private static final Sockets UNUSED = Sockets.forClient(1, "unused");
 
     /** How requests travel, which have rows of their own, and how they are given up. */
-    private static final Set<String> ENVELOPES =
-            Set.of("HELLO", "RELAY", "SUBMIT", "FORWARD", "STALE_READ", "CHECK_AWAIT", "CANCEL_AWAIT", "CANCEL_WATCH");
+    private static final Set<String> ENVELOPES = Set.of(
+            "HELLO", "RELAY", "SUBMIT", "FORWARD", "HOLD", "STALE_READ", "CHECK_AWAIT", "CANCEL_AWAIT", "CANCEL_WATCH");
 
     private static final EveryRequest CREATE =
             new EveryRequest(Machine.QUEUE, false, QueueOps.encode(new QueueCommand.Create(Label.of("new"))));

@@ -24,6 +24,12 @@ final class Loader {
     /** While space is short, a load for a request brings this part of the usual read-ahead, so that the next requests need none. */
     private static final int AHEAD_SHARE_WHEN_SHORT = 8;
 
+    /**
+     * The read-ahead of a queue begins with so much, and grows with its loads. Loads pass through the log, so whole read-aheads of
+     * several queues would hold up the first takes of all.
+     */
+    private static final long FIRST_AHEAD_BYTES = 128 << 10;
+
     /** A load in flight. One that hangs counts no longer, so that it holds up its own queue only. */
     private record Flight(long bytes, long sinceNanos) {}
 
@@ -106,7 +112,8 @@ final class Loader {
             }
             WorkingSet.Use use = workingSet.of(want.queueId(), nowNanos);
             if (use.loads == 0 && nowNanos - use.retryAtNanos >= 0) {
-                view.load(want, onlyForRequests && !want.isUrgent() ? 0 : ahead)
+                long grown = Math.min(ahead, FIRST_AHEAD_BYTES + use.loadedBytes / 4);
+                view.load(want, onlyForRequests && !want.isUrgent() ? 0 : grown)
                         .forEach(load -> start(load, use, want.isUrgent(), nowNanos));
             }
         }
@@ -124,6 +131,7 @@ final class Loader {
         flights.add(flight);
         windowBytes += load.bytes();
         use.loads++;
+        use.loadedBytes += load.bytes();
         if (urgent) {
             awaitedReads.add(flight);
             use.askedNanos = nowNanos;

@@ -24,6 +24,9 @@ final class WorkingSet {
         long retryAtNanos;
         int loads;
 
+        /** Of all loads since the queue came into use. */
+        long loadedBytes;
+
         // When its last load for a request began, and when one last ended.
         long askedNanos;
         private long loadedNanos;

@@ -62,8 +62,14 @@ public final class Handlers {
     /** Applies a step of a transaction, and then does the bookkeeping, so that the next step finds each queue's next item. */
     Result executeStep(Handler.Call call, QueueCommand step) {
         // An earlier step can create a dead-letter queue, whose id needed no right when the transaction began.
-        return finish(
-                queues.follows(LevelRule.RIGHTS_CHECKED_AT_EACH_STEP) ? run(of(step), call, step) : apply(call, step));
+        Result result =
+                queues.follows(LevelRule.RIGHTS_CHECKED_AT_EACH_STEP) ? run(of(step), call, step) : apply(call, step);
+        if (result instanceof Result.Rejected) {
+            bookkeeping.afterRejection();
+        } else {
+            bookkeeping.afterStep();
+        }
+        return result;
     }
 
     private Result finish(Result result) {

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.statemachine.queue.items.Deadline;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps all that follows from the queues up to date: their heads, their timers, and the wake-ups of waiting consumers. One step,
@@ -18,6 +19,9 @@ public final class Bookkeeping {
     private final Timers timers;
     private final NextItemSearch search;
     private final FairSteps fairSteps;
+
+    /** The queue that the last steps have written, if its times are not noted yet. */
+    private @Nullable Integer untimed;
 
     public Bookkeeping(QueueTable queues, QueueChanges changes, NextItemSearch search) {
         this.queues = queues;
@@ -33,8 +37,23 @@ public final class Bookkeeping {
         search.renewSteps();
     }
 
-    /** Ends an operation that was applied, also one within a transaction. */
+    /** Ends an operation that was applied. */
     public void afterChange() {
+        afterStep();
+        noteTimes();
+    }
+
+    private void noteTimes() {
+        Integer id = untimed;
+        untimed = null;
+        Queue queue = id == null ? null : queues.writeAgain(id);
+        if (id != null && queue != null) {
+            timers.note(id, queue);
+        }
+    }
+
+    /** Ends an operation within a transaction. No timer runs before {@link #afterChange}, so that notes the times of many steps at once. */
+    public void afterStep() {
         // All are counted before the first head moves, so that the limits do not depend on the order.
         for (int i = 1; i < written.size(); i++) {
             Queue queue = queues.writeAgain(written.get(i));
@@ -58,7 +77,10 @@ public final class Bookkeeping {
         queue.countGroups();
         search.update(queue);
         fairSteps.note(queue);
-        timers.note(id, queue);
+        if (!id.equals(untimed)) {
+            noteTimes();
+            untimed = id;
+        }
         if (queue.readyCount() > 0) {
             changes.itemsArrived(id);
         }
