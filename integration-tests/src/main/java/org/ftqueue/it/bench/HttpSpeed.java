@@ -63,7 +63,7 @@ public final class HttpSpeed {
         node = ProcessHandle.of(cluster.pid(cluster.awaitLeader())).orElseThrow();
         rounds = args.length > 0 ? Integer.parseInt(args[0]) : 5;
         jobs = args.length > 1 ? Integer.parseInt(args[1]) : 3_000;
-        warmUpRounds = args.length > 2 ? Integer.parseInt(args[2]) : 2;
+        warmUpRounds = args.length > 2 ? Integer.parseInt(args[2]) : 3;
     }
 
     /** Takes the rounds, the jobs of a turn and the rounds of warm-up. */
@@ -101,6 +101,7 @@ public final class HttpSpeed {
             List<ProcessHandle> started = worker.running();
             ProcessHandle jvm = started.get(started.size() - 1);
             compare(
+                    jobs,
                     List.of(new Contender(
                             "a job by --url to node:http",
                             route,
@@ -166,7 +167,9 @@ public final class HttpSpeed {
         try (NodeApplication http = new NodeApplication("http", port);
                 NodeApplication fetch = new NodeApplication("fetch", port);
                 NodeApplication sdk = new NodeApplication("sdk", port)) {
+            // Half as many, since the SDK is slow.
             compare(
+                    (jobs + 1) / 2,
                     List.of(producer("a JSON push by node:http", http), producer("a JSON push by fetch", fetch)),
                     List.of(producer("a send of the AWS SDK", sdk)));
         }
@@ -183,14 +186,14 @@ public final class HttpSpeed {
                 });
     }
 
-    private void compare(List<Contender> ours, List<Contender> others) throws IOException {
+    private void compare(int count, List<Contender> ours, List<Contender> others) throws IOException {
         List<Contender> all = Stream.concat(ours.stream(), others.stream()).toList();
         List<Map<Contender, Sample>> measured = new ArrayList<>();
         for (int round = -warmUpRounds; round < rounds; round++) {
             Map<Contender, Sample> samples = new HashMap<>();
             for (int turn = 0; turn < all.size(); turn++) {
                 Contender next = all.get(Math.floorMod(round + turn, all.size()));
-                Sample sample = measure(next);
+                Sample sample = measure(next, count);
                 samples.put(next, sample);
                 System.out.printf(
                         Locale.ROOT,
@@ -230,7 +233,7 @@ public final class HttpSpeed {
         ratios.row("%s | %s | %.2f | %.2f to %.2f", one.name(), other.name(), ratio.median(), ratio.min(), ratio.max());
     }
 
-    private Sample measure(Contender contender) throws IOException {
+    private static Sample measure(Contender contender, int jobs) throws IOException {
         contender.prepare().run(jobs);
         Map<ProcessHandle, Long> before = cpuNanos(contender);
         long begun = System.nanoTime();
