@@ -57,6 +57,7 @@ class UserTextTest {
             // files and pipes that only programs write
             "edge/http/ConsoleToken",
             "edge/sqs/JsonEncoding",
+            "edge/sqs/json/PushBody",
             "env/LinkFaultsFile",
             "lab/causal/log/PeerLogs",
             "lab/causal/record/RunRecord",

@@ -106,7 +106,7 @@ class JsonApiIT {
         List<String> ids = api.post(jobs, many(1_000), KEY, "k").ids();
         assertThat(ids).hasSize(1_000).doesNotHaveDuplicates();
         for (NodeId node : SCENARIO.cluster().nodes()) {
-            assertThat(at(node).post(jobs, " " + many(1_000), KEY, "k", "traceparent", "of " + node)
+            assertThat(at(node).post(jobs, "\uFEFF " + many(1_000), KEY, "k", "traceparent", "of " + node)
                             .ids())
                     .isEqualTo(ids);
         }

@@ -10,6 +10,8 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.PushbackReader;
+import java.io.Reader;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -85,9 +87,7 @@ final class PushBody {
     }
 
     private static List<Push> jobs(Label queue, HttpRequest request) {
-        // This decoder reports the bytes that the parser's own would replace.
-        try (JsonParser json =
-                JSON.createParser(new InputStreamReader(request.body().open(), UTF_8.newDecoder()))) {
+        try (JsonParser json = JSON.createParser(text(request))) {
             JsonToken first = json.nextToken();
             List<Push> jobs = List.of();
             if (first == JsonToken.START_ARRAY) {
@@ -107,6 +107,17 @@ final class PushBody {
             throw JsonError.of(
                     Reason.MALFORMED, "the body is not UTF-8; send it uncompressed, and use itemBase64 for bytes");
         }
+    }
+
+    /** Reports the bytes that the parser's own decoder would replace. Skips a byte-order mark, which files from Windows have. */
+    private static Reader text(HttpRequest request) throws IOException {
+        PushbackReader text =
+                new PushbackReader(new InputStreamReader(request.body().open(), UTF_8.newDecoder()));
+        int first = text.read();
+        if (first >= 0 && first != '\uFEFF') {
+            text.unread(first);
+        }
+        return text;
     }
 
     private static List<Push> array(Label queue, JsonParser json) throws IOException {
