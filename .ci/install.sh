@@ -11,7 +11,7 @@ packages() {
   local needed missing=()
   for needed in setsid:util-linux kill:procps git:git mount:mount mkfs.ext4:e2fsprogs ip:iproute2 adduser:adduser \
     openssl:openssl curl:curl chromium:chromium haproxy:haproxy mmdebstrap:mmdebstrap node:nodejs npm:npm \
-    promtool:prometheus; do
+    php:php-cli promtool:prometheus; do
     # The program: a builtin of this shell is no use to others.
     type -P "${needed%:*}" >/dev/null || missing+=("${needed#*:}")
   done

@@ -30,6 +30,7 @@ class TiersTest {
             Map.entry("/LargestItemsIT.java", "/BacklogIT.java"),
             Map.entry("/PipelineIT.java", "/WorkerIT.java"),
             Map.entry("/RestoreDrillIT.java", "/BackupIT.java"),
+            Map.entry("/RouteDeploymentIT.java", "/RouteTrapsIT.java"),
             Map.entry("/SlowDisksIT.java", "/SlowVotesTest.java"),
             Map.entry("/SmallContainerIT.java", "/LargeItemConsumersTest.java"),
             Map.entry("/SnapshotIT.java", "/BacklogIT.java"),

@@ -23,7 +23,7 @@ import org.ftqueue.it.process.Python;
 import org.ftqueue.it.process.TestCluster;
 
 /** Starts the programs of one test: AWS clients, the gateway and HAProxy. Closing kills them. For one thread. */
-final class SqsPrograms implements AutoCloseable {
+public final class SqsPrograms implements AutoCloseable {
     /** Debian's packages are installed for this interpreter only. */
     static final String PYTHON = "/usr/bin/python3";
 
@@ -35,13 +35,13 @@ final class SqsPrograms implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
 
     /** A process, and the file with its standard output and error. */
-    record Running(Process process, Path log) {
-        String output() throws IOException {
+    public record Running(Process process, Path log) {
+        public String output() throws IOException {
             return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
         }
 
         /** Closes its input and waits for exit code 0; returns its output. */
-        String finish() throws IOException, InterruptedException {
+        public String finish() throws IOException, InterruptedException {
             process.getOutputStream().close();
             assertThat(process.waitFor(3, TimeUnit.MINUTES)).as("%s", output()).isTrue();
             assertThat(process.exitValue()).as("%s", output()).isZero();
@@ -56,7 +56,7 @@ final class SqsPrograms implements AutoCloseable {
     }
 
     /** The programs inherit no variable but {@code PATH}, and {@code directory} is their home, so they find no real AWS account. */
-    SqsPrograms(Path directory, URI endpoint) {
+    public SqsPrograms(Path directory, URI endpoint) {
         this.directory = directory;
         set("PATH", System.getenv("PATH"));
         set("HOME", directory);
@@ -72,16 +72,16 @@ final class SqsPrograms implements AutoCloseable {
         set("AWS_SECRET_ACCESS_KEY", "dummy");
     }
 
-    static URI freeEndpoint() {
+    public static URI freeEndpoint() {
         return URI.create("http://127.0.0.1:" + FreePorts.take());
     }
 
     /** Sets an environment variable of the programs that start from now on. */
-    void set(String name, Object value) {
+    public void set(String name, Object value) {
         variables.put(name, value.toString());
     }
 
-    Running start(Object... words) throws IOException {
+    public Running start(Object... words) throws IOException {
         ProcessBuilder command =
                 new ProcessBuilder(Stream.of(words).map(Object::toString).toList());
         command.environment().clear();

@@ -249,6 +249,16 @@ class ContainerFilesTest {
         }
     }
 
+    @Test
+    void theSidecarRunsAWorkerOfThisVersionWithTheApplicationsSecret() throws Exception {
+        List<Object> pod = documents(KUBERNETES.resolve("sidecar.yaml"));
+
+        assertIsCommand(lastLineOf(pod, Map.of()));
+        assertThat(value(value(pod, "containers"), "image")).isEqualTo("ftqueue:" + FtqNode.version());
+        assertThat(value(value(pod, "containers"), "secretKeyRef"))
+                .isEqualTo(value(value(pod, "initContainers"), "secretKeyRef"));
+    }
+
     private String lastLineOf(Object job, Map<String, String> variables) throws Exception {
         List<?> words = (List<?>) value(job, "command");
         List<String> lines = linesOf(words.get(words.size() - 1).toString().replace("/backups", "."), variables, 0);
