@@ -119,6 +119,7 @@ class ClocksIT {
      * and the mean over both real runs by six of its own.
      */
     @Test
+    @Tag("full")
     void realRunsAgreeWithVirtualOnes() throws Exception {
         List<Process> runs = new ArrayList<>();
         for (String seed : List.of("1", "2")) {

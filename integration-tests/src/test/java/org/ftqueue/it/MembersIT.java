@@ -122,6 +122,7 @@ class MembersIT {
 
     /** Whoever is drained first can even be killed: nobody needs it. */
     @Test
+    @Tag("full")
     void noRequestIsRefusedWhileAllNodesAreRestarted() throws Exception {
         TestCluster cluster = SCENARIO.cluster();
         SteadyClient client = SCENARIO.opening(new SteadyClient(SCENARIO.recordingClient()));

@@ -1,5 +1,6 @@
 package org.ftqueue.it;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -36,6 +37,7 @@ class WatchedNodesIT {
     static final Scenario SCENARIO = Scenario.on(SharedCluster.PROCESSES);
 
     @Test
+    @Tag("full")
     void aNodeWithoutAMajorityIsAliveAndNotReadyUntilOneIsBack() {
         TestCluster cluster = SCENARIO.cluster();
         Watcher watcher = Watcher.of(cluster);

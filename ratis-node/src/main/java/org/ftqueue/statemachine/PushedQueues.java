@@ -41,6 +41,8 @@ final class PushedQueues {
             transaction.operations().forEach(operation -> collect(operation, queues));
         } else if (command instanceof QueueCommand.PushForIds forIds) {
             collect(forIds.push(), queues);
+        } else if (command instanceof SqsCommands.PushJobs push) {
+            push.jobs().forEach(job -> collect(job, queues));
         } else if (command instanceof SqsCommands.SqsSend send) {
             queues.add(QueueRef.of(send.queue()));
         } else if (command instanceof QueueCommand.Push push

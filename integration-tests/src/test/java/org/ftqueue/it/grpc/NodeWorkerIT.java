@@ -1,5 +1,6 @@
 package org.ftqueue.it.grpc;
 
+import org.junit.jupiter.api.Tag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -167,6 +168,7 @@ class NodeWorkerIT {
     }
 
     @Test
+    @Tag("full")
     void aFullQueueThatDrainsSlowlyNeitherFailsNorRepeatsAJob() throws Exception {
         TestCluster cluster = SCENARIO.cluster();
         FtqClient client = SCENARIO.client();

@@ -126,6 +126,7 @@ class PythonPackageIT {
     }
 
     @Test
+    @Tag("full")
     void theCellsOfTheNotebookRun() throws Exception {
         ProcessBuilder command = python.command(
                 Python.project().resolve("tests/cluster/run_notebook.py").toString(),

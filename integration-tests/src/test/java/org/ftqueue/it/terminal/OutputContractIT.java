@@ -176,6 +176,7 @@ class OutputContractIT {
 
     @ParameterizedTest
     @MethodSource("quickAnswers")
+    @Tag("full")
     void csvHasAHeadingAndRowsAsWide(Row row) throws IOException {
         String csv = tried(row, List.of("-o", "csv")).out();
         JsonFields json = JsonFields.of(tried(row, List.of("-o", "json")).out());
