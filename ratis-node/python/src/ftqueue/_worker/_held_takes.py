@@ -79,6 +79,11 @@ class TakeSession:
         """Does not wait for the answer. If that fails, the session expires."""
         if self._opening:
             await asyncio.wait([self._opening], timeout=_CLOSE_SECONDS)
+        if self._opening:
+            self._opening.add_done_callback(lambda _: self._close())
+        self._close()
+
+    def _close(self) -> None:
         if self.is_open():
             self.send(self.request(_codec.CLOSE))
         self._id = _codec.NO_POSITION

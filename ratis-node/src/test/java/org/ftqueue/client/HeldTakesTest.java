@@ -1,5 +1,6 @@
 package org.ftqueue.client;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.client.UnreliableCluster.QUEUE;
 
@@ -62,6 +63,18 @@ class HeldTakesTest extends WorkerFixture {
     }
 
     @Test
+    void anIdleWorkerStopsWhileTheClusterIsAway() {
+        client = cluster.client(OPTIONS.withDeadline(Duration.ofMinutes(1)));
+        WorkLoop loop = idleWorker(FOUR);
+
+        cluster.lose(UnreliableCluster.Lost.COMMANDS);
+        loop.stop();
+        cluster.pass(WorkLoop.GRACE_MILLIS + 1);
+
+        assertThat(loop.ended()).isCompleted();
+    }
+
+    @Test
     void aJobThatCrossesTheStopGoesBackUncounted() {
         WorkLoop loop = idleWorker(FOUR);
 
@@ -74,15 +87,19 @@ class HeldTakesTest extends WorkerFixture {
         assertThat(popAll(QUEUE)).containsExactly("a");
     }
 
-    @Test
-    void aJobWhoseAnswerIsLostWithTheNodeDoesNotWaitForItsLease() {
+    @ParameterizedTest
+@ValueSource(ints = {0, 10})
+    void aJobWhoseAnswerIsLostWithTheNodeDoesNotWaitForItsLease(int outageSeconds) {
         idleWorker(FOUR);
 
         cluster.pauseConnectedNodes();
         push("a");
+        cluster.setLeaderless(true);
+        cluster.pass(outageSeconds * SECOND);
+        cluster.setLeaderless(false);
         cluster.pass(4 * SECOND);
 
-        assertThat(heard).containsExactly("done a");
+        assertThat(heard).containsOnlyOnce("done a");
     }
 
     @Test

@@ -55,6 +55,7 @@ final class UnreliableCluster implements EventThread {
     private Lost lost = Lost.NOTHING;
     private boolean announcing;
     private boolean holding;
+    private boolean leaderless;
     private final List<Runnable> heldTakes = new ArrayList<>();
     private long submitted;
     private long readNanos;
@@ -185,6 +186,11 @@ final class UnreliableCluster implements EventThread {
 
     Replica replica() {
         return replica;
+    }
+
+    /** Sets whether each request is refused for want of a leader. */
+    void setLeaderless(boolean refuses) {
+        leaderless = refuses;
     }
 
     void lose(Lost what) {
@@ -343,6 +349,10 @@ final class UnreliableCluster implements EventThread {
         private void submit(ClientFrame.Submit submit) {
             long connection = serial;
             submitted++;
+            if (leaderless) {
+                execute(() -> answer(connection, submit, Outcome.rejected(Reason.NO_LEADER, "no quorum")));
+                return;
+            }
             lastSession = submit.envelope().kind() == Envelope.Kind.COMMAND
                     ? submit.envelope().session()
                     : lastSession;

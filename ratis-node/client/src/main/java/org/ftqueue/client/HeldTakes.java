@@ -37,11 +37,12 @@ final class HeldTakes {
     private int cluster;
     private long number;
     private long opensAtNanos;
+    private boolean over;
     private boolean opening;
     private boolean outstanding;
     private Runnable forget = () -> {};
 
-    /** Creates them without a session. {@code awaited} gets each request whose answer should precede {@link #close}. */
+    /** Creates them without a session. {@code awaited} gets each request whose answer should precede {@link #end}. */
     HeldTakes(Requests client, Consumer<CompletableFuture<Void>> awaited) {
         this.client = client;
         this.dispatcher = client.dispatcher();
@@ -97,8 +98,13 @@ final class HeldTakes {
         }
     }
 
-    /** Closes the session without waiting. */
-    void close() {
+    /** Closes the session without waiting, also one that is still being opened. */
+    void end() {
+        over = true;
+        close();
+    }
+
+    private void close() {
         forget.run();
         if (hasSession()) {
             tell(Envelope::close);
@@ -146,6 +152,9 @@ final class HeldTakes {
                 session = new SessionId(applied.position());
                 cluster = dispatcher.session().cluster();
                 number = 1;
+            }
+            if (over) {
+                close();
             }
         }));
     }

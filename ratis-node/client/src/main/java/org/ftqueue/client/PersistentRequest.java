@@ -61,7 +61,10 @@ final class PersistentRequest {
     }
 
     private void asked(RequestId id, Answer answer) {
-        if (repeatable
+        if (cluster == Session.ANY_CLUSTER && answer.outcome() instanceof Outcome.Rejected early && early.reason().passing()) {
+            // A new take would leave the items of this one to their leases.
+            again(early.hint(), () -> ask(id), answer);
+        } else if (repeatable
                 || !(answer.outcome() instanceof Outcome.Rejected refusal)
                 || refusal.reason() == Reason.LEASE_LOST) {
             answered(answer);

@@ -164,6 +164,15 @@ final class WorkLoop {
         if (wait != null) {
             wait.cancel();
         }
+        if (holds.isOutstanding()) {
+            // An idle worker does not wait for a whole deadline.
+            EventThread.Timer patience = thread.schedule(GRACE_MILLIS, () -> {
+                if (holds.isOutstanding()) {
+                    connection(Optional.of("no answer within " + GRACE_MILLIS / 1_000 + " s"));
+                }
+            });
+            over.thenRun(patience::cancel);
+        }
         next();
     }
 
@@ -487,6 +496,7 @@ final class WorkLoop {
     private void connection(Optional<String> trouble) {
         if (trouble.isPresent() && !disconnected) {
             disconnected = true;
+            thread.execute(this::next);
             tell(hearing -> hearing.disconnected(trouble.get()));
         } else if (trouble.isEmpty() && disconnected) {
             disconnected = false;
@@ -498,7 +508,7 @@ final class WorkLoop {
         if (!over.complete(null)) {
             return;
         }
-        holds.close();
+        holds.end();
         held.forEach(each -> tell(hearing -> hearing.unsettled(each.item())));
 
         failure.ifPresent(why -> tell(hearing -> hearing.workerFailed(why)));
