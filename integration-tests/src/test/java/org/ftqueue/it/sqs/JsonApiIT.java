@@ -288,6 +288,11 @@ class JsonApiIT {
     void anSqsSendTakesAnIdempotencyKey() {
         assertThat(sendBySqs("a")).isEqualTo(sendBySqs("a")).isNotEqualTo(sendBySqs("b"));
         assertThat(size()).isEqualTo(2);
+
+        client().destroy(QueueRef.of(Label.of(queue)), false).join();
+        client().create(Label.of(queue)).join();
+        sendBySqs("a");
+        assertThat(size()).isOne();
     }
 
     @Test

@@ -205,6 +205,9 @@ public final class SqsCommands {
      * @param halvings how often the capacity for tokens is halved; the leader sets it to fit its heap
      */
     public record SqsSend(Label queue, String token, List<Message> messages, int halvings) implements QueueCommand.Sqs {
+        /** Begins the token of a key that a user has chosen. Such a key can recur in a later queue with the same label. */
+        public static final String CHOSEN_KEY = "key:";
+
         /** Bounds the fields of a command beside bodies and attributes. */
         private static final int OTHER_BYTES = 6 << 10;
 

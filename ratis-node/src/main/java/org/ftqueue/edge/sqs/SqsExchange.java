@@ -1,5 +1,6 @@
 package org.ftqueue.edge.sqs;
 
+import org.ftqueue.api.SqsCommands;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -88,7 +89,7 @@ final class SqsExchange extends Exchange {
     private static String invocationId(HttpRequest request, String action) {
         String key = request.field("idempotency-key");
         if (!key.isEmpty() && action.startsWith("SendMessage")) {
-            return key;
+            return SqsCommands.SqsSend.CHOSEN_KEY + key;
         }
         // The second name is that of the SDK for PHP.
         return request.fields().getOrDefault("amz-sdk-invocation-id", request.field("aws-sdk-invocation-id"));

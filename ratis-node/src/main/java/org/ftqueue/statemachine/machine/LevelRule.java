@@ -123,7 +123,10 @@ public enum LevelRule {
     /** When a queue becomes fair, the own group of each of its schedules keeps one lease at a time. */
     FAIR_QUEUE_KEEPS_RUNS_APART(Level.SEVENTH, "the group `schedule:NAME` of a schedule at `--fair on`"),
     /** A conversion and a push to a fair queue take the group from the attribute of an SQS message, as a move does. */
-    SQS_TENANT_KEPT(Level.SEVENTH, "SQS: `MessageGroupId` at `--fair on`");
+    SQS_TENANT_KEPT(Level.SEVENTH, "SQS: `MessageGroupId` at `--fair on`"),
+
+    /** The key that a user has given an SQS send belongs to the id of the queue. */
+    CHOSEN_KEY_ENDS_WITH_QUEUE(Level.SEVENTH, "SQS: an `Idempotency-Key`");
 
     private final int firstLevel;
     private final @Nullable String upgradeNote;

@@ -31,7 +31,7 @@ class PushJobsTest extends JobScenario {
     private static final QueueRef REF = QueueRef.of(LABEL);
     private static final PushOptions UNIQUE = NONE.uniqueBy(Label.of("u"));
     private static final long WINDOW_MILLIS = 15 * 60_000;
-    private static final int SMALLEST_TABLE = 8_192;
+    private static final int SMALLEST_TABLE = 6_144;
 
     PushJobsTest() {
         super(Level.SIXTH);

@@ -1,5 +1,6 @@
 package org.ftqueue.edge.sqs.action;
 
+import org.ftqueue.api.SqsCommands.SqsSend;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.ftqueue.edge.sqs.action.SqsError.ACCESS_DENIED;
 import static org.ftqueue.edge.sqs.action.SqsError.INVALID_PARAMETER;
@@ -56,7 +57,8 @@ record Call(SqsRequest request, SqsBackend backend) {
         // Its host differs between nodes, and the cluster keeps the tokens of each queue apart.
         content.remove("QueueUrl");
         add(digest, List.of(request.invocationId().get(), request.action(), content));
-        return HexFormat.of().formatHex(digest.digest(), 0, 16);
+        String kind = request.invocationId().get().startsWith(SqsSend.CHOSEN_KEY) ? SqsSend.CHOSEN_KEY : "";
+        return kind + HexFormat.of().formatHex(digest.digest(), 0, 16);
     }
 
     private static void add(MessageDigest digest, Object value) {

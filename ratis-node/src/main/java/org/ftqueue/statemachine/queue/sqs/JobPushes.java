@@ -57,7 +57,7 @@ public record JobPushes(QueueTable queues, Handlers parts, SqsMemory memory) {
             List<ItemId> earlier = recall(queue, key);
             if (!earlier.isEmpty()) {
                 return new Result.Bytes(SqsCodec.ids(earlier));
-            } else if (!memory.hasSpaceFor(push.mostRuns(), push.halvings())) {
+            } else if (!memory.hasSpaceForPush(push.mostRuns(), push.halvings())) {
                 return FULL;
             }
         }

@@ -61,7 +61,7 @@ public final class SqsMemory {
         return deduplicationIds;
     }
 
-    /** Returns the ids of the pushes of the JSON API, by their tokens. Ask {@link #hasSpaceFor} before adding. */
+    /** Returns the ids of the pushes of the JSON API, by their tokens. Ask {@link #hasSpaceForPush} before adding. */
     RecentKeys pushes() {
         return pushes;
     }
@@ -69,6 +69,11 @@ public final class SqsMemory {
     /** Returns whether so many rows may be added to {@link #deduplicationIds} or {@link #pushes}. */
     boolean hasSpaceFor(int rows, int halvings) {
         return deduplicationIds.size() + pushes.size() + rows <= PROMISED_ROWS >> halvings;
+    }
+
+    /** As {@link #hasSpaceFor}, for {@link #pushes}. They leave a quarter, so that they cannot stop FIFO sends. */
+    boolean hasSpaceForPush(int rows, int halvings) {
+        return hasSpaceFor(rows, halvings) && pushes.size() + rows <= (PROMISED_ROWS >> halvings) / 4 * 3L;
     }
 
     /** Returns the key for a list of texts. */

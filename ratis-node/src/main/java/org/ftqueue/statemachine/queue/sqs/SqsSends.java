@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue.sqs;
 
+import org.ftqueue.statemachine.machine.LevelRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,7 @@ public final class SqsSends {
         if (queue == null) {
             return Result.noSuchQueue(QueueRef.of(send.queue()));
         }
-        RecentKeys.Key key = memory.keyOf(call, send, send.token());
+        RecentKeys.Key key = keyOf(call, send);
         List<RecentKeys.Row> attempts = key == null ? List.of() : attempts(key);
         List<Receipt> receipts = new ArrayList<>();
         long first = queue.pushed();
@@ -83,10 +84,16 @@ public final class SqsSends {
 
     /** Returns whether earlier attempts have stored all messages of this send. */
     public boolean isRetry(Handler.Call call, SqsSend send) {
-        RecentKeys.Key key = memory.keyOf(call, send, send.token());
+        RecentKeys.Key key = keyOf(call, send);
         int all = (1 << send.messages().size()) - 1;
         return key != null
                 && attempts(key).stream().mapToInt(RecentKeys.Row::detail).sum() == all;
+    }
+
+    private RecentKeys.@Nullable Key keyOf(Handler.Call call, SqsSend send) {
+        boolean chosen = send.token().startsWith(SqsSend.CHOSEN_KEY) && queues.follows(LevelRule.CHOSEN_KEY_ENDS_WITH_QUEUE);
+        QueueView queue = chosen ? queues.read(QueueRef.of(send.queue())) : null;
+        return memory.keyOf(call, send, queue == null ? send.token() : send.token() + "@" + queue.id());
     }
 
     private List<RecentKeys.Row> attempts(RecentKeys.Key key) {
