@@ -39,7 +39,7 @@ spec:
             - {name: FTQ_URL_SECRET, valueFrom: {secretKeyRef: {name: shop-route, key: secret}}}
           resources:
             requests: {cpu: 100m, memory: 200Mi}
-            limits: {memory: 400Mi}
+            limits: {memory: 512Mi}
           securityContext:
             runAsNonRoot: true
             runAsUser: 10001

@@ -8,10 +8,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow;
+import java.util.concurrent.Semaphore;
 
 /**
- * Receives the body of an answer in two stages, so that few large ones are in memory at once: it pauses after {@link #HEAD_BYTES} until
- * {@link #awaitRest}. The JDK's own stream would not do, since it ignores interrupts in Java 17. Thread-safe.
+ * Receives the body of an answer. Bytes beyond {@link #HEAD_BYTES} come from a shared budget; without any, it pauses until {@link #awaitRest}.
+ * That must be rare, since a server may close a connection that is not read.
+ * The JDK's own stream would not do, since it ignores interrupts in Java 17. Thread-safe.
  */
 final class AnswerBody implements HttpResponse.BodySubscriber<AnswerBody>, AutoCloseable {
     /** Has space for 1 MiB of pushes with their escapes. */
@@ -23,7 +25,14 @@ final class AnswerBody implements HttpResponse.BodySubscriber<AnswerBody>, AutoC
     private final CompletableFuture<Flow.Subscription> source = new CompletableFuture<>();
     private final CompletableFuture<AnswerBody> head = new CompletableFuture<>();
     private final CompletableFuture<AnswerBody> rest = new CompletableFuture<>();
+    private final Semaphore budget;
     private volatile boolean whole;
+    private int reserved;
+    private boolean closed;
+
+    AnswerBody(Semaphore budget) {
+        this.budget = budget;
+    }
 
     @Override
     public CompletionStage<AnswerBody> getBody() {
@@ -43,13 +52,21 @@ final class AnswerBody implements HttpResponse.BodySubscriber<AnswerBody>, AutoC
             buffer.get(bytes);
             received.writeBytes(bytes);
         }
-        if (!head.isDone() && received.size() > HEAD_BYTES) {
-            head.complete(this);
-        } else if (received.size() > MAX_BYTES) {
+        if (received.size() > MAX_BYTES) {
             rest.complete(this);
+            head.complete(this);
+        } else if (!head.isDone() && !reserve()) {
+            head.complete(this);
         } else {
             source.join().request(1);
         }
+    }
+
+    private synchronized boolean reserve() {
+        int more = Math.max(0, received.size() - HEAD_BYTES - reserved);
+        boolean granted = !closed && budget.tryAcquire(more);
+        reserved += granted ? more : 0;
+        return granted;
     }
 
     @Override
@@ -65,13 +82,15 @@ final class AnswerBody implements HttpResponse.BodySubscriber<AnswerBody>, AutoC
         head.complete(this);
     }
 
-    boolean isWhole() {
-        return whole;
+    boolean isSmall() {
+        return whole && received.size() <= HEAD_BYTES;
     }
 
     /** Blocks until the body has ended or exceeds {@link #MAX_BYTES}. */
     void awaitRest() throws InterruptedException, ExecutionException {
-        source.join().request(1);
+        if (!rest.isDone()) {
+            source.join().request(1);
+        }
         rest.get();
     }
 
@@ -80,10 +99,15 @@ final class AnswerBody implements HttpResponse.BodySubscriber<AnswerBody>, AutoC
         return received.toByteArray();
     }
 
-    /** Closes the connection, unless the body has ended. */
+    /** Returns its budget, and closes the connection unless the body has ended. */
     @Override
     public void close() {
-        if (!whole) {
+        synchronized (this) {
+            closed = true;
+            budget.release(reserved);
+            reserved = 0;
+        }
+        if (!whole && source.isDone()) {
             source.join().cancel();
         }
     }

@@ -7,7 +7,6 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.channels.UnresolvedAddressException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -24,6 +23,7 @@ final class RouteClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final int PROBE_SECONDS = 10;
     private static final int LARGE_ANSWERS_AT_ONCE = 2;
+    private static final int ANSWER_BUDGET_BYTES = 24 << 20;
     private static final byte[] PROBE = Item.of("{\"probe\":true}");
 
     static {
@@ -33,6 +33,7 @@ final class RouteClient {
     }
 
     private final RouteAddress address;
+    private final Semaphore answerBudget = new Semaphore(ANSWER_BUDGET_BYTES);
     private final Semaphore largeAnswers = new Semaphore(LARGE_ANSWERS_AT_ONCE, true);
 
     /** HTTP/2 would begin with an upgrade, which servers with WebSockets drop. No callback blocks, so none needs another thread. */
@@ -53,14 +54,10 @@ final class RouteClient {
         HttpRequest.Builder request = request(job, true);
         headers.forEach(request::header);
         long startNanos = System.nanoTime();
-        try {
-            HttpResponse<AnswerBody> response = http.send(request.build(), info -> new AnswerBody());
+        try (AnswerBody body = new AnswerBody(answerBudget)) {
+            HttpResponse<AnswerBody> response = http.send(request.build(), info -> body);
             Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
-            try (AnswerBody body = response.body()) {
-                return body.isWhole() || !mayBeAnObject(body.bytes())
-                        ? read(response, took)
-                        : readLarge(response, took);
-            }
+            return body.isSmall() ? read(response, took) : readLarge(response, took);
         } catch (IOException | ExecutionException | IllegalArgumentException e) {
             // The JDK throws the last one for a malformed Content-Length.
             return unanswered(e);
@@ -70,7 +67,7 @@ final class RouteClient {
     /** Blocks for at most 10 seconds. */
     Exchange probe(boolean withSecret) throws InterruptedException {
         Future<HttpResponse<AnswerBody>> pending =
-                http.sendAsync(request(PROBE, withSecret).build(), info -> new AnswerBody());
+                http.sendAsync(request(PROBE, withSecret).build(), info -> new AnswerBody(new Semaphore(0)));
         try {
             HttpResponse<AnswerBody> response = pending.get(PROBE_SECONDS, TimeUnit.SECONDS);
             response.body().close();
@@ -95,16 +92,7 @@ final class RouteClient {
         return withSecret ? request.header("Authorization", address.authorization()) : request;
     }
 
-    private static boolean mayBeAnObject(byte[] head) {
-        return new String(head, StandardCharsets.UTF_8)
-                        .replace('\uFEFF', ' ')
-                        .stripLeading()
-                        .chars()
-                        .findFirst()
-                        .orElse('{')
-                == '{';
-    }
-
+    /** Parsing takes several times the size of an answer, so few run at once. */
     private Exchange readLarge(HttpResponse<AnswerBody> response, Duration took)
             throws InterruptedException, ExecutionException {
         largeAnswers.acquire();
