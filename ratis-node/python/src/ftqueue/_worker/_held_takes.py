@@ -92,7 +92,9 @@ class TakeSession:
 class HoldingWait(ItemWait):
     """A wait with a held take. The node may execute that at any time, so each attempt has to begin with `held_items`."""
 
-    def __init__(self, engine: Engine, queues: list[Queue], session: TakeSession, take: Callable[[], Command[list[Item]]]) -> None:
+    def __init__(
+        self, engine: Engine, queues: list[Queue], session: TakeSession, take: Callable[[], Command[list[Item]]]
+    ) -> None:
         super().__init__(engine, queues)
         self._session, self._build = session, take
         self._take: Command[list[Item]] | None = None

@@ -1,6 +1,5 @@
 package org.ftqueue.it;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -15,6 +14,7 @@ import org.ftqueue.it.cluster.Roles;
 import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 

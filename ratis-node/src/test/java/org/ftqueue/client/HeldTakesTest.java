@@ -1,9 +1,9 @@
 package org.ftqueue.client;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.client.UnreliableCluster.QUEUE;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -88,7 +88,7 @@ class HeldTakesTest extends WorkerFixture {
     }
 
     @ParameterizedTest
-@ValueSource(ints = {0, 10})
+    @ValueSource(ints = {0, 10})
     void aJobWhoseAnswerIsLostWithTheNodeDoesNotWaitForItsLease(int outageSeconds) {
         idleWorker(FOUR);
 

@@ -1,6 +1,5 @@
 package org.ftqueue.it.bench;
 
-import org.ftqueue.client.Worker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +14,7 @@ import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.WorkOptions;
+import org.ftqueue.client.Worker;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 

@@ -1,14 +1,14 @@
 package org.ftqueue.it.process;
 
-import java.util.concurrent.CompletionException;
-import org.ftqueue.api.Reason;
-import org.ftqueue.api.RejectedException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +86,8 @@ public enum SharedCluster {
                     client.destroy(QueueRef.of(queue.id()), false).join();
                 } catch (CompletionException failure) {
                     // The keys of an import have gone with their queue.
-                    if (!(failure.getCause() instanceof RejectedException refusal && refusal.reason() == Reason.NO_SUCH_QUEUE)) {
+                    if (!(failure.getCause() instanceof RejectedException refusal
+                            && refusal.reason() == Reason.NO_SUCH_QUEUE)) {
                         throw failure;
                     }
                 }

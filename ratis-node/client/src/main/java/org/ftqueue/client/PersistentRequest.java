@@ -61,7 +61,9 @@ final class PersistentRequest {
     }
 
     private void asked(RequestId id, Answer answer) {
-        if (cluster == Session.ANY_CLUSTER && answer.outcome() instanceof Outcome.Rejected early && early.reason().passing()) {
+        if (cluster == Session.ANY_CLUSTER
+                && answer.outcome() instanceof Outcome.Rejected early
+                && early.reason().passing()) {
             // A new take would leave the items of this one to their leases.
             again(early.hint(), () -> ask(id), answer);
         } else if (repeatable

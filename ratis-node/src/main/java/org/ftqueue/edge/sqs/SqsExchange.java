@@ -1,10 +1,10 @@
 package org.ftqueue.edge.sqs;
 
-import org.ftqueue.api.SqsCommands;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.ftqueue.api.Identity;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.http.HttpRequest;
 import org.ftqueue.edge.http.HttpResponse;

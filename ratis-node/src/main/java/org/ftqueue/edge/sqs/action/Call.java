@@ -1,6 +1,5 @@
 package org.ftqueue.edge.sqs.action;
 
-import org.ftqueue.api.SqsCommands.SqsSend;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.ftqueue.edge.sqs.action.SqsError.ACCESS_DENIED;
 import static org.ftqueue.edge.sqs.action.SqsError.INVALID_PARAMETER;
@@ -21,6 +20,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.SqsCommands.SqsDescribe;
+import org.ftqueue.api.SqsCommands.SqsSend;
 import org.ftqueue.api.SqsReplies.Description;
 import org.ftqueue.wire.queue.Op;
 import org.ftqueue.wire.queue.SqsOps;

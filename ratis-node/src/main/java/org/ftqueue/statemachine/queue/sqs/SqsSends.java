@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine.queue.sqs;
 
-import org.ftqueue.statemachine.machine.LevelRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import org.ftqueue.api.SqsCommands.SqsSend;
 import org.ftqueue.api.SqsReplies.Receipt;
 import org.ftqueue.api.SqsReplies.Status;
 import org.ftqueue.api.SqsReplies.Stored;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.command.Handler;
 import org.ftqueue.statemachine.queue.command.Pushes;
 import org.ftqueue.statemachine.queue.command.Result;
@@ -91,7 +91,8 @@ public final class SqsSends {
     }
 
     private RecentKeys.@Nullable Key keyOf(Handler.Call call, SqsSend send) {
-        boolean chosen = send.token().startsWith(SqsSend.CHOSEN_KEY) && queues.follows(LevelRule.CHOSEN_KEY_ENDS_WITH_QUEUE);
+        boolean chosen =
+                send.token().startsWith(SqsSend.CHOSEN_KEY) && queues.follows(LevelRule.CHOSEN_KEY_ENDS_WITH_QUEUE);
         QueueView queue = chosen ? queues.read(QueueRef.of(send.queue())) : null;
         return memory.keyOf(call, send, queue == null ? send.token() : send.token() + "@" + queue.id());
     }
