@@ -35,18 +35,21 @@ final class RouteClient {
     private final RouteAddress address;
     private final Semaphore answerBudget = new Semaphore(ANSWER_BUDGET_BYTES);
     private final Semaphore largeAnswers = new Semaphore(LARGE_ANSWERS_AT_ONCE, true);
-
-    /** HTTP/2 would begin with an upgrade, which servers with WebSockets drop. No callback blocks, so none needs another thread. */
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .followRedirects(HttpClient.Redirect.NEVER)
-            .proxy(HttpClient.Builder.NO_PROXY)
-            .connectTimeout(CONNECT_TIMEOUT)
-            .executor(Runnable::run)
-            .build();
+    private final HttpClient http;
 
     RouteClient(RouteAddress address) {
         this.address = address;
+        // HTTP/2 would begin with an upgrade, which servers with WebSockets drop.
+        HttpClient.Builder builder = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .proxy(HttpClient.Builder.NO_PROXY)
+                .connectTimeout(CONNECT_TIMEOUT);
+        if (address.uri().getScheme().equalsIgnoreCase("http")) {
+            // No callback blocks. Encryption, though, would keep the selector from noticing closed connections.
+            builder.executor(Runnable::run);
+        }
+        this.http = builder.build();
     }
 
     /** Blocks until the request has ended. Only an interrupt bounds the wait; it closes the connection. */
