@@ -2,6 +2,7 @@
 // FTQueue from Node 20 or later, without dependencies. Copy this file into your application; docs/clients/http.md explains it.
 import { createHash, randomUUID, timingSafeEqual } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
+import { inspect } from "node:util";
 
 /**
  * @typedef {({item: string} | {itemBase64: string}) & {group?: string, attributes?: Record<string, string>,
@@ -39,9 +40,15 @@ export async function answer(body, handle) {
   try {
     return "probe" in request ? { outcome: "done" } : await handle(request);
   } catch (error) {
-    console.error(error);
-    return { outcome: "retry", reason: String(error) };
+    console.error(error); // Call your error tracker here: the framework does not see this exception.
+    return { outcome: "retry", reason: describe(error) };
   }
+}
+
+/** @param {unknown} error */
+function describe(error) {
+  if (!(error instanceof Error)) return inspect(error, { breakLength: Infinity });
+  return error.cause ? `${error}; caused by ${error.cause}` : String(error);
 }
 
 /**
@@ -54,7 +61,7 @@ export async function answer(body, handle) {
 export async function push(queue, jobs, key = randomUUID()) {
   const { FTQ_API = "http://127.0.0.1:9324", FTQ_ACCESS_KEY } = process.env;
   const url = new URL(`/v1/queues/${encodeURIComponent(queue)}/jobs`, FTQ_API);
-  const headers = new Headers({ "Content-Type": "application/json", "Idempotency-Key": key });
+  const headers = new Headers({ "Content-Type": "application/json", "Idempotency-Key": encodeURI(key) });
   if (FTQ_ACCESS_KEY) headers.set("Authorization", `Bearer ${FTQ_ACCESS_KEY}`);
   const body = JSON.stringify(jobs);
   const end = Date.now() + RETRY_MILLIS;

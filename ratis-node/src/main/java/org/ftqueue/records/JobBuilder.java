@@ -57,7 +57,7 @@ public final class JobBuilder {
                 case UNIQUE -> unique = Optional.of(key(text));
                 case ATTRIBUTES -> attributes = JsonValues.attributes(text);
                 case DUE_AT -> dueAt = Optional.of(time(text));
-                case DELAY -> delayMillis = millis(Durations.parse(Excerpts.cut(text, LONGEST_TIME)));
+                case DELAY -> delayMillis = delayOf(Excerpts.cut(text, LONGEST_TIME));
                 case TTL -> ttlMillis = millis(Durations.parsePositive(Excerpts.cut(text, LONGEST_TIME)));
                 case STATE,
                         CHECKPOINTS,
@@ -77,6 +77,11 @@ public final class JobBuilder {
         if (delayMillis > 0 && dueAt.isPresent()) {
             throw new IllegalArgumentException("dueAt and delay are given; use only one of them");
         }
+    }
+
+    /** A deadline minus the present time can be negative. */
+    private static long delayOf(String text) {
+        return text.matches("-[0-9.]++(ms|s|m|h|d)") ? 0 : millis(Durations.parse(text));
     }
 
     public void setFailedAt(String text) {

@@ -215,6 +215,47 @@ class RouteTrapsIT extends RouteFixture {
         healthy.forEach(id -> assertEndsAs(id, ItemState.DONE));
     }
 
+    /** Each restart lasts until the crashing jobs are first in the queue again. */
+    @Test
+    void jobsThatCrashTheApplicationDoNotBlockANewWorker() throws IOException {
+        AtomicInteger crashes = new AtomicInteger();
+        serve(job -> {
+            if (!job.field("item").equals("bad")) {
+                return TestRoute.DONE;
+            }
+            route.intercept(new Reply(502, ""));
+            crashes.incrementAndGet();
+            return new Reply(502, "");
+        });
+        List<ItemId> bad = List.of(push("bad"), push("bad"));
+        ItemId healthy = push("a");
+        start(OPTIONS, client);
+
+        for (int crash = 1; crash <= 3 * bad.size(); crash++) {
+            int awaited = crash;
+            await().until(() -> crashes.get() == awaited && client.size(JOBS).join() == 3);
+            route.intercept(null);
+        }
+
+        assertEndsAs(healthy, ItemState.DONE);
+        await().until(() -> bad.stream().anyMatch(id -> status(id).state() == ItemState.DEAD));
+    }
+
+    @Test
+    void aNegativeDelayIsNoneAndAResultThatIsTooLongIsNotMadeAgain() throws IOException {
+        allowDeliveries(3);
+        serve(job -> Reply.json(
+                job.field("item").equals("a")
+                        ? "{'outcome':'done','push':{'queue':'jobs','item':'b','delay':'-3s'}}"
+                        : "{'outcome':'done','result':'" + "x".repeat(70_000) + "'}"));
+        push("a");
+
+        work("--until-empty");
+
+        assertThat(route.jobs()).extracting(job -> job.field("item")).containsExactly("a", "b");
+        assertThat(client.details(JOBS).join().dead()).isOne();
+    }
+
     @Test
     void errorPagesBecomeDistinctReasonsWithoutHtml() throws IOException {
         serve(job -> job.body().length() > 100_000 ? new Reply(413, "") : new Reply(500, job.field("item")));

@@ -36,7 +36,7 @@ final class Dispatcher {
 
     private static final long KEEP_ALIVE_MILLIS = TimeUnit.HOURS.toMillis(1);
 
-    private static final Outcome CLOSED = Outcome.rejected(Reason.NO_LEADER, "the client was closed");
+    static final Outcome CLOSED = Outcome.rejected(Reason.NO_LEADER, "the client was closed");
     private static final Outcome TOO_MANY_SESSIONS = Outcome.rejected(
             Reason.BUSY,
             "too many sessions of this client have unknown outcomes; it opens at most one new session every "

@@ -66,6 +66,7 @@ public final class FtqClient implements AutoCloseable {
     private final Dispatcher dispatcher;
     private final Requests requests;
     private final WorkLoop.Maker loops;
+    private final OpenWorkers workers = new OpenWorkers();
 
     FtqClient(Dispatcher dispatcher) {
         this(dispatcher, WorkLoop::onOwnThreads);
@@ -255,6 +256,7 @@ public final class FtqClient implements AutoCloseable {
      */
     @Override
     public void close() {
+        workers.endBeforeClose(dispatcher.thread());
         dispatcher.closeWhenAnswered();
     }
 
@@ -356,7 +358,7 @@ public final class FtqClient implements AutoCloseable {
 
     /** Works at items as the options say, and tells what becomes of them. To be closed before this client. */
     public Worker work(WorkOptions options, WorkHandler handler, WorkListener listener) {
-        return new Worker(loops.make(requests, options, handler, listener));
+        return new Worker(workers.add(loops.make(requests, options, handler, listener)));
     }
 
     /** Says when items of the queue are given up, and where they go. */

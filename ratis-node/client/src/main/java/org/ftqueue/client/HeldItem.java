@@ -309,7 +309,8 @@ final class HeldItem {
         } else if (why.blame == RemoteWork.Blame.JOB) {
             Duration delay = why.delay.orElseGet(() -> loop.delayAfter(item.deliveries()));
             giveBack(new GiveBack(lease(), How.RELEASE, delay.toMillis(), FailureText.of(why)), why);
-        } else if (why.blame == RemoteWork.Blame.APPLICATION && loop.excuses().hasExcusesLeft(item)) {
+        } else if (why.blame == RemoteWork.Blame.NOBODY
+                || (why.blame == RemoteWork.Blame.APPLICATION && loop.excuses().hasExcusesLeft(item))) {
             postpone(why, shortest);
         } else {
             postponeOrCount(why, shortest);

@@ -114,7 +114,7 @@ final class HeldTakes {
     }
 
     /** In a later cluster, the same id can be another client's. */
-    private boolean hasSession() {
+    boolean hasSession() {
         return !session.equals(SessionId.NONE)
                 && cluster == dispatcher.session().cluster();
     }

@@ -18,7 +18,10 @@ public final class RemoteWork {
         /** It counts if it happens again after other jobs have succeeded. */
         UNCLEAR,
         /** It counts only after ten uncounted deliveries. */
-        APPLICATION
+        APPLICATION,
+
+        /** The job has not reached the application, so this never uses up a delivery. */
+        NOBODY
     }
 
     /** Ends an attempt, and never the worker. Its message is stored with the item. */

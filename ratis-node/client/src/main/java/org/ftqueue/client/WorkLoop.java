@@ -150,6 +150,11 @@ final class WorkLoop {
         return over;
     }
 
+    /** Returns whether it goes on taking, and has a session for {@link HeldTakes}. */
+    boolean holdsTakes() {
+        return !stopping && holds.hasSession();
+    }
+
     void start() {
         CertificateExpiry.watch(this, client.dispatcher());
         next();
@@ -505,10 +510,10 @@ final class WorkLoop {
     }
 
     private void end() {
+        holds.end();
         if (!over.complete(null)) {
             return;
         }
-        holds.end();
         held.forEach(each -> tell(hearing -> hearing.unsettled(each.item())));
 
         failure.ifPresent(why -> tell(hearing -> hearing.workerFailed(why)));

@@ -11,9 +11,12 @@ final class AttributesJson {
 
     /** @throws IllegalArgumentException if the text is anything else, has a name twice, or exceeds the limits of attributes */
     static Attributes parse(String text) {
-        JsonScanner json = new JsonScanner(
-                text, "attributes must be a JSON object with distinct names, and no array or object as a value");
-        if (json.skipNull()) {
+        JsonScanner json =
+                new JsonScanner(text, "attributes must be a JSON object with distinct names and plain values");
+        // PHP writes an empty map as an array.
+        boolean array = json.skip('[');
+        json.require(!array || json.skip(']'));
+        if (array || json.skipNull()) {
             json.requireEnd();
             return Attributes.NONE;
         }

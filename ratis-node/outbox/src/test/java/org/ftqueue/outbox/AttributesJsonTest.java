@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.ftqueue.api.Attributes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,7 +48,7 @@ class AttributesJsonTest {
             strings = {
                 "",
                 "null x",
-                "[]",
+                "[1]",
                 "{",
                 "{'a'}",
                 "{'a':01}",
@@ -70,5 +71,10 @@ class AttributesJsonTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> AttributesJson.parse(text.replace('\'', '"')))
                 .withMessageContaining("JSON object");
+    }
+
+    @Test
+    void anEmptyArrayIsNoAttributes() {
+        assertThat(AttributesJson.parse("[ ]")).isEqualTo(Attributes.NONE);
     }
 }

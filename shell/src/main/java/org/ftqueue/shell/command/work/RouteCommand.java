@@ -2,6 +2,8 @@ package org.ftqueue.shell.command.work;
 
 import java.util.Optional;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.RemoteWork.AttemptFailure;
 import org.ftqueue.client.RemoteWork.Blame;
 import org.ftqueue.client.WorkItem;
@@ -20,6 +22,11 @@ record RouteCommand(OutputUse use, QueueLabels labels, WorkReport report, StopSi
     @Override
     public void addResult(WorkItem item, byte[] result) throws AttemptFailure {
         if (use.to().isEmpty()) {
+            if (result.length > QueueCommand.AcknowledgeWith.MAX_RESULT_BYTES) {
+                // Each retry would repeat the work, and fail in the same way.
+                throw new PermanentFailureException("the result has " + result.length
+                        + " bytes, and the limit is 64 KiB; store it elsewhere, and return its address");
+            }
             item.result(result);
             return;
         }

@@ -56,6 +56,11 @@ final class RequestTurns {
         return crashes.getOrDefault(item.id(), 0) >= CRASHES_UNTIL_ALONE;
     }
 
+    /** Returns whether the job was in a further crash after it began to run alone. */
+    synchronized boolean crashedAlone(WorkItem item) {
+        return crashes.getOrDefault(item.id(), 0) > CRASHES_UNTIL_ALONE;
+    }
+
     /** Notes that the application may have crashed or hung during this job. */
     synchronized void suspect(WorkItem item) {
         crashes.merge(item.id(), 1, Integer::sum);

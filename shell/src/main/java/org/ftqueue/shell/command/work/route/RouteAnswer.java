@@ -110,7 +110,8 @@ record RouteAnswer(Outcome outcome, Map<String, RouteJson.Value> members) {
                             text(progress, "total").map(Long::parseLong).orElse(-1L),
                             text(progress, "text").orElse("")));
         } catch (NumberFormatException malformed) {
-            warnings.accept("'progress' is ignored; write it like {\"done\":3,\"total\":10,\"text\":\"pages\"}");
+            warnings.accept(
+                    "'progress' is ignored; write it with whole numbers, like {\"done\":3,\"total\":10,\"text\":\"pages\"}");
         }
     }
 

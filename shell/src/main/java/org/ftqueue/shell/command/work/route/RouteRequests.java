@@ -20,6 +20,9 @@ import org.ftqueue.text.Durations;
 final class RouteRequests implements AutoCloseable {
     static final Duration MARGIN = Duration.ofSeconds(30);
 
+    /** So long after the application's return, only other jobs run. A job that crashes it would otherwise be first each time. */
+    private static final Duration HEAD_START = Duration.ofSeconds(5);
+
     private final RouteClient client;
     private final RouteAddress address;
     private final Availability availability;
@@ -44,6 +47,13 @@ final class RouteRequests implements AutoCloseable {
      * @throws InterruptedException only if nothing was sent
      */
     RouteAnswer post(WorkItem item, Optional<Label> queue) throws AttemptFailure, InterruptedException {
+        if (turns.crashedAlone(item) && availability.wasAwaySince(System.nanoTime() - HEAD_START.toNanos())) {
+            throw new AttemptFailure(
+                    "it may have crashed the application, so other jobs run first",
+                    Blame.NOBODY,
+                    Optional.of(HEAD_START),
+                    false);
+        }
         Exchange exchange;
         long startNanos;
         boolean alone;
@@ -97,7 +107,7 @@ final class RouteRequests implements AutoCloseable {
             turns.suspect(item);
         }
         Blame blame = switch (kind) {
-            case UNSENT -> Blame.APPLICATION;
+            case UNSENT -> Blame.NOBODY;
             case BUSY -> away ? Blame.APPLICATION : Blame.UNCLEAR;
             case BROKEN, BAD_GATEWAY, TIMEOUT -> !away ? Blame.JOB : alone ? Blame.UNCLEAR : Blame.APPLICATION;
             case OTHER, OUTCOME -> away ? Blame.APPLICATION : Blame.JOB;

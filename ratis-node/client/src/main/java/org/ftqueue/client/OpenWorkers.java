@@ -1,0 +1,50 @@
+package org.ftqueue.client;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.ftqueue.env.EventThread;
+
+/**
+ * The workers of one client that have not ended. If the client were closed under a held take, its own last push would lease a job to a
+ * worker that can no longer give it back. Thread-safe.
+ */
+final class OpenWorkers {
+    private static final long MOST_MILLIS = 5_000;
+
+    private final Set<WorkLoop> loops = ConcurrentHashMap.newKeySet();
+
+    /** Keeps the loop until it is over, and returns it. */
+    WorkLoop add(WorkLoop loop) {
+        loops.add(loop);
+        var unused = loop.over().thenRun(() -> loops.remove(loop));
+        return loop;
+    }
+
+    /** Ends those that leave takes with a node, and blocks for up to 5 s until they are over; not on the client's thread. */
+    void endBeforeClose(EventThread thread) {
+        if (loops.isEmpty() || thread.isCurrent()) {
+            return;
+        }
+        try {
+            CompletableFuture.supplyAsync(this::endHolders, thread)
+                    .thenCompose(over -> over)
+                    .get(MOST_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException hurried) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException late) {
+            // Each worker reports the items that it cannot settle.
+        }
+    }
+
+    private CompletableFuture<Void> endHolders() {
+        List<WorkLoop> holders = loops.stream().filter(WorkLoop::holdsTakes).toList();
+        holders.forEach(loop -> loop.fail(Answers.failure(new Answer(Optional.empty(), Dispatcher.CLOSED))));
+        return CompletableFuture.allOf(holders.stream().map(WorkLoop::over).toArray(CompletableFuture<?>[]::new));
+    }
+}
