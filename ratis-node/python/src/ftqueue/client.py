@@ -37,7 +37,9 @@ from ._connection._settings import Settings, resolve
 from ._connection._unread import WatchedFuture
 from ._wire import _group_steps, _listings, _tracing
 from ._worker._handlers import HandlerTasks, HandlerThreads, stop_signals
+from ._worker._presence import warn_once
 from ._worker._processes import HandlerProcesses
+from ._worker._run import inside_once
 from .batches import AsyncBatches, Batches
 from .commands import Command, Duration, Queue, Queues
 from .errors import UnavailableError
@@ -155,6 +157,19 @@ def _deferred(build: Callable[P, Command[T]], traced: bool = False) -> Callable[
     return method
 
 
+def _warning_inside_once(build: Callable[P, Command[T]]) -> Callable[P, Command[T]]:
+    @wraps(build)
+    def push(*args: P.args, **kwargs: P.kwargs) -> Command[T]:
+        if inside_once.get():
+            warn_once(
+                "a push through the client inside once is not part of its commit, so it stays after a rollback and a retry"
+                " repeats it; call item.push"
+            )
+        return build(*args, **kwargs)
+
+    return push
+
+
 def _blocking_work(check: Callable[P, WorkOptions]) -> Callable[Concatenate[Client, P], None]:
     @_like(check)
     def work(client: Client, /, *args: P.args, **kwargs: P.kwargs) -> None:
@@ -212,7 +227,7 @@ class Client(_BaseClient):
     queue_id = qId = _blocking(commands.queue_id)
     size = qSize = _blocking(commands.size)
     qPush, qPop, qTop = _blocking(commands.qPush), _blocking(commands.qPop), _blocking(commands.qTop)
-    push = _blocking_push(commands.push)
+    push = _blocking_push(_warning_inside_once(commands.push))
     top = _blocking(commands.top)
     purge = _blocking(commands.purge)
     move = _blocking(commands.move)
@@ -348,7 +363,7 @@ class AsyncClient(_BaseClient):
     queue_id = qId = _awaitable(commands.queue_id)
     size = qSize = _awaitable(commands.size)
     qPush, qPop, qTop = _awaitable(commands.qPush), _awaitable(commands.qPop), _awaitable(commands.qTop)
-    push = _awaitable_push(commands.push)
+    push = _awaitable_push(_warning_inside_once(commands.push))
     top = _awaitable(commands.top)
     purge = _awaitable(commands.purge)
     move = _awaitable(commands.move)

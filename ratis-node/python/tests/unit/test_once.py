@@ -2,6 +2,7 @@
 
 import sqlite3
 import unittest
+from unittest import mock
 
 import ftqueue
 from ftqueue import commands, testing
@@ -52,6 +53,20 @@ class OnceTest(unittest.TestCase):
             testing.call(handle, "")
         (line,) = logged.output
         self.assertIn("task plain is enqueued inside once", line)
+
+    def test_a_push_through_the_client_inside_it_gets_one_warning(self):
+        client = mock.Mock()
+
+        def push():
+            ftqueue.Client.push(client, "next", "a")
+
+        with self.assertNoLogs("ftqueue"):
+            testing.call(lambda item: self.credit(item) or push(), "")
+        with self.assertLogs("ftqueue") as logged:
+            testing.call(lambda item: item.once(self.db, "a", lambda: push() or push()), "")
+        (line,) = logged.output
+        self.assertIn("call item.push", line)
+        self.assertEqual(client._execute.call_count, 3)
 
     def test_a_savepoint_that_is_set_again_keeps_the_earlier_pushes(self):
         def write():

@@ -63,6 +63,7 @@ import org.ftqueue.wire.queue.QueueReplies;
  * (it was not executed). The failure of a command is logged if its future is not read.
  */
 public final class FtqClient implements AutoCloseable {
+    private final PushesInsideOnce pushesInsideOnce = new PushesInsideOnce();
     private final Dispatcher dispatcher;
     private final Requests requests;
     private final WorkLoop.Maker loops;
@@ -297,11 +298,13 @@ public final class FtqClient implements AutoCloseable {
 
     /** Adds all items at the tail, or none; how many the queue holds now. */
     public CompletableFuture<Long> push(QueueRef queue, List<byte[]> items) {
+        pushesInsideOnce.check();
         return call(QueueOps.PUSH, new QueueCommand.Push(queue, items));
     }
 
     /** The same with options; {@link QueueCommand#STORED_BEFORE} if an item with this key was stored before. */
     public CompletableFuture<Long> push(QueueRef queue, List<byte[]> items, PushOptions options) {
+        pushesInsideOnce.check();
         return call(QueueOps.PUSH_WITH, new QueueCommand.Push(queue, items, options));
     }
 
@@ -419,6 +422,7 @@ public final class FtqClient implements AutoCloseable {
 
     /** As {@link #push(QueueRef, List, PushOptions)}, and returns the ids of the items. */
     public CompletableFuture<Pushed> pushForIds(QueueRef queue, List<byte[]> items, PushOptions options) {
+        pushesInsideOnce.check();
         return call(QueueOps.PUSH_FOR_IDS, new QueueCommand.PushForIds(new QueueCommand.Push(queue, items, options)));
     }
 

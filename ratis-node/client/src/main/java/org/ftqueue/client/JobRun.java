@@ -195,6 +195,10 @@ public final class JobRun {
         return inFrameworkTransaction.getAsBoolean();
     }
 
+    boolean hasEffectOnThisThread() {
+        return effects.isHeldByCurrentThread();
+    }
+
     boolean hasEffectRunning() {
         return effects.isLocked();
     }

@@ -12,6 +12,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.ftqueue.testing.InMemoryFtq;
@@ -66,6 +68,35 @@ class OnceTest extends OnceCases {
         assertThat(ftq.runDueJobsTwice()).isOne();
         assertThat(balance(database())).isEqualTo(205);
         assertThat(ftq.texts("next")).containsExactly("before", "inside");
+    }
+
+    @Test
+    void aPushThroughTheClientInsideItGetsOneWarning() {
+        ftq.push("jobs", "outside", "inside", "inside");
+        ftq.client().work("jobs", item -> {
+            Once.run(database(), item, "book", connection -> {
+                if (item.text().equals("inside")) {
+                    ftq.push("next", "direct");
+                }
+                return null;
+            });
+            ftq.push("next", "after");
+        });
+        List<String> lines = new CopyOnWriteArrayList<>();
+        Logger log = Logger.getLogger("org.ftqueue.client.FtqClient");
+        log.setFilter(line -> !lines.add(line.getMessage()));
+        try {
+            ftq.runDueJobs();
+        } finally {
+            log.setFilter(null);
+        }
+
+        assertThat(ftq.texts("next")).hasSize(5);
+        assertThat(lines)
+                .filteredOn(line -> line.contains("call item.push"))
+                .singleElement()
+                .asString()
+                .contains("item 1-1 ");
     }
 
     @Test
