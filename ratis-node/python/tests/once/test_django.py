@@ -23,9 +23,10 @@ from django.tasks import task
 
 import ftqueue
 from ftqueue import testing
+from ftqueue._tasks._task_worker import TaskWorker
 from ftqueue._worker import _presence
 from ftqueue._worker._once import known, owed
-from ftqueue.django import _once, current_item, once
+from ftqueue.django import _once, _relay_watch, current_item, once
 from tests import LIMIT, REPOSITORY, eventually
 from tests.django_tasks.settings import DATABASES, TASKS
 from tests.once.cases import BOOK, PORTS, Cases, PostgresCases, blocking
@@ -273,6 +274,21 @@ class PostgresTest(InDjango, PostgresCases, TestCase):
             if thread.name == "ftqueue-sweep":
                 thread.join(LIMIT)
         self.step_expect("next=x owed=0")
+
+    def test_a_worker_warns_once_of_a_row_that_no_relay_moves(self):
+        for backend, alias in (("postgresql", "default"), ("mysql", "mysql")):
+            call_command("migrate", database=alias, verbosity=0)
+            self.addCleanup(sql, "DELETE FROM ftq_outbox", alias)
+            with mock.patch.object(TaskWorker, "work", autospec=True) as work:
+                call_command("ftqueue_worker", "--backend", backend, verbosity=0)
+            sweep, warnings = work.call_args.args[0].sweep, []
+            with mock.patch.object(_once, "sweep"), mock.patch.object(_relay_watch, "log") as log:
+                for minute in range(5):
+                    if minute == 2:
+                        credit.using(backend=backend).enqueue("")
+                    sweep(self.client)
+                    warnings.append(log.warning.call_count)
+            self.assertEqual(warnings, [0, 0, 0, 1, 1], backend)
 
     def test_an_atomic_block_around_it_is_refused(self):
         with self.assertRaisesRegex(ftqueue.WorkerFaultError, "transaction of its own"):
