@@ -6,11 +6,13 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.Optional;
 import javax.sql.DataSource;
+import org.apache.commons.logging.LogFactory;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.outbox.OutboxRelay;
 import org.ftqueue.testing.InMemoryFtq;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -26,6 +28,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.util.ClassUtils;
 
 /** The beans of the starter. An application may define its own {@link FtqClient} and {@link FtqJson}. */
@@ -89,6 +92,21 @@ public final class FtqAutoConfiguration {
                 declarations,
                 outbox.orElse(null),
                 properties.workers().strictFields());
+    }
+
+    /** A push cannot see a reactive transaction, which is bound to no thread. */
+    @Bean
+    SmartInitializingSingleton ftqReactiveWarning(ConfigurableListableBeanFactory beans) {
+        return () -> {
+            String[] managers = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(
+                    beans, ReactiveTransactionManager.class, true, false);
+            if (managers.length > 0) {
+                LogFactory.getLog(FtqTemplate.class)
+                        .warn(
+                                "a push does not join the reactive transactions of bean '" + managers[0]
+                                        + "', so its job can run before the commit and stays after a rollback; push after the commit");
+            }
+        };
     }
 
     @Bean

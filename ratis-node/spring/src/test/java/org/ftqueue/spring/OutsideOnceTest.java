@@ -9,8 +9,11 @@ import javax.sql.DataSource;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionPhase;
@@ -126,6 +129,23 @@ class OutsideOnceTest {
                                 assertThat(log.lines()).anyMatch(line -> line.contains("an OutboxRelay for each")));
             }
         });
+    }
+
+    @Test
+    void aReactiveTransactionManagerIsNamed() {
+        try (GenericApplicationContext parent = new GenericApplicationContext();
+                LogLines log = new LogLines()) {
+            parent.refresh();
+            // It is never created, so the test needs no Reactor.
+            RootBeanDefinition manager = new RootBeanDefinition(ReactiveTransactionManager.class);
+            manager.setAutowireCandidate(false);
+            parent.registerBeanDefinition("r2dbc", manager);
+            application(false)
+                    .withParent(parent)
+                    .run(context -> assertThat(context).hasNotFailed());
+
+            assertThat(log.lines()).anyMatch(line -> line.contains("reactive transactions of bean 'r2dbc'"));
+        }
     }
 
     private static List<String> warningsOfTwoJobs(InMemoryFtq ftq, String queue) {
