@@ -325,7 +325,7 @@ class ConsoleJobsIT {
 
         take(imports, 1);
         page.click("Cancel job");
-        page.await(OUTCOME, "Cancelled 1 item.");
+        page.await(OUTCOME, "Cancelled 1 item. May still be running");
         page.await("#item-record", "Statecancelled");
         assertThat(page.texts("#item-actions button, #failure")).isEmpty();
         page.click("#item-record a", "imports");

@@ -63,6 +63,8 @@ const run = async (change, doneSoFar = () => '') => {
 const countOf = (states, ...wanted) => states.filter(state => wanted.includes(state)).length;
 const sentence = (count, text) => count ? `${text(counted(count, 'item'))} ` : '';
 const gone = states => sentence(countOf(states, null), items => `Not there any more: ${items}.`);
+const stillRunning = states => sentence(countOf(states, 'leased'),
+  items => `May still be running, beside the next job of the same group or schedule: ${items}.`);
 const ids = items => items.map(item => item.id).join();
 
 /** Seen through the dead-letter queue itself, a dead letter has one of the other states. */
@@ -102,7 +104,7 @@ export const cancelItems = (queue, items) => {
   if (running || !confirm(question)) return;
   run(async () => {
     const { states } = await post('cancel-items', { queue, ids: ids(items) });
-    return sentence(countOf(states, 'ready', 'leased', 'delayed'), count => `Cancelled ${count}.`)
+    return sentence(countOf(states, 'ready', 'leased', 'delayed'), count => `Cancelled ${count}.`) + stillRunning(states)
       + sentence(countOf(states, 'dead'), count => `Unchanged, because dead: ${count}.`) + gone(states);
   });
 };
@@ -112,7 +114,7 @@ export const deleteItems = (queue, items) => {
   if (running || !confirm(`Delete ${subject(items)} permanently?${warning}`)) return;
   run(async () => {
     const { states } = await post('delete-items', { queue, ids: ids(items) });
-    return sentence(states.length - countOf(states, null), count => `Deleted ${count}.`) + gone(states);
+    return sentence(states.length - countOf(states, null), count => `Deleted ${count}.`) + stillRunning(states) + gone(states);
   });
 };
 
