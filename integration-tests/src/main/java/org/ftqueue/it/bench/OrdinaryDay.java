@@ -28,7 +28,7 @@ public final class OrdinaryDay {
     private OrdinaryDay(List<Double> numbers) {
         rounds = numbers.isEmpty() ? 4 : numbers.get(0).intValue();
         seconds = numbers.size() > 1 ? numbers.get(1) : 4;
-        warmUpSeconds = numbers.size() > 2 ? numbers.get(2) : 150;
+        warmUpSeconds = numbers.size() > 2 ? numbers.get(2) : 120;
     }
 
     /** Prints a table. The arguments are rounds, seconds of a turn at the lower rate, seconds of warm-up, and flags. */

@@ -32,8 +32,8 @@ final class OpenWorkers {
             return;
         }
         try {
-            CompletableFuture.supplyAsync(this::endHolders, thread)
-                    .thenCompose(over -> over)
+            CompletableFuture.completedFuture(null)
+                    .thenComposeAsync(now -> endHolders(), thread)
                     .get(MOST_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
