@@ -126,7 +126,6 @@ class PythonPackageIT {
     }
 
     @Test
-    @Tag("full")
     void theCellsOfTheNotebookRun() throws Exception {
         ProcessBuilder command = python.command(
                 Python.project().resolve("tests/cluster/run_notebook.py").toString(),

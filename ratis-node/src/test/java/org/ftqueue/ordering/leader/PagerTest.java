@@ -68,12 +68,17 @@ class PagerTest extends PagerRig {
     }
 
     @Test
-    void aSteadyDrainLoadsOneWholeChunkAtATime() {
+    void aDrainBeginsWithSmallLoadsAndThenLoadsOneWholeChunkAtATime() {
         pager = pager(16 << 20, 1L << 30);
         fill(JOBS, 30_000, PushOptions.NONE);
+        long onDisk = replica.backlog().view().figures().bytes();
         assertThat(pop(JOBS, 100)).isEqualTo(range(0, 100));
+        assertThat(onDisk - replica.backlog().view().figures().bytes()).isBetween(1L, Item.MAX_BYTES / 2L);
+        for (int first = 100; first < 5_000; first += 100) {
+            assertThat(pop(JOBS, 100)).isEqualTo(range(first, 100));
+        }
 
-        for (int first = 100; first < 20_000; first += 100) {
+        for (int first = 5_000; first < 25_000; first += 100) {
             long bytesBefore = replica.backlog().view().figures().bytes();
             long chunksBefore = chunkBytes();
 
