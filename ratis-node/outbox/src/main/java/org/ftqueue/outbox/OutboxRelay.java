@@ -115,12 +115,11 @@ public final class OutboxRelay implements AutoCloseable {
 
     /**
      * Returns the row and the reason for each queue whose oldest row the cluster refuses, for groups as
-     * {@code group 'KEY' of queue 'LABEL'}, for malformed rows without a group as {@code malformed rows of queue 'LABEL'},
-     * and for up to 50 batches as {@code batch 'NAME'}.
+     * {@code group 'KEY' of queue 'LABEL'}, and for up to 50 batches as {@code batch 'NAME'}.
      */
     public Map<String, String> refusals() {
         Map<String, String> reasons = new TreeMap<>(refused.reasons());
-        reasons.putAll(groups.refused().reasons());
+        groups.refused().reasons().forEach((name, reason) -> reasons.putIfAbsent(WaitingGroups.keyOf(name), reason));
         reasons.putAll(held.reasons());
         return reasons;
     }

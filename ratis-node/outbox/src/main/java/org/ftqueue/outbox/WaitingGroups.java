@@ -96,6 +96,12 @@ final class WaitingGroups {
         return others;
     }
 
+    /** Returns the key of a name in {@link OutboxRelay#refusals}. Programs look a row without a group up by its queue. */
+    static String keyOf(String name) {
+        String prefix = MALFORMED + " of queue '";
+        return name.startsWith(prefix) ? name.substring(prefix.length(), name.length() - 1) : name;
+    }
+
     /** It is ASCII, so that every database stores and compares it alike. */
     private static String markOf(String name) {
         return (name.startsWith(MALFORMED)

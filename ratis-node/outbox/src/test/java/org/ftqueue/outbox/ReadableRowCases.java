@@ -175,7 +175,7 @@ public abstract class ReadableRowCases {
         try (OutboxRelay relay = new OutboxRelay(database(), ftq.client(), nanos::get)) {
             relay.flush();
             assertThat(ftq.texts("jobs")).containsExactly("valid");
-            assertThat(relay.refusals()).containsOnlyKeys("malformed rows of queue 'jobs'");
+            assertThat(relay.refusals()).containsOnlyKeys("jobs");
             assertThat(sql("SELECT id FROM ftq_outbox WHERE refusal LIKE 'is malformed%'"))
                     .hasSize(603);
 
@@ -212,7 +212,7 @@ public abstract class ReadableRowCases {
         insert("queue, batch, closes", "'', 'good', TRUE");
         OutboxRelay relay = flush();
         assertThat(ftq.texts("jobs")).containsExactly("follow-up");
-        assertThat(relay.refusals()).containsOnlyKeys("malformed rows of queue ''", "batch 'bad'");
+        assertThat(relay.refusals()).containsOnlyKeys("", "batch 'bad'");
         assertThat(relay.refusals().get("batch 'bad'")).contains("must not set delay_ms");
     }
 
