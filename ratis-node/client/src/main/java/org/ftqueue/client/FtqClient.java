@@ -253,7 +253,8 @@ public final class FtqClient implements AutoCloseable {
     /**
      * Waits for the answers to all commands, and drops the connection. After 5 seconds without an answer, or at an interrupt, the
      * remaining commands end as with {@link #abort}, and their number is logged. On the client's own thread this returns at once, and
-     * the rest follows. The session stays on the cluster.
+     * the rest follows. The session stays on the cluster. Close workers first: one that is still open ends with an error, and can
+     * delay this by 5 seconds more.
      */
     @Override
     public void close() {

@@ -18,8 +18,8 @@ import org.ftqueue.env.EventThread;
 
 /**
  * A pop or take that waits: send it; on an empty queue ask the connected node to say when it is not, or where no node says so let
- * a little time pass; send it again under the next number, until the time is up. No waiter is ever in the log, so none can
- * take an item to its grave.
+ * a little time pass; send it again under the next number, until the time is up. No waiter is in the log, but a worker
+ * may leave its next take with the node: see {@link HeldTakes}.
  *
  * <p>The node's word can get lost with the node. So the wait is checked with the node, which adds nothing to the log, and the command
  * is sent again only if the node advises that or does not answer. Confined to the client's thread.
