@@ -111,11 +111,11 @@ class JsonApiIT {
                     .isEqualTo(ids);
         }
         assertThat(size()).isEqualTo(1_000);
-        api.post(jobs, JOB, KEY, "k");
+        api.post(jobs, JOB, KEY, "k").isError(422, "REQUEST_ID_REUSED", "has stored job " + ids.get(0));
         api.post(jobs, JOB, KEY, "other");
         api.post(jobs, JOB);
         api.post(jobs, JOB);
-        assertThat(size()).isEqualTo(1_004);
+        assertThat(size()).isEqualTo(1_003);
     }
 
     @Test
@@ -271,22 +271,26 @@ class JsonApiIT {
     }
 
     private String sendBySqs(String body) {
-        return (String) api.post(
+        return (String) sendBySqs(body, body, 200).get("MessageId");
+    }
+
+    private Map<?, ?> sendBySqs(String body, String key, int status) {
+        return api.post(
                         "/",
                         "{\"QueueUrl\":\"" + queue + "\",\"MessageBody\":\"" + body + "\"}",
                         "X-Amz-Target",
                         "AmazonSQS.SendMessage",
                         KEY,
-                        "k",
+                        key,
                         "amz-sdk-invocation-id",
                         UUID.randomUUID().toString())
-                .json(200)
-                .get("MessageId");
+                .json(status);
     }
 
     @Test
     void anSqsSendTakesAnIdempotencyKey() {
         assertThat(sendBySqs("a")).isEqualTo(sendBySqs("a")).isNotEqualTo(sendBySqs("b"));
+        assertThat(sendBySqs("changed", "a", 400).toString()).contains("InvalidParameterValue", "with other content");
         assertThat(size()).isEqualTo(2);
 
         client().destroy(QueueRef.of(Label.of(queue)), false).join();

@@ -19,6 +19,9 @@ public final class SqsCommands {
     /** Most messages in one command. */
     public static final int MAX_BATCH = 10;
 
+    /** In the token of a key that a user has chosen, it stands between the hash of the key and that of the content. */
+    public static final char BEFORE_CONTENT = '/';
+
     /** Most tags of a queue. */
     public static final int MAX_TAGS = 50;
 

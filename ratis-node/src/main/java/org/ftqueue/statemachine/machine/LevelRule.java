@@ -125,7 +125,7 @@ public enum LevelRule {
     /** A conversion and a push to a fair queue take the group from the attribute of an SQS message, as a move does. */
     SQS_TENANT_KEPT(Level.SEVENTH, "SQS: `MessageGroupId` at `--fair on`"),
 
-    /** The key that a user has given an SQS send belongs to the id of the queue. */
+    /** The key that a user has given an SQS send belongs to the id of the queue, and is refused with other content. */
     CHOSEN_KEY_ENDS_WITH_QUEUE(Level.SEVENTH, "SQS: an `Idempotency-Key`");
 
     private final int firstLevel;

@@ -55,7 +55,7 @@ class PushJobsTest extends JobScenario {
 
     @Test
     void aRetryGetsTheSameIdsFromTheFixtureAfterItsJobsHaveLeft() throws IOException {
-        PushJobs push = jobs("t", UNIQUE, NONE, UNIQUE, NONE, NONE);
+        PushJobs push = jobs("t/0123456789abcdef", UNIQUE, NONE, UNIQUE, NONE, NONE);
         List<ItemId> first = ids(push);
         assertThat(first).extracting(ItemId::number).containsExactly(0L, 1L, 0L, 2L, 3L);
         queue.apply(new QueueCommand.Purge(REF));
@@ -66,6 +66,7 @@ class PushJobsTest extends JobScenario {
         assertThat(FIXTURE).hasBinaryContent(snapshot);
         queue.restart();
 
+        assertRejected(jobs("t/0123456789abcdee", NONE), Reason.REQUEST_ID_REUSED, "job " + first.get(0));
         assertThat(ids(push)).isEqualTo(first);
         assertThat(queue.machine.itemCount()).isZero();
     }

@@ -57,8 +57,9 @@ record Call(SqsRequest request, SqsBackend backend) {
         // Its host differs between nodes, and the cluster keeps the tokens of each queue apart.
         content.remove("QueueUrl");
         add(digest, List.of(request.invocationId().get(), request.action(), content));
-        String kind = request.invocationId().get().startsWith(SqsSend.CHOSEN_KEY) ? SqsSend.CHOSEN_KEY : "";
-        return kind + HexFormat.of().formatHex(digest.digest(), 0, 16);
+        return request.invocationId().get().startsWith(SqsSend.CHOSEN_KEY)
+                ? SqsSend.CHOSEN_KEY + KeyToken.of(request.invocationId().get(), digest.digest())
+                : HexFormat.of().formatHex(digest.digest(), 0, 16);
     }
 
     private static void add(MessageDigest digest, Object value) {
@@ -102,7 +103,7 @@ record Call(SqsRequest request, SqsBackend backend) {
                 case NO_SUCH_QUEUE -> QUEUE_DOES_NOT_EXIST;
                 case ACCESS_DENIED -> ACCESS_DENIED;
                 case LIMIT_EXCEEDED, NO_SPACE -> OVER_LIMIT;
-                case MALFORMED, TOO_LARGE -> INVALID_PARAMETER;
+                case MALFORMED, TOO_LARGE, REQUEST_ID_REUSED -> INVALID_PARAMETER;
                 case NOT_YET -> UNSUPPORTED_OPERATION;
                 default -> SERVICE_UNAVAILABLE;
             };

@@ -38,7 +38,7 @@ public final class Checksums {
     }
 
     /** Adds the bytes after their length. */
-    public static void addWithLength(MessageDigest digest, byte[] bytes) {
+    static void addWithLength(MessageDigest digest, byte[] bytes) {
         digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).array());
         digest.update(bytes);
     }

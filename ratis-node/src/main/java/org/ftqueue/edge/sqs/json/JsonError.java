@@ -47,6 +47,7 @@ public final class JsonError extends RuntimeException {
             case ACCESS_DENIED -> 403;
             case NO_SUCH_QUEUE, NO_SUCH_ITEM, ITEM_GONE -> 404;
             case TOO_LARGE -> 413;
+            case REQUEST_ID_REUSED -> 422;
             case LIMIT_EXCEEDED, NO_SPACE -> 429;
             case NOT_YET -> 501;
             default -> 503;

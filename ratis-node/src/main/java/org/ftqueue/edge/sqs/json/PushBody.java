@@ -12,9 +12,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PushbackReader;
 import java.io.Reader;
-import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
@@ -25,6 +23,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.SqsCommands.PushJobs;
 import org.ftqueue.edge.http.HttpRequest;
 import org.ftqueue.edge.sqs.action.Checksums;
+import org.ftqueue.edge.sqs.action.KeyToken;
 import org.ftqueue.records.JobBuilder;
 import org.ftqueue.records.JsonValues;
 import org.ftqueue.records.PushRecords;
@@ -34,7 +33,6 @@ import org.ftqueue.wire.queue.QueueOps;
 final class PushBody {
     private static final int MAX_KEY_CHARS = 255;
     private static final int MAX_TRACE_CHARS = 512;
-    private static final int TOKEN_BYTES = 16;
     private static final int JOB_HEAP_BYTES = 400;
     private static final int ATTRIBUTE_HEAP_BYTES = 150;
     private static final String TRACE_PARENT = "traceparent";
@@ -83,7 +81,7 @@ final class PushBody {
     }
 
     private static boolean fits(byte[] withoutToken) {
-        return withoutToken.length + 2 * TOKEN_BYTES <= Envelope.MAX_COMMAND_BYTES;
+        return withoutToken.length + KeyToken.CHARS <= Envelope.MAX_COMMAND_BYTES;
     }
 
     private static List<Push> jobs(Label queue, HttpRequest request) {
@@ -151,7 +149,7 @@ final class PushBody {
                         + " records, with 1 MiB of items and options together; send fewer or smaller ones");
     }
 
-    /** Covers the content, so that a caller that uses one key for different jobs loses none of them. Empty without a key. */
+    /** Empty without a key. */
     private static String token(HttpRequest request, byte[] content) {
         String key = request.fields().get("idempotency-key");
         if (key == null) {
@@ -160,9 +158,7 @@ final class PushBody {
             throw JsonError.of(
                     Reason.MALFORMED, "Idempotency-Key has 1 to " + MAX_KEY_CHARS + " characters, such as a UUID");
         }
-        MessageDigest digest = Checksums.digest("SHA-256");
-        Checksums.addWithLength(digest, key.getBytes(UTF_8));
-        return HexFormat.of().formatHex(digest.digest(content), 0, TOKEN_BYTES);
+        return KeyToken.of(key, Checksums.digest("SHA-256").digest(content));
     }
 
     private static boolean isTrace(String field) {

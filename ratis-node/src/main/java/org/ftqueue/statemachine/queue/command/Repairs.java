@@ -22,7 +22,7 @@ import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.RepairCodec;
 import org.jspecify.annotations.Nullable;
 
-/** Handles {@link Repair}: a retry with a new body, or a delete, of those jobs that are still as the caller saw them. See decision 48. */
+/** Handles {@link Repair}: a retry with a new body, or a delete, of those jobs that are still as the caller saw them. See decision 44. */
 record Repairs(QueueTable queues, ItemCommands items) {
     Handler<Repair> handler() {
         return new Handler<>(ItemOps.REPAIR, this::lacking, (call, repair) -> repair(call.stampNanos(), repair));

@@ -33,7 +33,7 @@ public record JobPushes(QueueTable queues, Handlers parts, SqsMemory memory) {
                 SqsOps.PUSH_JOBS, (access, push) -> access.needs(Right.PUSH, QueueRef.of(push.queue())), this::push));
     }
 
-    /** Returns whether an earlier attempt has stored these jobs. */
+    /** Returns whether its key is known, so that it will store nothing. */
     public boolean isRetry(Handler.Call call, PushJobs push) {
         QueueView queue = queues.read(QueueRef.of(push.queue()));
         RecentKeys.Key key = queue == null ? null : keyOf(call, queue, push);
@@ -44,7 +44,10 @@ public record JobPushes(QueueTable queues, Handlers parts, SqsMemory memory) {
     private RecentKeys.@Nullable Key keyOf(Handler.Call call, QueueView queue, PushJobs push) {
         return push.token().isEmpty()
                 ? null
-                : memory.key(Integer.toString(queue.id()), call.caller().name(), push.token());
+                : memory.key(
+                        Integer.toString(queue.id()),
+                        call.caller().name(),
+                        ChosenKey.of(push.token()).key());
     }
 
     private Result push(Handler.Call call, PushJobs push) {
@@ -53,10 +56,14 @@ public record JobPushes(QueueTable queues, Handlers parts, SqsMemory memory) {
             return Result.noSuchQueue(QueueRef.of(push.queue()));
         }
         RecentKeys.Key key = keyOf(call, queue, push);
+        ChosenKey chosen = ChosenKey.of(push.token());
         if (key != null) {
-            List<ItemId> earlier = recall(queue, key);
-            if (!earlier.isEmpty()) {
-                return new Result.Bytes(SqsCodec.ids(earlier));
+            RecentKeys.Row first = memory.pushes().get(key);
+            if (first != null) {
+                List<ItemId> earlier = recall(queue, key);
+                return chosen.hasContentOf(first)
+                        ? new Result.Bytes(SqsCodec.ids(earlier))
+                        : ChosenKey.reused(earlier.get(0));
             } else if (!memory.hasSpaceForPush(push.mostRuns(), push.halvings())) {
                 return FULL;
             }
@@ -77,17 +84,17 @@ public record JobPushes(QueueTable queues, Handlers parts, SqsMemory memory) {
                         .get(0))
                 .toList();
         if (key != null) {
-            remember(key, ids, call.stampNanos());
+            remember(key, chosen, ids, call.stampNanos());
         }
         return new Result.Bytes(SqsCodec.ids(ids));
     }
 
-    private void remember(RecentKeys.Key key, List<ItemId> ids, long stampNanos) {
+    private void remember(RecentKeys.Key key, ChosenKey chosen, List<ItemId> ids, long stampNanos) {
         int runs = 0;
         int start = 0;
         for (int end = 1; end <= ids.size(); end++) {
             if (end == ids.size() || ids.get(end).number() != ids.get(end - 1).number() + 1) {
-                memory.pushes().put(key.plus(runs++), ids.get(start).number(), end - start, stampNanos);
+                memory.pushes().put(key.plus(runs++), ids.get(start).number(), chosen.detail(end - start), stampNanos);
                 start = end;
             }
         }
@@ -99,7 +106,7 @@ public record JobPushes(QueueTable queues, Handlers parts, SqsMemory memory) {
         for (RecentKeys.Row run = memory.pushes().get(key);
                 run != null;
                 run = memory.pushes().get(key.plus(++runs))) {
-            for (int i = 0; i < run.detail(); i++) {
+            for (int i = 0; i < ChosenKey.own(run); i++) {
                 ids.add(queue.ids().of(queue.id(), run.value() + i));
             }
         }

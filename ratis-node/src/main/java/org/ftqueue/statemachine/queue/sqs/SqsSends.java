@@ -58,6 +58,10 @@ public final class SqsSends {
         }
         RecentKeys.Key key = keyOf(call, send);
         List<RecentKeys.Row> attempts = key == null ? List.of() : attempts(key);
+        ChosenKey token = tokenOf(send);
+        if (!attempts.isEmpty() && !token.hasContentOf(attempts.get(0))) {
+            return ChosenKey.reused(queue.ids().of(queue.id(), attempts.get(0).value()));
+        }
         List<Receipt> receipts = new ArrayList<>();
         long first = queue.pushed();
         int stored = 0;
@@ -76,7 +80,7 @@ public final class SqsSends {
             stored |= queue.pushed() > before ? bit : 0;
         }
         if (key != null && stored != 0) {
-            memory.sends().put(key.plus(attempts.size()), first, stored, call.stampNanos());
+            memory.sends().put(key.plus(attempts.size()), first, token.detail(stored), call.stampNanos());
             memory.sends().trim(send.halvings());
         }
         return new Result.Bytes(SqsCodec.stored(new Stored(memory.salt(), receipts)));
@@ -86,15 +90,21 @@ public final class SqsSends {
     public boolean isRetry(Handler.Call call, SqsSend send) {
         RecentKeys.Key key = keyOf(call, send);
         int all = (1 << send.messages().size()) - 1;
-        return key != null
-                && attempts(key).stream().mapToInt(RecentKeys.Row::detail).sum() == all;
+        return key != null && attempts(key).stream().mapToInt(ChosenKey::own).sum() == all;
     }
 
     private RecentKeys.@Nullable Key keyOf(Handler.Call call, SqsSend send) {
-        boolean chosen =
-                send.token().startsWith(SqsSend.CHOSEN_KEY) && queues.follows(LevelRule.CHOSEN_KEY_ENDS_WITH_QUEUE);
-        QueueView queue = chosen ? queues.read(QueueRef.of(send.queue())) : null;
-        return memory.keyOf(call, send, queue == null ? send.token() : send.token() + "@" + queue.id());
+        QueueView queue = isChosen(send) ? queues.read(QueueRef.of(send.queue())) : null;
+        return memory.keyOf(
+                call, send, queue == null ? send.token() : tokenOf(send).key() + "@" + queue.id());
+    }
+
+    private ChosenKey tokenOf(SqsSend send) {
+        return isChosen(send) ? ChosenKey.of(send.token()) : new ChosenKey(send.token(), 0);
+    }
+
+    private boolean isChosen(SqsSend send) {
+        return send.token().startsWith(SqsSend.CHOSEN_KEY) && queues.follows(LevelRule.CHOSEN_KEY_ENDS_WITH_QUEUE);
     }
 
     private List<RecentKeys.Row> attempts(RecentKeys.Key key) {
