@@ -420,7 +420,11 @@ class Worker:
                 await (self._succeeded(run) if raised is None else self._failed(run, raised))
         except FtqError as error:
             if is_cancelled(error):
-                log.info("item %s was cancelled", str(run))
+                if group := run.item.group:
+                    overlap = "item %s was cancelled while it ran, so the next job of group '%s' may have run beside it"
+                    log.warning(overlap, str(run), group)
+                else:
+                    log.info("item %s was cancelled", str(run))
                 await _last_pushes.send(self._engine, run, Job.CANCELLED)
                 return
             await _last_pushes.send(self._engine, run, Job.LEFT)

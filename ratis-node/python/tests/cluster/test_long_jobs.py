@@ -124,6 +124,16 @@ class ThreadsTest(WithJob):
             self.work(handler, lease=600)
         self.assertEqual(self.outcomes(), {"cancelled": 1})
 
+    def test_the_cancellation_of_a_running_job_with_a_group_gets_a_warning(self):
+        async def handler(job):
+            self.client.cancel(self.jobs, job.item.id)
+
+        self.client.purge(self.jobs)
+        self.client.push(self.jobs, "a", group="g")
+        with self.assertLogs("ftqueue", "WARNING") as logs:
+            self.work(handler)
+        self.assertIn("the next job of group 'g' may have run beside it", logs.output[0])
+
     def test_a_cancellation_keeps_only_the_pushes_of_what_once_has_committed(self):
         async def handler(job):
             with closing(sqlite3.connect(":memory:")) as database:

@@ -100,13 +100,16 @@ class LongProgramsIT {
 
     @Test
     void aCancellationEndsTheProgram() {
-        pushJob("unwanted");
+        DESK.inProcess().done("queue", "create", "unwanted");
+        DESK.inProcess().done("queue", "create", "unwanted-out");
+        DESK.inProcess().done("queue", "push", "unwanted", "body", "--group", "g");
         Ended ended = work(
                 "unwanted",
                 "echo $FTQ_WORKER_SOCKET >&2; \"$0\" queue cancel unwanted $FTQ_ITEM --connect $1;"
                         + " \"$0\" queue progress unwanted $FTQ_LEASE 1 2; sleep 1000");
         assertThat(ended.out()).as(ended.err()).contains("\"outcome\":\"cancelled\"");
         assertThat(ended.code()).isZero();
+        assertThat(ended.err()).contains("the next job of group 'g' may have run beside it");
         Path socket = Path.of(ended.err().lines().findFirst().orElseThrow());
         assertThat(socket).hasFileName("socket");
         assertThat(socket.getParent()).doesNotExist();

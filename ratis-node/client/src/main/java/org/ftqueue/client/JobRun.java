@@ -151,6 +151,14 @@ public final class JobRun {
 
     // ---- its end
 
+    /** Returns what a log says after the name of a cancelled job. It is a warning for a job with a group. */
+    public String cancellation() {
+        return " was cancelled"
+                + item.group()
+                        .map(group -> " while it ran, so the next job of group '" + group + "' may have run beside it")
+                        .orElse("");
+    }
+
     void interrupt() {
         interrupted = true;
     }

@@ -50,7 +50,9 @@ final class LoggedWork implements WorkListener {
 
     @Override
     public void cancelled(WorkItem item) {
-        LOG.log(Level.INFO, name(item) + " was cancelled");
+        LOG.log(
+                item.group().isPresent() ? Level.WARNING : Level.INFO,
+                name(item) + item.run().cancellation());
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.ftqueue.api.Label;
+import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.Worker;
@@ -71,7 +72,8 @@ record WorkerLog(String worker, JobScopes scopes, Runnable countReturn, Consumer
 
     @Override
     public void cancelled(WorkItem item) {
-        scopes.logLast(item, () -> LOG.info(about(item) + " was cancelled"));
+        String line = about(item) + JobRun.of(item).cancellation();
+        scopes.logLast(item, item.group().isPresent() ? () -> LOG.warn(line) : () -> LOG.info(line));
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.shell.environment.Failures;
@@ -193,7 +194,7 @@ final class WorkReport implements WorkListener, AutoCloseable {
 
     @Override
     public synchronized void cancelled(WorkItem item) {
-        remark(name(item) + " was cancelled");
+        remark(name(item) + JobRun.of(item).cancellation());
         row(item, End.of("cancelled"));
     }
 
