@@ -37,6 +37,7 @@ from ._connection._settings import Settings, resolve
 from ._connection._unread import WatchedFuture
 from ._wire import _group_steps, _listings, _tracing
 from ._worker._handlers import HandlerTasks, HandlerThreads, stop_signals
+from ._worker._once.known import sweeping
 from ._worker._presence import warn_once
 from ._worker._processes import HandlerProcesses
 from ._worker._run import inside_once
@@ -143,7 +144,8 @@ def _working(
     stops = iter([worker.stop])
     with nullcontext() if options.stop else stop_signals(lambda: engine.post(next(stops, worker.stop_now)), pass_on):
         engine.spawn(worker.run, worker.stop_now, ended)
-        yield partial(engine.post, worker.stop_now)
+        with sweeping(options.application.sweep, options.cluster):
+            yield partial(engine.post, worker.stop_now)
 
 
 def _deferred(build: Callable[P, Command[T]], traced: bool = False) -> Callable[Concatenate[_Steps, P], Result[T]]:

@@ -8,11 +8,12 @@ import threading
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from unittest import mock
 from urllib.parse import urlsplit
 
 import ftqueue
 from ftqueue import testing
-from ftqueue._worker._once import call, drivers, owed, sweep
+from ftqueue._worker._once import call, drivers, known, owed, sweep
 from tests import LIMIT, REPOSITORY, eventually
 
 SCENARIOS = REPOSITORY / "ratis-node/outbox/src/test/resources/org/ftqueue/outbox/once-scenarios.txt"
@@ -63,6 +64,28 @@ class Cases:
 
     def balance(self):
         return self.sql("SELECT balance FROM account")[0][0]
+
+    def let_a_deleted_job_owe_a_push(self):
+        self.step_queue("gone")
+        self.step_run("a job(book=5 push=x) crash")
+        self.step_delete("a")
+        self.step_queue("back")
+        self.sql(f"UPDATE ftq_once SET check_at_ms = {owed.UNCONFIRMED} WHERE check_at_ms > {owed.UNCONFIRMED}")
+
+    def idle_until_it_is_sent(self, **options):
+        stop = threading.Event()
+        unconfirmed = f"SELECT 1 FROM ftq_once WHERE check_at_ms >= {owed.UNCONFIRMED}"
+        with mock.patch.object(known, "_SWEEP_SECONDS", 0.05), ThreadPoolExecutor() as pool:
+            worker = pool.submit(self.client.work, self.queue, lambda item: None, stop=stop, **options)
+            try:
+                eventually(lambda: worker.done() or not self.sql(unconfirmed))
+            finally:
+                stop.set()
+        worker.result()
+        for thread in threading.enumerate():
+            if thread.name == "ftqueue-sweep":
+                thread.join(LIMIT)
+        self.step_expect("next=x owed=0")
 
     def test_scenarios(self):
         self.sql("DROP TABLE ftq_once")

@@ -69,10 +69,10 @@ class OwnConnection(Cases):
         self.own.finish(self.own.execute(BOOK.format(4)))
         self.step_expect("balance=4")
 
-    def check_savepoints_in_sql(self):
+    def check_savepoints_in_sql(self, begin="SAVEPOINT Line"):
         async def write():
             for cents in (1, 2, 4):
-                await self.own.execute("SAVEPOINT line")
+                await self.own.execute(begin)
                 await self.act(ftqueue.current_item(), f"book={cents} push={cents}")
                 await self.own.execute("rollback to savepoint line" if cents == 2 else "RELEASE SAVEPOINT line")
 

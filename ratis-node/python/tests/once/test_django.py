@@ -5,7 +5,6 @@ import json
 import os
 import subprocess
 import tempfile
-import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial
@@ -25,9 +24,8 @@ import ftqueue
 from ftqueue import testing
 from ftqueue._tasks._task_worker import TaskWorker
 from ftqueue._worker import _presence
-from ftqueue._worker._once import known, owed
 from ftqueue.django import _once, _relay_watch, current_item, once
-from tests import LIMIT, REPOSITORY, eventually
+from tests import REPOSITORY
 from tests.django_tasks.settings import DATABASES, TASKS
 from tests.once.cases import BOOK, PORTS, Cases, PostgresCases, blocking
 from tests.once.links import MYSQL, OnMySql
@@ -259,21 +257,10 @@ class PostgresTest(InDjango, PostgresCases, TestCase):
     def test_an_idle_worker_sends_what_a_deleted_job_owes(self):
         call_command("migrate", verbosity=0)
         self.client.purge(self.client.create("default"))
-        self.step_queue("gone")
-        self.step_run("a job(book=5 push=x) crash")
-        self.step_delete("a")
-        self.step_queue("back")
-        self.sql(f"UPDATE ftq_once SET check_at_ms = {owed.UNCONFIRMED} WHERE check_at_ms > {owed.UNCONFIRMED}")
-
-        def idle(*args, **options):
-            eventually(lambda: self.client.size("next"))
-
-        with mock.patch.object(known, "_SWEEP_SECONDS", 0.05), mock.patch.object(ftqueue.Client, "work", idle):
+        self.let_a_deleted_job_owe_a_push()
+        with mock.patch.object(ftqueue.Client, "work") as work:
             call_command("ftqueue_worker", "--queue", "default", verbosity=0)
-        for thread in threading.enumerate():
-            if thread.name == "ftqueue-sweep":
-                thread.join(LIMIT)
-        self.step_expect("next=x owed=0")
+        self.idle_until_it_is_sent(_application=work.call_args.kwargs["_application"])
 
     def test_a_worker_warns_once_of_a_row_that_no_relay_moves(self):
         for backend, alias in (("postgresql", "default"), ("mysql", "mysql")):

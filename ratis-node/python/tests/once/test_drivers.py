@@ -4,7 +4,7 @@ import asyncio
 import os
 import sqlite3
 import time
-from unittest import TestCase
+from unittest import TestCase, mock
 
 import aiosqlite
 import asyncpg
@@ -15,7 +15,8 @@ from sqlalchemy import NullPool, create_engine, orm, text
 from sqlalchemy.exc import OperationalError
 from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
 
-from ftqueue import WorkerFaultError, testing
+from ftqueue import WorkerFaultError, create_once_table, testing
+from ftqueue._worker._once import known
 from tests import LIMIT
 from tests.once.cases import BOOK, PORTS
 from tests.once.links import MYSQL, POSTGRES, OnMySql, OnPostgres, OnSqlite
@@ -34,6 +35,10 @@ class PsycopgTest(OnPostgres, TestCase):
 
     def test_a_nested_transaction_takes_its_pushes_back(self):
         self.check_nested_transactions()
+
+    def test_a_composed_savepoint_takes_its_pushes_back(self):
+        self.own.statement = lambda sql: sql
+        self.check_savepoints_in_sql(psycopg.sql.SQL("SAVEPOINT {}").format(psycopg.sql.Identifier("line")))
 
     def test_the_function_has_the_lock_timeout_of_its_session(self):
         def handle(item):
@@ -232,6 +237,21 @@ class SessionTest(Alchemy, OnPostgres, TestCase):
 
     def connect(self):
         return orm.Session(self.engine())
+
+    def test_an_idle_worker_sends_what_a_deleted_job_owes(self):
+        engine = create_engine(self.url)
+        for in_process in (False, True):
+            self.reset()
+            self.let_a_deleted_job_owe_a_push()
+            with mock.patch.dict(known.engines._sources, clear=True):
+                if in_process:
+                    self.client.push(self.queue, "starts the process")
+                    self.idle_until_it_is_sent(processes=1, initializer=lambda: create_once_table(engine))
+                else:
+                    create_once_table(engine)
+                    engine.dispose()
+                    self.idle_until_it_is_sent()
+            self.assertEqual(engine.pool.checkedin(), 0, "forks would share this connection")
 
     def test_the_function_cannot_close_its_session(self):
         self.step_run("a job(call=close book=5)")

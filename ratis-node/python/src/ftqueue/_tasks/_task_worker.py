@@ -18,7 +18,7 @@ from .._connection._failures import portable
 from .._worker import _deaths
 from .._worker._handler_process import HandlerProcess
 from .._worker._limits import Limits
-from .._worker._once.known import engines, sweeping
+from .._worker._once.known import engines
 from .._worker._relaunch import Launch
 from .._worker._run import Cluster, run_of
 from .._worker._work_item import WorkItem, handled
@@ -52,7 +52,9 @@ class TaskWorker:
 
     def work(self, queues: Sequence[str], given: Mapping[str, Any], launch: Launch | None = None, preload: bool = False) -> None:
         """Works like `Client.work` with the `given` options. Handler processes are forks with `preload`, or without `launch`."""
-        application = Application(self.hooks.around_process, self.report_death, None if preload else launch, launch is not None)
+        application = Application(
+            self.hooks.around_process, self.report_death, None if preload else launch, launch is not None, self.sweep
+        )
         given = {"fair": len(queues) > 1, **given, "_application": application}
         # Not a copy, which would share mutable values such as Sentry's scope. But an initializer sets variables for the jobs.
         handler = partial(self._handle, bool(given.get("initializer")))
@@ -67,8 +69,7 @@ class TaskWorker:
         if self.cluster.prepare(queues, options.stop, schedules.declare, partial(self._check_limits, options)):
             with schedules.maintained(), nullcontext() if options.in_processes else self.hooks.around_process():
                 log.info("the worker takes jobs from %s", ", ".join(queues))
-                with sweeping(self.sweep, self.cluster.client):
-                    self.cluster.client.work(queues, handler, **given)
+                self.cluster.client.work(queues, handler, **given)
 
     def _handle(self, inherits: bool, item: WorkItem) -> None:
         context = copy_context() if inherits else run_of(item).span_context.copy()

@@ -17,6 +17,7 @@ from . import _deaths, _presence, _spans
 from ._calls import call
 from ._handlers import stop_signals
 from ._messages import CANCELLABLE, Message, Reply
+from ._once import known
 from ._pipes import EXIT, REPORTED, Answer, BlockingPipe, Question, Report, Response, Started
 from ._run import run_of
 from ._work_item import WorkItem
@@ -57,7 +58,7 @@ class HandlerProcess:
         #: Acquired for good when the thread for the side pipe starts. A handler that needs none can fork safely.
         self._listening = threading.Lock()
         self._replies: dict[int, Reply] = {}
-        self._numbers, self._orphaned = count(), False
+        self._numbers, self._orphaned, self._sweeps = count(), False, False
         self._item: WorkItem | None = None
         self._failed: WorkItem | None = None
         # A fork that returns from the handler must not answer too.
@@ -68,12 +69,19 @@ class HandlerProcess:
         with stop_signals(lambda: None), self._worker.socket, self._side_pipe.socket:
             with ExitStack() as hooks, suppress(EOFError, ConnectionError):
                 self._worker.send(Started(self._start(hooks)))
+                self._sweep_own_engines(hooks)
                 for message in iter(self._worker.receive, EXIT):
                     if isinstance(message, WorkItem):
                         self._worker.send(self._handle(message))
+                        self._sweep_own_engines(hooks)
                     elif isinstance(message, Report) and self._failed:
                         self._report(self._failed, message.line)
             _flush_reports()
+
+    def _sweep_own_engines(self, hooks: ExitStack) -> None:
+        if not self._sweeps and known.has_own_engine():
+            self._sweeps = True
+            hooks.enter_context(known.sweeping(known.engines.sweep, self._options.cluster))
 
     def _start(self, hooks: ExitStack) -> str:
         try:

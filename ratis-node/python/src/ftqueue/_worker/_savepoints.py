@@ -32,7 +32,7 @@ def follow(connection: object, statement: object) -> int | None:
     text = statement[:_MOST_BYTES].decode("latin-1") if isinstance(statement, bytes) else statement
     since, position = None, 0
     while found := isinstance(text, str) and _STATEMENT.match(text, position):
-        savepoint, position = (id(connection), found[3]), found.end()
+        savepoint, position = (id(connection), found[3].strip('"`').lower()), found.end()
         if found[1]:
             since = rolls_back(savepoint)
         elif not found[2]:

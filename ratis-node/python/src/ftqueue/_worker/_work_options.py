@@ -11,6 +11,7 @@ from .. import commands
 from ..commands import Duration, Queues
 from ._deaths import Reporter, log_death
 from ._limits import backoff_seconds, timeout_seconds
+from ._once.known import engines
 from ._relaunch import Launch
 from ._run import Cluster
 from ._work_item import WorkItem
@@ -35,6 +36,8 @@ class Application:
     launch: Launch | None = None
     #: Our worker command has started the process, so it does nothing but run jobs.
     by_command: bool = False
+    #: Sends the pushes that ended jobs owe.
+    sweep: Callable[[Cluster], None] = engines.sweep
 
 
 def _limit(what: str, most: int | None) -> float:

@@ -10,7 +10,7 @@ import threading
 import time
 import weakref
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import AsyncExitStack, contextmanager, suppress
 from dataclasses import dataclass
 from typing import Any
 
@@ -79,10 +79,13 @@ class _Engine:
 
     def __call__(self) -> Any:
         engine = self.reference()
-        if engine is None or _users.get(engine) == os.getpid():
-            return engine
-        # A fork must not use the pooled connections of its parent. This pool ends with its engine.
-        return type(engine)(engine.pool.recreate(), engine.dialect, engine.url)
+        # A fork must not use the pooled connections of its parent.
+        return engine if engine is None or _users.get(engine) == os.getpid() else _with_own_pool(engine)
+
+
+def _with_own_pool(engine: Any) -> Any:
+    """That pool ends with its engine."""
+    return type(engine)(engine.pool.recreate(), engine.dialect, engine.url)
 
 
 async def _adopt(run: Run, source: Callable[[], Any]) -> None:
@@ -95,19 +98,23 @@ async def _adopt(run: Run, source: Callable[[], Any]) -> None:
 
 async def _sweep(cluster: Cluster, source: Callable[[], Any]) -> None:
     if (report := owed.read_report(cluster)) and report.set_id and (found := source()) is not None:
-        async with drivers.opened(found) as database:
-            rounds = Sweep()
+        async with AsyncExitStack() as opened:
+            if isinstance(source, _Engine):
+                # All later forks would share a connection that stayed in the application's pool.
+                found = _with_own_pool(found)
+                opened.callback(found.dispose)
+            database, rounds = await opened.enter_async_context(drivers.opened(found)), Sweep()
             while await rounds.run(database, cluster, _POSTPONE_MILLIS):
                 pass
 
 
 @contextmanager
-def sweeping(sweep: Callable[[Cluster], None], cluster: Cluster) -> Iterator[None]:
+def sweeping(sweep: Callable[[Cluster], None], cluster: Cluster | None) -> Iterator[None]:
     """Sweeps each minute on a thread, until the block ends. The next call of `once` would do that too, but may be days away."""
     ended = threading.Event()
 
     def repeat() -> None:
-        while not ended.wait(_SWEEP_SECONDS):
+        while cluster and not ended.wait(_SWEEP_SECONDS):
             sweep(cluster)
 
     threading.Thread(target=repeat, name="ftqueue-sweep", daemon=True).start()
@@ -120,6 +127,11 @@ def sweeping(sweep: Callable[[Cluster], None], cluster: Cluster) -> Iterator[Non
 engines = KnownDatabases()
 #: The last process that has given each engine to `once`.
 _users: weakref.WeakKeyDictionary[Any, int] = weakref.WeakKeyDictionary()
+
+
+def has_own_engine() -> bool:
+    """Tells whether this process has named an engine, which its parent may not know."""
+    return any(_users.get(engine) == os.getpid() for reference in _users.keyrefs() if (engine := reference()))
 
 
 def note_engine(source: Any) -> None:

@@ -58,7 +58,9 @@ def _follow_class(connection: Any, attribute: str, base: object, undo: ExitStack
 @lru_cache(maxsize=64)
 def _with_following_execute(base: Any) -> type:
     def execute(self: object, /, *args: object, **kwargs: object) -> object:
-        _savepoints.follow(getattr(self, "connection", self), args and args[0])
+        statement = args and args[0]
+        composed = getattr(statement, "as_string", None)
+        _savepoints.follow(getattr(self, "connection", self), composed(self) if composed else statement)
         return base.execute(self, *args, **kwargs)
 
     return type(base.__name__, (base,), {"__slots__": (), "__module__": base.__module__, "execute": execute})

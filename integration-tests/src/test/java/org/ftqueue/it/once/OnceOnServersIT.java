@@ -9,6 +9,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,8 +24,10 @@ import javax.sql.DataSource;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.WorkOptions;
+import org.ftqueue.client.Worker;
 import org.ftqueue.it.process.MySql;
 import org.ftqueue.it.process.PgBouncer;
 import org.ftqueue.it.process.Postgres;
@@ -85,6 +88,15 @@ class OnceOnServersIT {
         @AfterEach
         void closePool() {
             pool.close();
+        }
+
+        @Test
+        void aPlainStatementThatRollsBackDropsPushes() throws SQLException {
+            checkSavepointsInSql((connection, sql) -> {
+                try (Statement statement = connection.createStatement()) {
+                    statement.executeUpdate(sql);
+                }
+            });
         }
 
         @Test
@@ -211,6 +223,40 @@ class OnceOnServersIT {
                     .untilAsserted(() -> assertThat(Sql.run(pool, "SELECT job_key FROM ftq_once"))
                             .hasSize(1)
                             .isEqualTo(dead));
+        }
+    }
+
+    @Test
+    void aWorkerThatHasCalledNoOnceSendsWhatADeadJobOwes(@TempDir Path directory) throws Exception {
+        try (LocalCluster cluster = new LocalCluster(directory.resolve("cluster"));
+                HikariDataSource pool = pool(pooler.url())) {
+            OnceScenario.prepare(pool);
+            cluster.start("--nodes", "1");
+            FtqClient client = cluster.client();
+            client.create(Label.of("jobs")).join();
+            client.push(QueueRef.of(Label.of("jobs")), List.of(Item.of("a"))).join();
+            // The cleanup that this once starts ends with its pool.
+            try (HikariDataSource earlier = pool(pooler.url())) {
+                client.work(WorkOptions.of("jobs").withUntilEmpty(), item -> {
+                            Once.run(earlier, item, "book", connection -> {
+                                item.push("receipts", "a");
+                                return null;
+                            });
+                            throw new PermanentFailureException("after the commit");
+                        })
+                        .ended()
+                        .join();
+            }
+            client.create(Label.of("receipts")).join();
+            Sql.run(pool, "UPDATE ftq_once SET check_at_ms = check_at_ms - 3600000");
+            OnceScenario.sweepAsWorkers();
+            assertThat(client.size(QueueRef.of(Label.of("receipts"))).join()).isZero();
+
+            try (Worker idle = client.work("jobs", item -> {})) {
+                OnceScenario.sweepAsWorkers();
+                assertThat(idle.ended()).isNotDone();
+            }
+            assertThat(client.size(QueueRef.of(Label.of("receipts"))).join()).isOne();
         }
     }
 

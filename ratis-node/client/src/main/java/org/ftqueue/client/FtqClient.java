@@ -70,7 +70,7 @@ public final class FtqClient implements AutoCloseable {
     private final OpenWorkers workers = new OpenWorkers();
 
     FtqClient(Dispatcher dispatcher) {
-        this(dispatcher, WorkLoop::onOwnThreads);
+        this(dispatcher, RunningWorkers::make);
     }
 
     FtqClient(Dispatcher dispatcher, WorkLoop.Maker loops) {

@@ -56,6 +56,11 @@ final class CleanupThread {
         }
     }
 
+    /** Runs a task later, on the thread of all cleanups. */
+    static void schedule(Runnable task, long delayMillis) {
+        var unused = THREAD.schedule(task, delayMillis, TimeUnit.MILLISECONDS);
+    }
+
     private void run() {
         DataSource source = database.get();
         if (source == null || states.isClosed()) {
@@ -69,7 +74,7 @@ final class CleanupThread {
         } catch (SQLException | RuntimeException e) {
             warn(String.valueOf(e.getMessage()));
         } finally {
-            var unused = THREAD.schedule(this::run, more ? 0 : pauseMillis, TimeUnit.MILLISECONDS);
+            schedule(this::run, more ? 0 : pauseMillis);
         }
     }
 

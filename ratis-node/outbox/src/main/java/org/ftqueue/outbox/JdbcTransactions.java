@@ -3,6 +3,7 @@ package org.ftqueue.outbox;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.IdentityHashMap;
@@ -65,6 +66,7 @@ record JdbcTransactions(DataSource database) implements OnceTransactions {
     /** Returns a connection with which an effect cannot end its transaction. */
     private static Connection guarded(Connection connection, Steps steps, AtomicReference<SQLException> lastRefusal) {
         IdentityHashMap<Object, Runnable> savepoints = new IdentityHashMap<>();
+        SqlSavepoints inSql = new SqlSavepoints(steps);
         return (Connection) Proxy.newProxyInstance(
                 JdbcTransactions.class.getClassLoader(),
                 new Class<?>[] {Connection.class},
@@ -84,6 +86,10 @@ record JdbcTransactions(DataSource database) implements OnceTransactions {
                         return switch (method.getName()) {
                             case "close" -> null;
                             case "equals" -> proxy == arguments[0];
+                            case "createStatement" -> inSql.plain((Statement) method.invoke(connection, arguments));
+                            case "prepareStatement" ->
+                                inSql.prepared((PreparedStatement) method.invoke(connection, arguments), (String)
+                                        arguments[0]);
                             case "setSavepoint" -> {
                                 Object savepoint = method.invoke(connection, arguments);
                                 savepoints.put(savepoint, steps.savepoint());

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.ftqueue.client.JobRun;
+import org.ftqueue.client.RunningWorkers;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.env.Clock;
@@ -29,6 +30,8 @@ final class KnownDatabases {
 
     static {
         JobRun.beginEachWith(KnownDatabases::adopt);
+        RunningWorkers.afterEachStart(WorkerSweep::start);
+        WorkerSweep.start();
     }
 
     private KnownDatabases() {}
@@ -69,7 +72,8 @@ final class KnownDatabases {
         }
     }
 
-    private static List<DataSource> usable() {
+    /** Returns those that have not failed lately. */
+    static List<DataSource> usable() {
         synchronized (KNOWN) {
             long nowNanos = Clock.system().monotonicNanos();
             List<DataSource> usable = new ArrayList<>();

@@ -204,6 +204,23 @@ final class OnceTable {
 
     // ---- the cleanup
 
+    /** Returns whether the table exists. PostgreSQL would write each failed query into its log. */
+    boolean exists() throws SQLException {
+        try {
+            return query(
+                            dialect == OnceDialect.POSTGRESQL
+                                    ? "SELECT to_regclass('ftq_once')"
+                                    : "SELECT count(*) FROM ftq_once WHERE 1 = 0",
+                            row -> row.getString(1) != null)
+                    .contains(true);
+        } catch (SQLException e) {
+            if (dialect.isMissingTable(e)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
     List<Due> due(int limit) throws SQLException {
         String now = dialect.nowMillis();
         return select(now, "check_at_ms <= " + now + " ORDER BY check_at_ms LIMIT " + limit);

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import static org.ftqueue.outbox.OnceScenario.balance;
 import static org.ftqueue.outbox.OnceScenario.book;
 
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.List;
@@ -124,6 +126,51 @@ public abstract class OnceCases {
         assertThat(ftq.items("next"))
                 .extracting(each -> Item.text(each.body()))
                 .containsExactly("earlier", "before", "after");
+    }
+
+    @Test
+    void aPreparedStatementThatRollsBackDropsPushes() throws SQLException {
+        checkSavepointsInSql((connection, sql) -> {
+            try (PreparedStatement statement = connection.prepareStatement(sql)) {
+                statement.execute();
+            }
+        });
+    }
+
+    @Test
+    void aMissingTableIsNoErrorForTheSweep() throws SQLException {
+        OnceScenario.prepare(database());
+        boolean before = OnceTable.autoCommitted(database(), OnceTable::exists);
+        Sql.run(database(), "DROP TABLE ftq_once");
+        boolean after = OnceTable.autoCommitted(database(), OnceTable::exists);
+        assertThat(List.of(before, after)).containsExactly(true, false);
+    }
+
+    protected interface Sender {
+        void send(Connection connection, String sql) throws SQLException;
+    }
+
+    protected final void checkSavepointsInSql(Sender sender) throws SQLException {
+        OnceScenario.prepare(database());
+        ftq.push("jobs", "a");
+        ftq.create("next");
+        ftq.client()
+                .work(
+                        "jobs",
+                        item -> Once.run(database(), item, "book", connection -> {
+                            for (int cents : List.of(1, 2, 4)) {
+                                sender.send(connection, "SAVEPOINT Line");
+                                item.push("next", book(connection, cents));
+                                sender.send(
+                                        connection,
+                                        cents == 2 ? "rollback to savepoint line" : "RELEASE SAVEPOINT line");
+                            }
+                            return null;
+                        }));
+        ftq.runDueJobs();
+
+        assertThat(balance(database())).isEqualTo(5);
+        assertThat(ftq.texts("next")).containsExactly("1", "4");
     }
 
     /** Starts a worker of the queue {@code jobs}. */

@@ -100,6 +100,11 @@ public final class OnceScenario {
         return problems;
     }
 
+    /** Does what the workers of this JVM do each minute. */
+    public static void sweepAsWorkers() {
+        WorkerSweep.round();
+    }
+
     public void run(DataSource source, Implementation implementation) throws SQLException {
         database = source;
         once = implementation;
