@@ -113,7 +113,9 @@ class RepairIT {
         String check = "queue import edits --retry --dry-run ";
         Path grouped = save("group.jsonl", "{\"group\":\"acme\"," + rest);
 
-        assertThat(run(check + grouped).err()).contains("ignores any edit of: group");
+        assertThat(run(check + grouped).err())
+                .contains("each job keeps its stored group")
+                .doesNotContain("ftq:", "ignores");
         assertThat(run(check + save("delay.jsonl", "{\"delay\":\"1h\"," + rest)).err())
                 .contains("line 1: a retry cannot have a delay");
         assertThat(run(check.replace("edits", "missing") + grouped).err()).contains("there is no queue");

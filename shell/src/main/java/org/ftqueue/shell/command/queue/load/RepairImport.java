@@ -57,7 +57,7 @@ final class RepairImport {
                         job.line(), QueueOps.encode(new Repair(queue, Repair.Action.RETRY, List.of(target(job))))));
                 if (!ignored.isEmpty()) {
                     shell.output()
-                            .remark("ftq: --retry changes only the bodies, and ignores any edit of: "
+                            .remark("as always, --retry replaces only the bodies; each job keeps its stored "
                                     + String.join(", ", ignored));
                 }
                 if (!plan.dryRun()) {
