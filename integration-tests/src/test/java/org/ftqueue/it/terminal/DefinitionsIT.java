@@ -319,6 +319,24 @@ class DefinitionsIT {
     }
 
     @Test
+    void aNewGrantThatMatchesNoQueueGetsAWarning() throws IOException {
+        done("queue create till.manual");
+        String yaml =
+                "scope: till.*\nqueues: {till.receipts: {}, till.b: {deadLetters: till.failed}}\ngrants: {biller: {@: push}}";
+        for (String known : List.of("till.receipts", "till.*s", "till.manual", "till.receipts.dead", "till.failed")) {
+            assertThat(done("diff", yaml.replace("@", known))).doesNotContain("Warning");
+        }
+        assertThat(done("diff", yaml.replace("@", "till.reciepts*"))).contains("did you mean 'till.receipts*'?");
+
+        String mistyped = yaml.replace("@", "till.reciepts");
+        assertThat(prune(mistyped))
+                .contains(
+                        "Warning: the new grant of client 'biller' on 'till.reciepts' matches no queue",
+                        "did you mean 'till.receipts'?");
+        assertThat(prune(mistyped)).doesNotContain("Warning");
+    }
+
+    @Test
     void aPatternAsALabelGetsAWarning() throws IOException {
         assertThat(done("diff", "queues: {m.*: {}}")).contains("Warning: this creates one queue named 'm.*'");
     }

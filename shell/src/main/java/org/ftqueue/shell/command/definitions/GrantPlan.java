@@ -62,6 +62,7 @@ record GrantPlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
             }
             change(holder, now, plan.prunes() ? wanted : wanted.plus(now));
         }
+        warnOfUnmatched(current.keySet());
         checkCount();
         if (!revoked().isEmpty()) {
             protectCreators(schedules, grantsAfter());
@@ -110,6 +111,21 @@ record GrantPlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
 
     private static Map<String, Written> written(Holder holder, Rights rights) {
         return rights.isEmpty() ? Map.of() : Map.of(holder.pattern(), DefinitionsWriter.written(rights));
+    }
+
+    /** A mistyped label would give no right, and --prune would revoke the one that was meant. */
+    private void warnOfUnmatched(Set<Holder> existing) {
+        KnownQueues known = new KnownQueues(file, cluster);
+        file.grants().forEach((holder, rights) -> {
+            if (!rights.isEmpty() && !existing.contains(holder) && !known.anyMatches(holder.pattern())) {
+                plan.warnings()
+                        .add("the new grant of client '" + holder.client() + "' on '" + holder.pattern()
+                                + "' matches no queue of the file or the cluster"
+                                + known.suggestion(holder.pattern())
+                                        .map(question -> "; " + question)
+                                        .orElse(""));
+            }
+        });
     }
 
     private void checkCount() {
