@@ -24,6 +24,7 @@ import org.ftqueue.api.Progress;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack;
+import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.TakenItem;
@@ -33,6 +34,7 @@ import org.ftqueue.it.Browser;
 import org.ftqueue.it.Scenario;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.wire.queue.JobOps;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -221,6 +223,27 @@ class ConsoleJobsIT {
         page.click("#causes button[aria-label*='2 jobs']", "Retry");
         page.await(OUTCOME, "Retried 2 jobs.");
         assertThat(client.size(feeds).join()).isEqualTo(2);
+    }
+
+    @Test
+    void deadLettersInAFormerDeadLetterQueueAreNamedAndCanBeRetried() throws Exception {
+        QueueRef bills = create("bills");
+        create("bills.dead");
+        fail(start(bills, "bill", 2), GiveBack.How.REJECT, i -> "declined");
+        client.call(
+                        QueueOps.SET_OPTIONS,
+                        new QueueCommand.SetOptions(bills, new QueueOptions(1, Optional.of(Label.of("unpaid")))))
+                .join();
+
+        page.open(address + token + "&view=failures&queue=bills");
+        page.await("#orphaned p", "bills.dead holds 2 dead letters");
+        page.click("Failures");
+        page.await("#failures-scope", "all queues");
+        page.click("#orphaned a", "bills.dead");
+        page.await("#failures-scope", "bills.dead");
+        page.click("#causes button[aria-label*='2 jobs']", "Retry");
+        page.await(OUTCOME, "Retried 2 jobs.");
+        assertThat(client.size(bills).join()).isEqualTo(2);
     }
 
     @Test

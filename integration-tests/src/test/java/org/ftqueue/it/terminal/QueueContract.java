@@ -133,7 +133,7 @@ final class QueueContract {
                                 "queue failures",
                                 "39",
                                 "[0-9a-f]{12}\t1\t39\t-\tslow\n",
-                                "ungrouped failures[] causeId count queue task cause dead retrying firstAt lastAt exampleId")
+                                "ungrouped orphaned failures[] causeId count queue task cause dead retrying firstAt lastAt exampleId")
                         .after(
                                 "queue create 39",
                                 "queue push 39 one",

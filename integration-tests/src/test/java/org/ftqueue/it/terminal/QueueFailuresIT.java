@@ -86,6 +86,35 @@ class QueueFailuresIT {
     }
 
     @Test
+    void deadLettersThatTheirQueueNoLongerCountsAreNamedUntilTheyAreGone() throws IOException {
+        // Made by hand, so neither its label nor its settings tell that it has dead letters.
+        done("queue create attic");
+        for (String queue : List.of("moves", "stays")) {
+            done("queue create " + queue);
+            done("queue set " + queue + " --dead-letters attic");
+            fail(queue, queue, 2, "reject");
+        }
+        assertThat(run("queue failures").err()).doesNotContain("attic");
+
+        done("queue set moves --dead-letters cellar");
+        for (String line : List.of("queue failures", "queue failures moves")) {
+            FtqCommand.Ended ended = run(line + " -o json");
+            assertThat(ended.err()).contains("queue 'attic' holds 2 dead letters", "queue failures attic");
+            assertThat(ended.out()).containsPattern("\"orphaned\":[1-9]");
+        }
+        assertThat(run("queue failures moves -o table").err()).contains("no other dead or retrying jobs");
+        assertThat(run("queue failures --state retrying").err()).doesNotContain("attic");
+
+        done("queue destroy stays --yes");
+        assertThat(run("doctor --deadline 60s").out()).containsPattern("queue attic\twarn.*holds 4 dead letters");
+        assertThat(counts("attic")).containsExactly("attic moves 2+0", "attic stays 2+0");
+        done("queue failures attic --yes --delete " + failures("attic").get(1).get("causeId"));
+        assertThat(done("queue retry attic --all")).isEqualTo("2\n");
+        assertThat(done("queue size moves")).isEqualTo("2\n");
+        assertThat(run("queue failures").err()).doesNotContain("attic");
+    }
+
+    @Test
     void aSharedDeadLetterQueueCountsEachJobOnceAndARetryGoesOnAfterAFullQueue() throws IOException {
         for (String queue : List.of("left", "right")) {
             done("queue create " + queue);

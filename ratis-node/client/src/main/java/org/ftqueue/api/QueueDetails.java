@@ -20,6 +20,8 @@ import org.ftqueue.api.RecentJobs.Percentiles;
  * @param settings          the defaults if the cluster is below level 3
  * @param groups            how many groups have items, with the items that have no group as one; 0 unless the queue is fair
  * @param unconverted       how many items from before the queue became fair have yet to join the turns; 0 from nodes before 0.7.0
+ * @param orphaned          how many of its items are dead letters of a queue that has another dead-letter queue by now, or is gone;
+ *                          0 from nodes before 0.7.0
  */
 public record QueueDetails(
         QueueSummary summary,
@@ -32,8 +34,9 @@ public record QueueDetails(
         QueueSettings settings,
         QueueOutcomes outcomes,
         long groups,
-        long unconverted) {
-    /** A queue that is not in the middle of becoming fair. */
+        long unconverted,
+        long orphaned) {
+    /** A queue that is not in the middle of becoming fair, and has no orphaned dead letters. */
     public QueueDetails(
             QueueSummary summary,
             long leased,
@@ -45,7 +48,7 @@ public record QueueDetails(
             QueueSettings settings,
             QueueOutcomes outcomes,
             long groups) {
-        this(summary, leased, delayed, dead, oldestReadyMillis, options, traffic, settings, outcomes, groups, 0);
+        this(summary, leased, delayed, dead, oldestReadyMillis, options, traffic, settings, outcomes, groups, 0, 0);
     }
 
     /** A queue that is not fair. */

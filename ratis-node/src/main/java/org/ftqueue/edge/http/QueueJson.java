@@ -24,7 +24,7 @@ public final class QueueJson {
     /** Returns one queue as an object, with the names of its tasks and workers. */
     static String of(QueueDetails queue) {
         return JsonText.object(json -> {
-            fields(json, queue, queue.isForDeadLetters());
+            described(json, queue);
             RecentJobsJson.tasksAndWorkers(json, queue.traffic().jobs());
         });
     }
@@ -35,12 +35,19 @@ public final class QueueJson {
             json.writeArrayFieldStart("queues");
             for (QueueDetails queue : page.queues()) {
                 json.writeStartObject();
-                fields(json, queue, queue.isForDeadLetters());
+                described(json, queue);
                 json.writeEndObject();
             }
             json.writeEndArray();
             JsonText.optional(json, "next", page.more() ? Optional.of(page.lastId()) : Optional.empty());
         });
+    }
+
+    private static void described(JsonGenerator json, QueueDetails queue) throws IOException {
+        fields(json, queue, queue.isForDeadLetters());
+        if (queue.orphaned() > 0) {
+            json.writeNumberField("orphaned", queue.orphaned());
+        }
     }
 
     /** Writes the fields of one queue into an open object. */

@@ -19,7 +19,7 @@ const MOST_GROUPS = 10000;
  * @type {(queue: Queue, withReady: boolean) => Listing[]}
  */
 export const listingsOf = (queue, withReady) =>
-  Object.entries({ dead: queue.dead, ready: withReady && queue.forDeadLetters ? queue.size : 0, retrying: queue.delayed })
+  Object.entries({ dead: queue.dead, ready: withReady && (queue.forDeadLetters || queue.orphaned) ? queue.size : 0, retrying: queue.delayed })
     .filter(([, most]) => most).map(([source, most]) => ({ queue: queue.label, source, most }));
 
 /**

@@ -15,19 +15,37 @@ import { $, counted, make, named, say, tableBody } from './text.js';
 /** @typedef {import('./types.js').Queue} Queue */
 
 const MOST_CAUSES = 200;
+const MOST_HOLDERS = 10;
 const PAGE_JOBS = 50;
 const DRAW_MILLIS = 500;
 
 const bar = /** @type {HTMLProgressElement} */ ($('scan'));
 
+/**
+ * Names those of the queues that hold orphaned dead letters, which no listing of another queue has.
+ * @type {(queues: Queue[]) => void}
+ */
+const showOrphaned = queues => {
+  const holders = queues.flatMap(({ label, orphaned }) => orphaned ? [{ label, orphaned }] : []).sort((one, other) => other.orphaned - one.orphaned);
+  $('orphaned').replaceChildren(
+    ...holders.slice(0, MOST_HOLDERS).map(({ label, orphaned }) => make('p', {},
+      'Not counted here: queue ', make('a', { href: href({ view: 'failures', queue: label }) }, named(label)),
+      ` holds ${counted(orphaned, 'dead letter')} of queues that no longer use it. Open it to retry or delete them.`)),
+    ...holders.length > MOST_HOLDERS ? [make('p', {}, `These are the largest ${MOST_HOLDERS} of ${counted(holders.length, 'such queue')}.`)] : []);
+};
+
 /** @type {(place: Place, figures: Figures, signal: AbortSignal) => Promise<Listing[]>} */
 const listingsAt = async (place, figures, signal) => {
   if (!place.queue) {
-    const { queues } = await listQueues('', (/** @type {Queue} */ queue) => queue.dead || queue.delayed, Infinity, signal);
+    const { queues } = await listQueues('', (/** @type {Queue} */ queue) => queue.dead || queue.delayed || queue.orphaned, Infinity, signal);
+    showOrphaned(queues);
     return queues.flatMap(queue => listingsOf(queue, false));
   }
   const queue = await get('queue', { queue: place.queue }, signal);
   queue.forDeadLetters ||= figures.queues.some(each => each.id === queue.id && each.forDeadLetters);
+  if (queue.deadLettered) {
+    showOrphaned((await listQueues('', (/** @type {Queue} */ other) => other.orphaned && other.id !== queue.id, Infinity, signal)).queues);
+  }
   return listingsOf(queue, true);
 };
 
@@ -59,7 +77,8 @@ const showByCause = async (place, listings, signal) => {
     }
   }
   draw(true);
-  say($('failures-news'), (tally.jobs || !refusals.length ? tallyNote(tally, MOST_CAUSES) : '') + refusalNote(refusals));
+  const leavesOut = refusals.length > 0 || $('orphaned').hasChildNodes();
+  say($('failures-news'), (tally.jobs || !leavesOut ? tallyNote(tally, MOST_CAUSES) : '') + refusalNote(refusals));
 };
 
 /** @type {(listing: Listing, job: Item) => HTMLElement} */
@@ -117,6 +136,7 @@ export const failuresView = {
     $('by-cause').ariaCurrent = String(!listsJobs);
     $('by-job').ariaCurrent = String(listsJobs);
     showCauses('causes', []);
+    showOrphaned([]);
     tableBody('failed-jobs').replaceChildren();
     $('failed-jobs').hidden = $('more-jobs').hidden = $('scan-part').hidden = true;
     say($('failures-news'), upgradeNote(figures, 'This list needs', 4) || 'Asking the node …');

@@ -14,7 +14,7 @@
  * @typedef {{
  *   id: number, label: string, paused: boolean, forDeadLetters: boolean,
  *   size: number, leased: number, delayed: number, dead: number, failed: number, waiting: number, oldestReadyMillis: number,
- *   recentAttempts?: number,
+ *   recentAttempts?: number, orphaned?: number,
  *   pushesPerSecond: number | null, popsPerSecond: number | null, failureRatio?: number, drainMillis?: number | null, tasks?: Task[]
  * } & Partial<Record<`${'wait' | 'run'}P${50 | 95 | 99}Millis`, number | null>>} Queue
  *

@@ -157,8 +157,11 @@ public final class SettingTable {
     /** The tag of the number of cancelled items in a description. */
     private static final int CANCELLED = 40;
 
-    /** The tag of the number of unconverted items, which is the last of a description. */
+    /** The tag of the number of unconverted items in a description. */
     private static final int UNCONVERTED = 44;
+
+    /** The tag of the number of orphaned dead letters, which is the last of a description. */
+    private static final int ORPHANED = 45;
 
     private SettingTable() {}
 
@@ -294,13 +297,14 @@ public final class SettingTable {
         Tags.putNonZero(out, CANCELLED, outcomes.cancelled());
         RecentJobsCodec.write(out, queue.traffic().jobs());
         Tags.putNonZero(out, UNCONVERTED, queue.unconverted());
+        Tags.putNonZero(out, ORPHANED, queue.orphaned());
         return Tags.end(out);
     }
 
     /** Returns the queue with the settings and outcomes that follow it. */
     static QueueDetails readDescribed(WireReader in, QueueDetails queue) {
         QueueSettings flags = new QueueSettings(in.flag("paused"), in.flag("drop expired"), 0, 0, Rate.NONE, 0);
-        Tags tags = Tags.ofReply(in, UNCONVERTED, DROP_EXPIRED.tag());
+        Tags tags = Tags.ofReply(in, ORPHANED, DROP_EXPIRED.tag());
         return new QueueDetails(
                 queue.summary(),
                 queue.leased(),
@@ -314,7 +318,8 @@ public final class SettingTable {
                 tags.get(OUTCOMES, "outcomes", counts -> outcomes(counts, tags.nonZero(CANCELLED, "cancelled")))
                         .orElse(QueueOutcomes.NONE),
                 tags.nonZero(GROUPS, "groups"),
-                tags.nonZero(UNCONVERTED, "unconverted"));
+                tags.nonZero(UNCONVERTED, "unconverted"),
+                tags.nonZero(ORPHANED, "orphaned"));
     }
 
     private static QueueOutcomes outcomes(WireReader in, long cancelled) {

@@ -282,6 +282,11 @@ public final class Ledger {
         return withOrigin - byOrigin.getOrDefault(origin, 0L);
     }
 
+    /** Returns how many items are known to be dead letters, by the queue that they failed in. */
+    public Map<Label, Long> deadByOrigin() {
+        return byOrigin;
+    }
+
     public UniqueKeys uniqueKeys() {
         return uniqueKeys;
     }

@@ -2,7 +2,9 @@ package org.ftqueue.statemachine.queue.view;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.ftqueue.api.Label;
@@ -100,7 +102,22 @@ public record QueueListing(
                 queue.settings(),
                 queue.ledger().outcomes(DoneItems.countIn(done.get(-queue.id()))),
                 queue.turns() == null ? 0 : queue.turns().groupsWithItems(),
-                FairSteps.unconvertedItems(queue));
+                FairSteps.unconvertedItems(queue),
+                orphaned(queue));
+    }
+
+    /** Dead letters in this queue that count in the {@link #dead} of no queue. Passes over their origins, and over no items. */
+    private long orphaned(QueueView holder) {
+        long orphaned = 0;
+        for (Map.Entry<Label, Long> origin : holder.ledger().deadByOrigin().entrySet()) {
+            Optional<Label> current = Optional.ofNullable(ids.get(origin.getKey()))
+                    .map(queues::get)
+                    .flatMap(QueueView::deadLetters);
+            if (!current.equals(Optional.of(holder.label()))) {
+                orphaned += origin.getValue();
+            }
+        }
+        return orphaned;
     }
 
     /** Items in its dead-letter queue, without those that are known to come from other queues. */

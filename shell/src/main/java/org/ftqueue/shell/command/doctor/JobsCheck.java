@@ -19,7 +19,10 @@ import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.wire.queue.JobOps;
 
-/** Warns of failing schedules, blocked batches and full groups, and reports outcomes. It sees what the caller may read, and omits what is unused. */
+/**
+ * Warns of failing schedules, blocked batches, full groups and orphaned dead letters, and reports outcomes. It sees what the caller may
+ * read, and omits what is unused.
+ */
 record JobsCheck(Supplier<Jobs> jobs) implements Check {
     private static final int MOST_NAMED = 10;
 
@@ -27,7 +30,7 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
      * What the cluster has listed.
      *
      * @param batches the unfinished ones
-     * @param queues  those with outcomes
+     * @param queues  those with outcomes or orphaned dead letters
      */
     record Jobs(
             List<ScheduleInfo> schedules,
@@ -53,7 +56,7 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
                 return new Jobs(
                         schedules,
                         unfinished(client),
-                        queues.stream().filter(JobsCheck::hasOutcomes).toList(),
+                        queues.stream().filter(JobsCheck::isReported).toList(),
                         queues.stream()
                                 .filter(FullGroup::canBeIn)
                                 .flatMap(queue -> FullGroup.of(queue, client).stream())
@@ -76,8 +79,8 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
         return found;
     }
 
-    private static boolean hasOutcomes(QueueDetails queue) {
-        return !queue.outcomes().equals(QueueOutcomes.NONE);
+    private static boolean isReported(QueueDetails queue) {
+        return !queue.outcomes().equals(QueueOutcomes.NONE) || queue.orphaned() > 0;
     }
 
     private static List<QueueDetails> notable(FtqClient client) {
@@ -86,7 +89,7 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
         while (page.more()) {
             page = client.listDetails("*", page.lastId(), Query.MAX_PAGE).join();
             page.queues().stream()
-                    .filter(queue -> hasOutcomes(queue) || FullGroup.canBeIn(queue))
+                    .filter(queue -> isReported(queue) || FullGroup.canBeIn(queue))
                     .forEach(found::add);
         }
         return found;
@@ -114,6 +117,7 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
                             full.finding(),
                             "pushes beyond the limit are refused; see 'ftq group list', and let the group run faster, purge it, or raise --group-max-items"));
         }
+        rows.addAll(orphaned(listed.queues()));
         rows.addAll(outcomes(listed.queues()));
         return rows;
     }
@@ -132,7 +136,7 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
                 .toList();
         return failing.isEmpty() && !all.isEmpty()
                 ? List.of(ok("schedules", "none of " + all.size() + " fails"))
-                : firstOf(failing, "schedules", "ftq schedule list");
+                : firstOf(failing, "schedules", "cannot push", "'ftq schedule list' shows all");
     }
 
     private List<Finding> batches(List<BatchInfo> unfinished) {
@@ -145,14 +149,27 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
                 .toList();
         return blocked.isEmpty() && !unfinished.isEmpty()
                 ? List.of(ok("batches", unfinished.size() + " unfinished, none blocked"))
-                : firstOf(blocked, "batches", "ftq batch list");
+                : firstOf(blocked, "batches", "cannot push", "'ftq batch list' shows all");
     }
 
-    private List<Finding> firstOf(List<Finding> warnings, String about, String command) {
+    private List<Finding> orphaned(List<QueueDetails> queues) {
+        List<Finding> holders = queues.stream()
+                .filter(queue -> queue.orphaned() > 0)
+                .sorted(Comparator.comparingLong(QueueDetails::orphaned).reversed())
+                .map(
+                        queue -> warning(
+                                "queue " + queue.summary().label(),
+                                "holds " + Words.count(queue.orphaned(), "dead letter")
+                                        + " of queues that no longer use it",
+                                "with its label, 'ftq queue failures LABEL' lists, retries or deletes them by cause, and 'ftq queue retry LABEL --all' retries all"))
+                .toList();
+        return firstOf(holders, "queues", "hold such dead letters", "clear those that are named, and check again");
+    }
+
+    private List<Finding> firstOf(List<Finding> warnings, String about, String trouble, String remedy) {
         List<Finding> rows = new ArrayList<>(warnings.stream().limit(MOST_NAMED).toList());
         if (warnings.size() > MOST_NAMED) {
-            rows.add(warning(
-                    about, (warnings.size() - MOST_NAMED) + " more cannot push", "'" + command + "' shows all"));
+            rows.add(warning(about, (warnings.size() - MOST_NAMED) + " more " + trouble, remedy));
         }
         return rows;
     }

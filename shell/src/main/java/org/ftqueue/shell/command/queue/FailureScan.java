@@ -3,6 +3,7 @@ package org.ftqueue.shell.command.queue;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.QueueDetails;
@@ -30,6 +31,7 @@ final class FailureScan {
     private final FailureTally tally = new FailureTally();
     private final Set<FailureSource> sources;
     private final ReasonSample reasons = new ReasonSample();
+    private Supplier<OrphanedLetters> orphaned = () -> OrphanedLetters.NONE;
     private long scanned;
 
     /** Prepares a scan of the jobs of these listings that pass the filter, in the cluster, and are wanted. */
@@ -45,6 +47,7 @@ final class FailureScan {
     FailureTally of(QueueRef named) {
         QueueDetails queue =
                 QueueDescriptions.describe(named, operations::readNow).details();
+        orphaned = () -> OrphanedLetters.possiblyOf(queue, operations);
         long ready = queue.summary().size();
         boolean holdsDeadLetters = ready > 0 && QueueDescriptions.isDeadLetterQueue(queue, operations);
         return scan(parts(queue, holdsDeadLetters ? ready : 0), false);
@@ -52,11 +55,14 @@ final class FailureScan {
 
     /** Scans every queue that the caller may read. A dead letter counts for the queue that it failed in. */
     FailureTally ofAllQueues() {
-        return scan(
-                QueueDescriptions.allQueues(operations).stream()
-                        .flatMap(queue -> parts(queue, 0).stream())
-                        .toList(),
-                true);
+        List<QueueDetails> all = QueueDescriptions.allQueues(operations);
+        orphaned = () -> OrphanedLetters.in(all);
+        return scan(all.stream().flatMap(queue -> parts(queue, 0).stream()).toList(), true);
+    }
+
+    /** Returns the dead letters that the scan may have missed. */
+    OrphanedLetters orphaned() {
+        return sources.contains(FailureSource.DEAD) ? orphaned.get() : OrphanedLetters.NONE;
     }
 
     /** Returns the reasons of the jobs that were counted. */

@@ -32,10 +32,11 @@ public final class QueueDescriptions {
                 either.newer());
     }
 
-    /** Dead letters are ready items of the queue that has them, and only the options of other queues tell that it has any. */
+    /** Dead letters are ready items of the queue that has them, and unless they are orphaned, only the options of other queues tell of them. */
     static boolean isDeadLetterQueue(QueueDetails queue, Operations operations) {
         Label label = queue.summary().label();
         return label.toString().endsWith(".dead")
+                || queue.orphaned() > 0
                 || allQueues(operations).stream()
                         .anyMatch(other -> other.options().deadLetters().equals(Optional.of(label)));
     }

@@ -95,7 +95,8 @@ final class QueueFailures extends ShellCommand implements DashedWords {
             return change(CauseChange.Action.DELETE, delete, filter, shell);
         }
         FailureScan scan = new FailureScan(shell, sources(), filter, job -> true);
-        print(argument.isGiven() ? scan.of(argument.queue()) : scan.ofAllQueues(), shell.output());
+        FailureTally tally = argument.isGiven() ? scan.of(argument.queue()) : scan.ofAllQueues();
+        print(tally, scan.orphaned(), shell.output());
         return ExitCode.APPLIED;
     }
 
@@ -160,12 +161,18 @@ final class QueueFailures extends ShellCommand implements DashedWords {
                 + (argument.isGiven() ? " in queue " + argument.display() : " in any queue");
     }
 
-    private void print(FailureTally tally, Output output) {
+    private void print(FailureTally tally, OrphanedLetters orphaned, Output output) {
+        orphaned.warn(output);
         List<FailureGroup> groups = tally.groups();
         if (!output.forPeople()) {
-            output.print(forPrograms().of("failures", groups, Field.onlyData("ungrouped", tally.ungrouped())));
+            output.print(forPrograms()
+                    .of(
+                            "failures",
+                            groups,
+                            Field.onlyData("ungrouped", tally.ungrouped()),
+                            Field.onlyData("orphaned", orphaned.count())));
         } else if (groups.isEmpty()) {
-            output.remark("no " + states() + " jobs" + scope());
+            output.remark((orphaned.count() > 0 ? "no other " : "no ") + states() + " jobs" + scope());
         } else {
             output.print(forPeople(groups, output)
                     .of("failures", groups.stream().limit(TABLE_ROWS).toList()));
