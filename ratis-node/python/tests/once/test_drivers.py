@@ -11,11 +11,11 @@ import asyncpg
 import psycopg
 import psycopg2.extras
 import pymysql
-from sqlalchemy import NullPool, create_engine, orm, text
+from sqlalchemy import NullPool, create_engine, event, orm, text
 from sqlalchemy.exc import OperationalError
 from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
 
-from ftqueue import WorkerFaultError, create_once_table, testing
+from ftqueue import WorkerFaultError, create_once_table, current_item, testing
 from ftqueue._worker._once import known
 from tests import LIMIT
 from tests.once.cases import BOOK, PORTS
@@ -39,6 +39,21 @@ class PsycopgTest(OnPostgres, TestCase):
     def test_a_composed_savepoint_takes_its_pushes_back(self):
         self.own.statement = lambda sql: sql
         self.check_savepoints_in_sql(psycopg.sql.SQL("SAVEPOINT {}").format(psycopg.sql.Identifier("line")))
+
+    def test_savepoints_can_share_a_name(self):
+        async def write():
+            for before, cents, after in (
+                (["SAVEPOINT s"], 1, ["/* unseen */ SAVEPOINT s", "ROLLBACK TO s"]),
+                (["SAVEPOINT s"], 2, ["SAVEPOINT s", "RELEASE s", "ROLLBACK TO s"]),
+                ([], 4, []),
+            ):
+                for sql in before:
+                    await self.own.execute(sql)
+                await self.act(current_item(), f"book={cents} push={cents}")
+                for sql in after:
+                    await self.own.execute(sql)
+
+        self.check_that_the_second_line_is_undone(write)
 
     def test_the_function_has_the_lock_timeout_of_its_session(self):
         def handle(item):
@@ -239,7 +254,8 @@ class SessionTest(Alchemy, OnPostgres, TestCase):
         return orm.Session(self.engine())
 
     def test_an_idle_worker_sends_what_a_deleted_job_owes(self):
-        engine = create_engine(self.url)
+        engine, made = create_engine(self.url), []
+        event.listen(engine, "connect", lambda connection, record: made.append(connection))
         for in_process in (False, True):
             self.reset()
             self.let_a_deleted_job_owe_a_push()
@@ -251,7 +267,7 @@ class SessionTest(Alchemy, OnPostgres, TestCase):
                     create_once_table(engine)
                     engine.dispose()
                     self.idle_until_it_is_sent()
-            self.assertEqual(engine.pool.checkedin(), 0, "forks would share this connection")
+            self.assertEqual([each.closed for each in made if not each.closed], [], "forks would share these connections")
 
     def test_the_function_cannot_close_its_session(self):
         self.step_run("a job(call=close book=5)")

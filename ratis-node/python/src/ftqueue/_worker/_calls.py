@@ -10,7 +10,7 @@ from functools import partial
 from ..errors import WorkerFaultError
 from . import _spans, _sqlalchemy_writes
 from ._exits import ExitIsSuccess
-from ._once import known
+from ._once import known, replays
 from ._run import run_of
 from ._work_item import WorkItem, handled
 
@@ -30,6 +30,7 @@ def call(handler: Callable[[WorkItem], object], item: WorkItem) -> BaseException
                     _require_done(item, _waited(result))
             run.require_finished()
             require_no_interrupt(item)
+            replays.warn_of_uncalled(run)
     except BaseException as error:
         run.wind_down()
         return blame(item, error)
@@ -54,6 +55,7 @@ async def await_handler(handler: Callable[[WorkItem], object], item: WorkItem) -
                 with exit_is_success:
                     _require_done(item, await _awaited(result))
             run.require_finished()
+            replays.warn_of_uncalled(run)
     except BaseException as raised:
         if not isinstance(raised, GeneratorExit):
             await run.wind_down()

@@ -20,6 +20,8 @@ class Effects:
     def __init__(self) -> None:
         #: By key and name, the scope of each call that has returned.
         self.returned: dict[tuple[str, str], Scope] = {}
+        #: The names of earlier effects whose pushes only a further call can send.
+        self.awaiting_call: set[str] = set()
         #: For each database, the last row of owed pushes that the run has read.
         self.adopted_through: dict[object, str] = {}
         #: The engine or connection that was last read, and the key of its database there.

@@ -8,6 +8,7 @@ from ._run import current_run, inside_once
 _STATEMENT = re.compile(
     r"\s*(?:SAVEPOINT|(?:(ROLLBACK)(?:\s+WORK|\s+TRANSACTION)?\s+TO|(RELEASE))(?:\s+SAVEPOINT)?)\s+([^\s;]+)\s*;?", re.I
 )
+_MENTION = re.compile(r"SAVEPOINT\s+([^\s;]+)", re.I)
 #: The bytes of a statement include its parameters.
 _MOST_BYTES = 1000
 
@@ -28,15 +29,29 @@ def rolls_back(savepoint: object) -> int | None:
 
 
 def follow(connection: object, statement: object) -> int | None:
-    """Takes any SQL, and returns as `rolls_back`. It reads no further than the commands on savepoints at its start."""
+    """Takes any SQL, and returns as `rolls_back`. It reads the commands on savepoints at its start."""
     text = statement[:_MOST_BYTES].decode("latin-1") if isinstance(statement, bytes) else statement
+    if not isinstance(text, str) or not inside_once.get() or not (run := current_run()):
+        return None
+    # Under a name alone, this has the number of open savepoints with that name. The newest hides the others.
+    known = run.output.by_context().savepoints
     since, position = None, 0
-    while found := isinstance(text, str) and _STATEMENT.match(text, position):
-        savepoint, position = (id(connection), found[3].strip('"`').lower()), found.end()
+    while found := _STATEMENT.match(text, position):
+        name, position = (id(connection), _folded(found[3])), found.end()
+        depth = known.get(name, 0)
         if found[1]:
-            since = rolls_back(savepoint)
-        elif not found[2]:
-            begins(savepoint)
-        elif run := current_run():
-            run.output.by_context().savepoints.pop(savepoint, None)
+            since = rolls_back((name, depth))
+        elif found[2]:
+            known.pop((name, depth), None)
+            known[name] = max(depth - 1, 0)
+        else:
+            known[name] = depth + 1
+            begins((name, depth + 1))
+    # The rest may set a savepoint again. A rollback to its earlier place would drop the pushes of writes that commit.
+    for mentioned in _MENTION.findall(text, position) if known else ():
+        known.pop((id(connection), _folded(mentioned)), None)
     return since
+
+
+def _folded(name: str) -> str:
+    return name.strip('"') if name.startswith('"') else name.strip("`").lower()

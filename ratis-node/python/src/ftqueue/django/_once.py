@@ -13,7 +13,7 @@ from django.db import DEFAULT_DB_ALIAS, connections, transaction
 from .._worker import _presence, _savepoints
 from .._worker._once import call, dialects
 from .._worker._once.database import Answer, Database, with_marks
-from .._worker._once.known import KnownDatabases
+from .._worker._once.known import KnownDatabases, engines
 from .._worker._output import next_number
 from .._worker._run import Cluster, run_of
 from .._worker._work_item import WorkItem, handled
@@ -89,6 +89,7 @@ def sweep(cluster: Cluster) -> None:
     """As `KnownDatabases.sweep`, for a thread that needs its connections for nothing else."""
     if connections[DEFAULT_DB_ALIAS].vendor in ("postgresql", "mysql", "sqlite"):
         databases.sweep(cluster)
+        engines.sweep(cluster)
         connections.close_all()
 
 

@@ -129,7 +129,7 @@ class _Call:
                 " end that first, or move its statements into the function"
             )
         self._report = await owed.recent_report(run, database.is_async)
-        if self._report and owed.may_be_repeat(run, self._report):
+        if owed.may_be_repeat(run, self._report):
             await owed.adopt(run, database)
         if cluster:
             await cleanup.run_if_due(database, cluster, self._keep_millis)

@@ -1,7 +1,7 @@
 """The databases that a run can reach by itself: those of Django, and the blocking engines that this process has given to `once`.
 
 A repeated run first adopts its job's owed pushes from them, since its committed effects may keep it from calling `once` again.
-A failure here fails no job: the sweep sends what is left.
+A failure of a database fails no job here: the sweep sends what is left.
 """
 
 import logging
@@ -48,6 +48,8 @@ class KnownDatabases:
             try:
                 if (began := time.monotonic()) >= usable_from:
                     drivers.finish(None, _adopt(run, source))
+            except owed.LevelTooLowError:
+                raise
             except Exception as error:
                 has_no_table = isinstance(error, WorkerFaultError)
                 if has_no_table or time.monotonic() > began + _SLOW_SECONDS:
@@ -67,7 +69,8 @@ class KnownDatabases:
 
     async def adopt_in_task(self, run: Run) -> None:
         with suppress(FtqError):
-            if self._sources and (report := await owed.recent_report(run, suspends=True, named=False)):
+            if self._sources:
+                report = await owed.recent_report(run, suspends=True, named=False)
                 await owed.blocking(owed.may_be_repeat(run, report), self.adopt, run)
 
 
@@ -79,18 +82,15 @@ class _Engine:
 
     def __call__(self) -> Any:
         engine = self.reference()
-        # A fork must not use the pooled connections of its parent.
-        return engine if engine is None or _users.get(engine) == os.getpid() else _with_own_pool(engine)
-
-
-def _with_own_pool(engine: Any) -> Any:
-    """That pool ends with its engine."""
-    return type(engine)(engine.pool.recreate(), engine.dialect, engine.url)
+        if engine is None or _users.get(engine) == os.getpid():
+            return engine
+        # A fork must not use the pooled connections of its parent. This pool ends with its engine.
+        return type(engine)(engine.pool.recreate(), engine.dialect, engine.url)
 
 
 async def _adopt(run: Run, source: Callable[[], Any]) -> None:
     report = await owed.recent_report(run, suspends=False, named=False)
-    if report and owed.may_be_repeat(run, report) and (found := source()) is not None:
+    if owed.may_be_repeat(run, report) and (found := source()) is not None:
         async with drivers.opened(found) as database:
             if not await database.is_in_transaction():
                 await owed.adopt(run, database)
@@ -101,8 +101,8 @@ async def _sweep(cluster: Cluster, source: Callable[[], Any]) -> None:
         async with AsyncExitStack() as opened:
             if isinstance(source, _Engine):
                 # All later forks would share a connection that stayed in the application's pool.
-                found = _with_own_pool(found)
-                opened.callback(found.dispose)
+                found = opened.enter_context(found.connect())
+                opened.callback(found.invalidate)
             database, rounds = await opened.enter_async_context(drivers.opened(found)), Sweep()
             while await rounds.run(database, cluster, _POSTPONE_MILLIS):
                 pass

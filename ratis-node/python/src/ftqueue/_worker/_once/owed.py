@@ -22,7 +22,7 @@ from ...errors import FtqError, Reason, RejectedError
 from .._messages import Save
 from .._output import Committed, commands_of
 from .._run import Cluster, Run
-from . import outcome
+from . import outcome, replays
 from .database import Database
 from .outcome import Outcome
 from .row import Row, explaining_missing_table, text_of
@@ -43,7 +43,13 @@ _NAME = re.compile(r"ftq\.pushes ([0-9a-f]{16}) [0-9a-f]{8} ([0-9a-f]{16}) [0-9a
 _MARGIN_MILLIS = 120_000
 #: Each has up to 1 MiB.
 _CLAIMED_AT_ONCE = 16
-_FRESH_SECONDS = 10
+#: Pushes should be safe soon after the level is raised.
+_FRESH_SECONDS, _FRESH_BELOW_LEVEL_SECONDS = 10, 1
+_TOO_NEW = (Reason.NOT_YET, Reason.MALFORMED)
+
+
+class LevelTooLowError(RuntimeError):
+    """A job owes pushes, and its cluster was restored from a backup below level 7."""
 
 
 class Head(NamedTuple):
@@ -76,6 +82,8 @@ class _OfCluster:
         self.serials = count(_random_serial())
         self.report: SentReport | None = None
         self.read_at, self.lease_from = -math.inf, -1
+        #: Of the first run on this cluster.
+        self.first_taken_millis = 0
 
 
 _clusters: WeakKeyDictionary[Cluster, _OfCluster] = WeakKeyDictionary()
@@ -101,7 +109,7 @@ async def recent_report(run: Run, suspends: bool, named: bool = True) -> SentRep
         return None
     shared = _shared(run.cluster)
     usable = shared.lease_from == run.lease_from and not (named and shared.report and not shared.report.set_id)
-    if usable and time.monotonic() < shared.read_at + _FRESH_SECONDS:
+    if usable and time.monotonic() < shared.read_at + (_FRESH_SECONDS if shared.report else _FRESH_BELOW_LEVEL_SECONDS):
         return shared.report
     shared.read_at, report = time.monotonic(), shared.report
     try:
@@ -109,6 +117,8 @@ async def recent_report(run: Run, suspends: bool, named: bool = True) -> SentRep
     except FtqError:
         if not usable:
             raise
+    if shared.lease_from != run.lease_from:
+        shared.first_taken_millis = run.taken_millis
     shared.report, shared.lease_from, shared.read_at = report, run.lease_from, time.monotonic()
     return report
 
@@ -118,16 +128,23 @@ def read_report(cluster: Cluster, named: bool = False) -> SentReport | None:
         while not (report := cluster._execute(_serials.sent([]))).set_id and named:
             cluster._execute(_serials.propose_id(_random_serial()))
     except RejectedError as error:
-        if error.reason in (Reason.NOT_YET, Reason.MALFORMED):
+        if error.reason in _TOO_NEW:
             return None
         raise
     return report
 
 
-def may_be_repeat(run: Run, report: SentReport) -> bool:
-    """Returns False if it is certain that the job has not run before, also not before a restore."""
+def may_be_repeat(run: Run, report: SentReport | None) -> bool:
+    """Returns False if it is certain that the job has not run before, also not before a restore. Takes its `recent_report`."""
+    if not run.cluster or not run.taken_millis:
+        return False
     queue_id, number, delivery = run.item.lease
-    return delivery > 1 or run.id != _replies._item_id(queue_id, number, report.era)
+    if report:
+        return delivery > 1 or run.id != _replies._item_id(queue_id, number, report.era)
+    if delivery > 1 or run.id.partition(".")[0] != _replies._item_id(queue_id, number):
+        return True
+    # The era is unknown, but the jobs of a backup are older than any run on the restored cluster.
+    return int(run.item.idempotency_key.partition("@")[2]) <= _shared(run.cluster).first_taken_millis
 
 
 async def insert(run: Run, report: SentReport, effect: Row, steps: Sequence[Any]) -> Committed:
@@ -167,7 +184,13 @@ async def unsent(
 ) -> AsyncIterator[tuple[str, Committed | None]]:
     """Yields what a job owes, in order, each with the name up to which all is yielded. It holds no lock meanwhile."""
     while page := await heads(database, "job_key = ? AND name > ? AND name < ? ORDER BY name", key, after, before):
-        report = await blocking(database.is_async, cluster._execute, _serials.sent([each.serial for each in page]))
+        try:
+            report = await blocking(database.is_async, cluster._execute, _serials.sent([each.serial for each in page]))
+        except RejectedError as error:
+            if error.reason in _TOO_NEW:
+                problem = "the job has committed pushes at level 7, and the restored cluster is below that"
+                raise LevelTooLowError(f"{problem}; run 'ftq cluster upgrade'") from None
+            raise
         missing = [each for each, sent in zip(page, report.sent, strict=True) if not sent and each.is_decidable_by(report)]
         for at in range(0, len(missing), _CLAIMED_AT_ONCE):
             for claimed in await _claim(database, missing[at : at + _CLAIMED_AT_ONCE]):
@@ -199,6 +222,8 @@ async def adopt(run: Run, database: Database, again: bool = False) -> None:
         async with database.transaction():
             effects.last_database = origin, tuple((await database.execute(database.dialect.identity)).rows[0])
     place = effects.last_database[1]
+    if place not in through:
+        await replays.find(run, database)
     if again or place not in through:
         last, before = through.get(place, FIRST), _prefix(run) if place in through else _LAST
         async for name, committed in unsent(database, run.cluster, run.item.idempotency_key, last, before):

@@ -74,7 +74,7 @@ class Sweep:
         except (RejectedError, RuntimeError, ValueError) as error:
             if isinstance(error, RejectedError) and error.reason is Reason.NO_SUCH_ITEM:
                 # They have probably run before the restore.
-                log.warning("the pushes of job %s are not sent again: the restored backup lacks that job", head.key)
+                restore.warn_of_dropped([head.key])
                 return True
             if time.monotonic() > self._warned_at + _WARNING_SECONDS:
                 self._warned_at = time.monotonic()

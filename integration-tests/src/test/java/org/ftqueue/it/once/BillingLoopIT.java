@@ -2,6 +2,7 @@ package org.ftqueue.it.once;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import org.ftqueue.it.jobs.RestorableNode;
 import org.ftqueue.it.once.BillingRun.Job;
 import org.ftqueue.it.upgrade.Release;
 import org.junit.jupiter.api.Tag;
@@ -17,6 +18,7 @@ class BillingLoopIT {
     private static final Optional<Release> OLD = Optional.of(Release.V0_6_0);
     private static final int SOME = 12;
     private static final int MORE_THAN_A_PAGE = 510;
+    private static final String LACKS_SOME = "@\\d+ may end without the pushes of " + SOME + " earlier calls";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -36,7 +38,11 @@ class BillingLoopIT {
         }
 
         BillingRun in(Path directory) throws Exception {
-            return new BillingRun(django ? DjangoBiller.in(directory) : new JdbcBiller(), postgres, directory);
+            return in(directory, new RestorableNode());
+        }
+
+        BillingRun in(Path directory, RestorableNode node) throws Exception {
+            return new BillingRun(django ? DjangoBiller.in(directory) : new JdbcBiller(), postgres, directory, node);
         }
     }
 
@@ -80,7 +86,8 @@ class BillingLoopIT {
             run.assertExact(killAndFinish(run, SOME, true, NEW));
             Job continuedByOld = killAndFinish(run, SOME, false, OLD);
             // Rows of 0.6.0 are only replayed, so this job lacks the receipts of its first run.
-            killAndFinish(run, SOME, false, NEW);
+            Job lacking = killAndFinish(run, SOME, false, NEW);
+            run.awaitLogBesideLaterJobs("job " + lacking.id() + LACKS_SOME);
 
             killAndCancel(run);
             run.assertReceiptsInAnyOrder(rereadByOld);
@@ -115,6 +122,35 @@ class BillingLoopIT {
 
             run.awaitExactBesideLaterJobs(inBackup);
             run.assertNoReceipts(later);
+            run.awaitLogBesideLaterJobs("that had not run are lost:.* " + later.id() + "@");
+            run.assertNoDoubles();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("full")
+    void eachStackNamesALossBelowLevel7AndSurvivesABackupOfThat(Stack stack) throws Exception {
+        try (BillingRun run = stack.in(directory, RestorableNode.foundedBy(Release.V0_6_0))) {
+            run.startWorker(NEW);
+            run.assertExact(killAndFinish(run, SOME, true, NEW));
+            run.assertNotLogged(LACKS_SOME);
+            Job lacking = killAndFinish(run, SOME, false, NEW);
+            run.awaitLogBesideLaterJobs("job " + lacking.id() + LACKS_SOME);
+            run.killWorker();
+            Job inBackup = run.push(SOME, false);
+            run.backUp();
+            run.raiseLevel();
+            run.startWorker(NEW);
+            run.awaitDone(inBackup);
+
+            run.restoreWhenConfirmed(inBackup);
+            run.startWorker(NEW);
+            run.awaitFailure(inBackup, "the restored cluster is below that; run 'ftq cluster upgrade'");
+            run.raiseLevel();
+            run.awaitDone(inBackup);
+
+            run.assertExact(inBackup);
             run.assertNoDoubles();
         }
     }

@@ -47,15 +47,17 @@ final class BillingRun implements AutoCloseable {
     private final Connection database;
     private final DatabaseProxy proxy;
     private final BookingShop.Database address;
-    private final RestorableNode node = new RestorableNode();
-    private FtqClient client = connect();
+    private final RestorableNode node;
+    private FtqClient client;
     private Process worker;
     private int customers;
 
     record Job(int customer, ItemId id) {}
 
     /** The directory gets the workers' log. */
-    BillingRun(Biller biller, boolean postgres, Path directory) throws Exception {
+    BillingRun(Biller biller, boolean postgres, Path directory, RestorableNode node) throws Exception {
+        this.node = node;
+        this.client = connect();
         DatabaseServer server = postgres ? SharedDatabases.postgres() : SharedDatabases.mariaDb();
         this.biller = biller;
         this.log = directory.resolve("workers.log");
@@ -91,6 +93,28 @@ final class BillingRun implements AutoCloseable {
         client.close();
         node.restore();
         client = connect();
+    }
+
+    void raiseLevel() {
+        node.raiseLevel();
+    }
+
+    void awaitFailure(Job job, String reason) {
+        until(job + " has failed")
+                .untilAsserted(
+                        () -> assertThat(client.status(BILLING, job.id).join().toString())
+                                .contains(reason));
+    }
+
+    void assertNotLogged(String pattern) {
+        assertThat(log).content().doesNotContainPattern(pattern);
+    }
+
+    void awaitLogBesideLaterJobs(String pattern) {
+        until("the log has " + pattern).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
+            awaitDone(push(1, false));
+            assertThat(log).content().containsPattern(pattern);
+        });
     }
 
     void assertNoReceipts(Job job) throws SQLException {

@@ -12,12 +12,16 @@ final class ClientSerials {
 
     volatile @Nullable Seen seen;
 
+    /** Of the first run on this cluster; 0 until one has asked. */
+    volatile long firstTakenMillis;
+
     /** Consecutive serials take one range in the cluster. 0 until the first is needed. */
     private long lastSerial;
 
     /** Forgets the report of a cluster that another has replaced. */
     void forget() {
         seen = null;
+        firstTakenMillis = 0;
     }
 
     synchronized long nextSerial() {

@@ -2,6 +2,7 @@ package org.ftqueue.client;
 
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,12 +17,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.api.Checkpoints;
-import org.ftqueue.api.ItemId;
 import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.SentReport;
 import org.ftqueue.env.Randomness;
+import org.ftqueue.wire.OneLine;
 import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,7 @@ public final class JobRun {
     private static final int SERIAL_BITS = 52;
 
     private static final ClientLog LOG = new ClientLog("org.ftqueue.client.Worker");
+    private static final int MOST_NAMED = 100;
     private static final long POLL_MILLIS = 20;
     private static final int POLLS_UNTIL_WARNING = 500;
     private static volatile Consumer<WorkItem> atStart = item -> {};
@@ -48,6 +50,9 @@ public final class JobRun {
     private final Map<Object, PendingOutput.Scope> keptParts = new HashMap<>();
     /** What each part owes in a test kit. A second call of the handler has these pushes in the same order as the first. */
     private final Map<Object, List<QueueCommand>> owedInKit = new HashMap<>();
+
+    /** The names of earlier effects whose pushes only a further call can send. */
+    private final Map<Object, String> awaitingCall = new LinkedHashMap<>();
 
     private final Map<Object, String> adoptedThrough = new ConcurrentHashMap<>();
     /** What each further checkpoint, step and effect throws. */
@@ -103,6 +108,7 @@ public final class JobRun {
         return item -> {
             atStart.accept(item);
             handler.handle(item);
+            item.run().warnOfUncalled();
         };
     }
 
@@ -130,9 +136,17 @@ public final class JobRun {
     }
 
     /** Returns false if it is certain that the job has not run before, also not before a restore of this cluster. */
-    public boolean mayBeRepeat(SentReport cluster) {
+    public boolean mayBeRepeat(Optional<SentReport> cluster) {
         Lease lease = item.lease();
-        return lease.delivery() > 1 || !item.id().equals(new ItemId(lease.queueId(), lease.item(), cluster.era()));
+        if (lease.delivery() > 1
+                || item.id().queueId() != lease.queueId()
+                || item.id().number() != lease.item()) {
+            return true;
+        } else if (cluster.isPresent()) {
+            return item.id().era() != cluster.get().era();
+        }
+        // Below level 7 the era is unknown, but the jobs of a backup are older than any run on the restored cluster.
+        return item.pushedAt().map(Instant::toEpochMilli).orElse(0L) <= states.firstTakenMillis(takenMillis());
     }
 
     /** Returns a random name of the test kit that runs the job; empty on a real cluster. */
@@ -220,6 +234,30 @@ public final class JobRun {
     public void adopt(Output owed) {
         output.adopt(owed.guarded(true));
         steps.boundOwed(owed.guarded(true));
+    }
+
+    /** Notes the output in the own row of an earlier effect, as below level 7. {@code identity} is as for {@link #record}. */
+    public void expectCall(Object identity, String name, Output stored) {
+        if (stored.commands().stream().anyMatch(QueueCommand.Push.class::isInstance)
+                && !steps.sentSerials().contains(stored.serial())) {
+            synchronized (this) {
+                awaitingCall.put(identity, name);
+            }
+        }
+    }
+
+    private synchronized void warnOfUncalled() {
+        awaitingCall.keySet().removeIf(keptParts::containsKey);
+        if (!awaitingCall.isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.ERROR,
+                    "job " + item.idempotencyKey() + " may end without the pushes of " + awaitingCall.size()
+                            + " earlier calls of once from before level 7, which it has not made again; push those that are missing: "
+                            + awaitingCall.values().stream()
+                                    .limit(MOST_NAMED)
+                                    .map(OneLine::of)
+                                    .collect(Collectors.joining(", ")));
+        }
     }
 
     /** Runs may overlap, and jobs may share an output, so each run begins at a random number. */

@@ -19,6 +19,8 @@ import org.ftqueue.wire.queue.TransactionOps;
  */
 public final class JobStates {
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** Pushes should be safe soon after the level is raised. */
+    private static final long FRESH_BELOW_LEVEL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Requests client;
 
@@ -47,7 +49,7 @@ public final class JobStates {
         long nowNanos = Clock.system().monotonicNanos();
         if (seen == null) {
             return remember(askForReport().join());
-        } else if (nowNanos - seen.atNanos() > FRESH_NANOS) {
+        } else if (nowNanos - seen.atNanos() > (seen.report().isPresent() ? FRESH_NANOS : FRESH_BELOW_LEVEL_NANOS)) {
             shared().seen = new Seen(seen.report(), nowNanos);
             if (seen.report().filter(report -> report.setId() != 0).isEmpty()) {
                 return askForReport()
@@ -75,6 +77,14 @@ public final class JobStates {
     public void send(JobRun.Output owed, boolean late) {
         Answers.applied(
                 client.submit(new QueueCommand.Transaction(owed.guarded(late))).join());
+    }
+
+    /** Returns when an early run on this cluster began; the argument is for the caller's run. */
+    long firstTakenMillis(long takenMillis) {
+        if (shared().firstTakenMillis == 0) {
+            shared().firstTakenMillis = takenMillis;
+        }
+        return shared().firstTakenMillis;
     }
 
     long nextSerial() {

@@ -93,6 +93,9 @@ record JdbcTransactions(DataSource database) implements OnceTransactions {
                             case "setSavepoint" -> {
                                 Object savepoint = method.invoke(connection, arguments);
                                 savepoints.put(savepoint, steps.savepoint());
+                                if (arguments != null) {
+                                    inSql.begin((String) arguments[0]);
+                                }
                                 yield savepoint;
                             }
                             case "rollback" -> {

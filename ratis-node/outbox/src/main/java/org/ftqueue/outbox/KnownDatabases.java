@@ -14,7 +14,7 @@ import org.ftqueue.env.Clock;
 
 /**
  * The databases that this program has given to {@link Once}. A repeated run first adopts its job's owed pushes from them, since its
- * committed effects may keep it from calling once again. A failure here fails no job: the sweep sends what is left. Thread-safe.
+ * committed effects may keep it from calling once again. A failure of a database fails no job here: the sweep sends what is left. Thread-safe.
  */
 final class KnownDatabases {
     private static final int MOST = 8;
@@ -56,9 +56,11 @@ final class KnownDatabases {
         for (DataSource database : run.hasReliableKey() ? usable() : List.<DataSource>of()) {
             long beganNanos = Clock.system().monotonicNanos();
             try {
-                if (run.states().recentReport().filter(run::mayBeRepeat).isPresent()) {
+                if (run.mayBeRepeat(run.states().recentReport())) {
                     OwedPushes.adopt(item, database, new JdbcTransactions(database));
                 }
+            } catch (OwedPushes.LevelTooLow wouldLoseThem) {
+                throw wouldLoseThem;
             } catch (WorkerFaultException withoutTable) {
                 put(database, PAUSE_NANOS);
             } catch (Exception e) {

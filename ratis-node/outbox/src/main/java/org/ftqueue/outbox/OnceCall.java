@@ -88,7 +88,8 @@ final class OnceCall implements OnceTransactions.Steps {
         cluster = run.hasReliableKey() ? run.states().namedReport() : Optional.empty();
         // The rows of a test may be in a transaction that it never commits.
         OnceTransactions reading = run.testKit().isPresent() ? transactions : new JdbcTransactions(database);
-        if (cluster.filter(run::mayBeRepeat).isPresent()
+        if (run.hasReliableKey()
+                && run.mayBeRepeat(cluster)
                 && !run.adoptedThrough().containsKey(database)) {
             OwedPushes.adopt(item, database, reading);
         }

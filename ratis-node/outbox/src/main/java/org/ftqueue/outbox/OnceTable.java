@@ -290,7 +290,7 @@ final class OnceTable {
         return changed;
     }
 
-    private String text(ResultSet row, int column) throws SQLException {
+    String text(ResultSet row, int column) throws SQLException {
         return dialect == OnceDialect.MYSQL
                 ? new String(row.getBytes(column), StandardCharsets.UTF_8)
                 : row.getString(column);
@@ -304,7 +304,7 @@ final class OnceTable {
         }
     }
 
-    private <T> List<T> query(String sql, Statements.Reader<T> reader, Object... parameters) throws SQLException {
+    <T> List<T> query(String sql, Statements.Reader<T> reader, Object... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             execute(statement, Statements.TIMEOUT_SECONDS, parameters);
             return Statements.rows(statement, reader);

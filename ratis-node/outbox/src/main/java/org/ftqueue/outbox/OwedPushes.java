@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.SentReport;
 import org.ftqueue.client.JobRun;
 import org.ftqueue.client.JobStates;
@@ -20,13 +21,34 @@ record OwedPushes(OnceTransactions transactions, JobStates cluster) {
     /** Each has up to 1 MiB. */
     private static final int CLAIMED_AT_ONCE = 16;
 
+    /** A job owes pushes, and its cluster was restored from a backup below level 7. */
+    static final class LevelTooLow extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        LevelTooLow() {
+            super(
+                    "the job has committed pushes at level 7, and the restored cluster is below that; run 'ftq cluster upgrade'");
+        }
+    }
+
     /** Adds them to a run of their job. A later call for the same database reads only the newer rows of earlier runs. */
     static void adopt(WorkItem item, DataSource database, OnceTransactions transactions) throws Exception {
         JobRun run = JobRun.of(item);
-        String before = run.adoptedThrough().containsKey(database)
-                ? new OwedName(run.takenMillis(), item.lease().delivery(), 0, 0).toString()
-                : OwedName.LAST;
+        boolean again = run.adoptedThrough().containsKey(database);
+        String before =
+                again ? new OwedName(run.takenMillis(), item.lease().delivery(), 0, 0).toString() : OwedName.LAST;
         String after = run.adoptedThrough().getOrDefault(database, OwedName.FIRST);
+        if (!again) {
+            transactions.commit(connection -> {
+                OnceTable table = new OnceTable(connection);
+                try {
+                    new ReplayableRows(table).showTo(item);
+                } catch (SQLException e) {
+                    table.throwIfMissing(e);
+                    throw e;
+                }
+            });
+        }
         run.adoptedThrough()
                 .put(
                         database,
@@ -68,7 +90,12 @@ record OwedPushes(OnceTransactions transactions, JobStates cluster) {
         if (heads.isEmpty()) {
             return heads;
         }
-        SentReport report = cluster.sent(Head.serialsOf(heads));
+        SentReport report;
+        try {
+            report = cluster.sent(Head.serialsOf(heads));
+        } catch (RejectedException e) {
+            throw e.reason().mayMeanLowerLevel() ? new LevelTooLow() : e;
+        }
         return IntStream.range(0, heads.size())
                 .filter(i -> !report.sent().get(i))
                 .mapToObj(heads::get)

@@ -98,9 +98,7 @@ record OwedSweep(DataSource database, JobStates cluster, long pauseMillis, Consu
                 new OwedPushes(new JdbcTransactions(database), cluster)
                         .forEach(key, OwedName.FIRST, OwedName.LAST, owed -> cluster.send(owed, job == Job.OVER));
             } else if (job == Job.NOT_IN_BACKUP) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "the pushes of job " + key + " are not sent again: the restored backup lacks that job");
+                RestoreScan.warnOfDropped(List.of(head.row()));
             }
             return job != Job.WILL_RUN;
         } catch (UnavailableException | OutcomeUnknownException away) {

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
@@ -18,6 +19,7 @@ import org.ftqueue.outbox.OwedRows.Head;
  * Its position has a row of its own, so all workers continue one scan.
  */
 record RestoreScan(DataSource database, JobStates cluster) {
+    private static final System.Logger LOG = System.getLogger(Once.class.getName());
     private static final String KEY = "ftq.restore";
 
     /** A position is the key and the name of the last row, with a space between them. */
@@ -45,10 +47,11 @@ record RestoreScan(DataSource database, JobStates cluster) {
                 database, table -> new OwedRows(table).confirmed(known.setId(), new OnceTable.Id(last[0], last[1]))));
         SentReport report = cluster.sent(Head.serialsOf(page));
         List<OnceTable.Due> lost = new ArrayList<>();
+        List<OnceTable.Due> dropped = new ArrayList<>();
         for (int i = 0; i < page.size(); i++) {
             Head head = page.get(i);
-            if (!report.sent().get(i) && head.isDecidableBy(report) && isInBackup(head)) {
-                lost.add(head.row());
+            if (!report.sent().get(i) && head.isDecidableBy(report)) {
+                (isInBackup(head) ? lost : dropped).add(head.row());
             }
         }
         return report.setId() == known.setId()
@@ -56,9 +59,23 @@ record RestoreScan(DataSource database, JobStates cluster) {
                     if (new OwedRows(table).postpone(lost, 0) < lost.size()) {
                         return false;
                     }
+                    warnOfDropped(dropped);
                     save(table, id, positionAfter(page));
                     return !page.isEmpty();
                 });
+    }
+
+    /** Names the jobs of these rows, which the restore has dropped. */
+    static void warnOfDropped(List<OnceTable.Due> rows) {
+        if (!rows.isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the restored backup lacks jobs whose once has committed; any of their pushes that had not run are lost: "
+                            + rows.stream()
+                                    .map(row -> row.id().key())
+                                    .distinct()
+                                    .collect(Collectors.joining(", ")));
+        }
     }
 
     private boolean isInBackup(Head head) {

@@ -5,9 +5,11 @@ import java.lang.reflect.Proxy;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,11 +17,13 @@ import java.util.regex.Pattern;
 final class SqlSavepoints {
     private static final Pattern COMMAND = Pattern.compile(
             "\\s*+(?:SAVEPOINT|(?:(ROLLBACK)(?:\\s++WORK|\\s++TRANSACTION)?\\s++TO|(RELEASE))(?:\\s++SAVEPOINT)?)"
-                    + "\\s++[\"`]?([^\\s;\"`]++)[\"`]?\\s*+;?",
+                    + "\\s++([^\\s;]++)\\s*+;?",
             Pattern.CASE_INSENSITIVE);
+    private static final Pattern MENTION = Pattern.compile("SAVEPOINT\\s++([^\\s;]++)", Pattern.CASE_INSENSITIVE);
 
     private final OnceTransactions.Steps steps;
-    private final Map<String, Runnable> rollbacks = new ConcurrentHashMap<>();
+    /** For each name, the newest first. */
+    private final Map<String, Deque<Runnable>> rollbacks = new HashMap<>();
 
     SqlSavepoints(OnceTransactions.Steps steps) {
         this.steps = steps;
@@ -35,16 +39,21 @@ final class SqlSavepoints {
 
     /** Returns the statement for the effect. */
     PreparedStatement prepared(PreparedStatement statement, String sql) {
-        return COMMAND.matcher(sql).lookingAt() ? followed(PreparedStatement.class, statement, sql) : statement;
+        return COMMAND.matcher(sql).lookingAt() || MENTION.matcher(sql).find()
+                ? followed(PreparedStatement.class, statement, sql)
+                : statement;
     }
 
     private <T extends Statement> T followed(Class<T> type, T statement, String preparedSql) {
         return type.cast(Proxy.newProxyInstance(
                 SqlSavepoints.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    String sql = arguments != null && arguments[0] instanceof String given ? given : preparedSql;
                     if (method.getName().equals("equals")) {
                         return proxy == arguments[0];
                     } else if (method.getName().startsWith("execute")) {
-                        follow(arguments != null && arguments[0] instanceof String sql ? sql : preparedSql);
+                        follow(sql);
+                    } else if (method.getName().equals("addBatch")) {
+                        forget(sql);
                     }
                     try {
                         return method.invoke(statement, arguments);
@@ -54,17 +63,41 @@ final class SqlSavepoints {
                 }));
     }
 
-    /** Reads no further than the commands on savepoints at the start of the text. */
-    private void follow(String sql) {
-        for (Matcher found = COMMAND.matcher(sql); found.lookingAt(); found.region(found.end(), sql.length())) {
-            String name = found.group(3).toLowerCase(Locale.ROOT);
+    /** Notes a savepoint that has begun now. It hides an earlier one with its name. */
+    synchronized void begin(String name) {
+        rollbacksTo(name).push(steps.savepoint());
+    }
+
+    /** Reads the commands on savepoints at the start of the text. */
+    private synchronized void follow(String sql) {
+        Matcher found = COMMAND.matcher(sql);
+        for (; found.lookingAt(); found.region(found.end(), sql.length())) {
+            Deque<Runnable> open = rollbacksTo(found.group(3));
             if (found.group(1) != null) {
-                rollbacks.getOrDefault(name, () -> {}).run();
+                open.stream().limit(1).forEach(Runnable::run);
             } else if (found.group(2) != null) {
-                rollbacks.remove(name);
+                open.poll();
             } else {
-                rollbacks.put(name, steps.savepoint());
+                begin(found.group(3));
             }
         }
+        forget(sql.substring(found.regionStart()));
+    }
+
+    /** This text may set a savepoint again. A rollback to its earlier place would drop the pushes of writes that commit. */
+    private synchronized void forget(String sql) {
+        if (!rollbacks.isEmpty()) {
+            MENTION.matcher(sql).results().forEach(found -> rollbacks.remove(folded(found.group(1))));
+        }
+    }
+
+    private Deque<Runnable> rollbacksTo(String name) {
+        return rollbacks.computeIfAbsent(folded(name), absent -> new ArrayDeque<>());
+    }
+
+    private static String folded(String name) {
+        return name.startsWith("\"")
+                ? name.replace("\"", "")
+                : name.replace("`", "").toLowerCase(Locale.ROOT);
     }
 }

@@ -146,6 +146,27 @@ public abstract class OnceCases {
         assertThat(List.of(before, after)).containsExactly(true, false);
     }
 
+    @Test
+    void aSavepointThatIsSetAgainUnseenDropsNoEarlierPush() throws SQLException {
+        OnceScenario.prepare(database());
+        ftq.push("jobs", "a");
+        ftq.create("next");
+        ftq.client()
+                .work(
+                        "jobs",
+                        item -> Once.run(database(), item, "book", connection -> {
+                            Sql.run(connection, "SAVEPOINT line");
+                            item.push("next", book(connection, 1));
+                            Sql.run(connection, "/* the second */ SAVEPOINT line");
+                            Sql.run(connection, "ROLLBACK TO SAVEPOINT line");
+                            return null;
+                        }));
+        ftq.runDueJobs();
+
+        assertThat(balance(database())).isOne();
+        assertThat(ftq.texts("next")).containsExactly("1");
+    }
+
     protected interface Sender {
         void send(Connection connection, String sql) throws SQLException;
     }

@@ -1,0 +1,60 @@
+"""Below level 7 and in 0.6.0, an effect's own row has its pushes, and a later call replays them.
+
+A run that takes another path makes no such call, and is told so at its end. Sending them then would double them
+for a program that makes up for them itself, and after a retry from the start.
+"""
+
+import logging
+
+from ..._wire import _checkpoints
+from ..._wire._pushes import read_push
+from .._run import Run
+from . import outcome
+from .database import Database
+from .dialects import MYSQL
+from .row import explaining_missing_table, text_of
+
+_PAGE_ROWS, _MOST_NAMED = 500, 100
+#: A larger outcome is read alone.
+_PAGE = (
+    "SELECT name, CASE WHEN length(outcome) <= 16384 THEN outcome END FROM ftq_once"
+    f" WHERE job_key = ? AND name > ? AND name NOT LIKE ? AND outcome IS NOT NULL ORDER BY name LIMIT {_PAGE_ROWS}"
+)
+_ONE = "SELECT outcome FROM ftq_once WHERE job_key = ? AND name = ?"
+
+log = logging.getLogger("ftqueue")
+
+
+async def find(run: Run, database: Database) -> None:
+    """Notes the effects under the job's key whose pushes no checkpoint has stored."""
+    key, name = run.item.idempotency_key, ""
+    async with database.transaction():
+        while True:
+            with explaining_missing_table():
+                rows = (await database.execute(_PAGE, key, _parameter(database, name), "ftq.pushes %")).rows
+            for column, small in rows:
+                name = text_of(column)
+                for (stored,) in [(small,)] if small else (await database.execute(_ONE, key, _parameter(database, name))).rows:
+                    found = outcome.decode(bytes(stored), run.item.batch)
+                    if found and _has_unsent_pushes(run, found):
+                        run.effects.awaiting_call.add(name)
+            if len(rows) < _PAGE_ROWS:
+                return
+
+
+def _parameter(database: Database, name: str) -> object:
+    return name.encode() if database.dialect is MYSQL else name
+
+
+def _has_unsent_pushes(run: Run, found: outcome.Outcome) -> bool:
+    unsent = not found.for_other_jobs and not _checkpoints.has_serial(run.saved, found.serial)
+    return unsent and any(read_push(each.encoded) for each in found.steps)
+
+
+def warn_of_uncalled(run: Run) -> None:
+    """Logs the noted effects that the handler has not called before it returned."""
+    if (effects := run._effects) and effects.awaiting_call:
+        key = run.item.idempotency_key
+        if left := sorted(name for name in effects.awaiting_call if (key, name) not in effects.returned):
+            problem = "job %s may end without the pushes of %d earlier calls of once from before level 7, which it has not made"
+            log.error(problem + " again; push those that are missing: %r", key, len(left), left[:_MOST_NAMED])
