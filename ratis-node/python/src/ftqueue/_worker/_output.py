@@ -106,11 +106,11 @@ class PendingOutput:
             self.entries.append(Entry([command], self.current(), None, None if _has_context() else threading.current_thread()))
 
     def add_committed(self, committed: Committed, adopted: bool) -> None:
-        """What an earlier run owes goes before the plain commands of this one."""
+        """What is `adopted` from the database goes right after the last owed commands, or first."""
         with self.lock:
             place = len(self.entries)
-            if adopted:
-                place = next((at for at, each in enumerate(self.entries) if not each.is_owed), place)
+            while adopted and place and not self.entries[place - 1].is_owed:
+                place -= 1
             owner = self.whole if adopted else self.current()
             self.entries.insert(place, Entry(committed.commands, owner, committed, is_owed=committed.is_owed))
 

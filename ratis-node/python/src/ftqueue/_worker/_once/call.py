@@ -105,6 +105,7 @@ class _Call:
         effects.returned[identity] = scope
         effects.skipped += not self._called
         if self._owed:
+            effects.row_in_doubt = ""
             await owed.add(run, self._owed, database.is_async)
         replays = not found.for_other_jobs if self._called or self._of_earlier_run else self._shared
         if not earlier and replays and found.steps and not _checkpoints.has_serial(run.saved, found.serial):
@@ -131,6 +132,7 @@ class _Call:
         self._report = await owed.recent_report(run, database.is_async)
         if owed.may_be_repeat(run, self._report):
             await owed.adopt(run, database)
+        await owed.adopt_in_doubt(run, database)
         if cluster:
             await cleanup.run_if_due(database, cluster, self._keep_millis)
         job = f"{item.idempotency_key} {quote_plus(item.queue) if isinstance(item.queue, str) else ''}" if item.queue else ""

@@ -151,7 +151,7 @@ async def insert(run: Run, report: SentReport, effect: Row, steps: Sequence[Any]
     """Adds the row in the transaction of its effect."""
     assert run.cluster
     serial = next(_shared(run.cluster).serials)
-    name = f"{_prefix(run)}{serial:016x} {report.set_id:016x}"
+    name = run.effects.row_in_doubt = f"{_prefix(run)}{serial:016x} {report.set_id:016x}"
     await effect.insert_beside(run.item.idempotency_key, name, Outcome(b"null", None, steps, serial).encode(None), UNCONFIRMED)
     return Committed(serial, _serials.guarded(serial, steps))
 
@@ -231,6 +231,15 @@ async def adopt(run: Run, database: Database, again: bool = False) -> None:
             if committed:
                 await add(run, committed, database.is_async, adopted=True)
         through[place] = last
+
+
+async def adopt_in_doubt(run: Run, database: Database) -> None:
+    """Adds the pushes of a commit that has seemed to fail, so that the next effect of its run does not overtake them."""
+    if run.cluster and (name := run.effects.row_in_doubt):
+        async for _, committed in unsent(database, run.cluster, run.item.idempotency_key, name[:-1], name + "!"):
+            if committed:
+                await add(run, committed, database.is_async, adopted=True)
+        run.effects.row_in_doubt = ""
 
 
 async def add(run: Run, committed: Committed, suspends: bool, adopted: bool = False) -> None:

@@ -30,6 +30,9 @@ class GeneratedJobsIT {
     /** In the third tier, one in so many programs meets every cause at every point. */
     private static final int EXHAUSTIVE_EVERY = 10;
 
+    /** The seed of a program in which further effects follow a commit whose answer is lost. */
+    private static final long ONCE_ON_THREE_THREADS = 53042951456589L;
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
@@ -60,11 +63,14 @@ class GeneratedJobsIT {
     private void assertExact(JobDatabase database, Interpreter interpreter) throws IOException {
         // Programs without once have few shapes.
         int programs = interpreter.hasOnce() ? PROGRAMS : Math.max(1, PROGRAMS / 4);
-        List<JobCase> cases = LongStream.of(Tier.seeds(programs))
+        Stream<JobCase> drawn = LongStream.of(Tier.seeds(programs))
                 .mapToObj(seed ->
                         JobCase.of(seed, Tier.sized(false, seed % EXHAUSTIVE_EVERY == 0), interpreter.hasOnce()))
-                .flatMap(all -> all.stream().limit(CASES_OF_A_PROGRAM))
-                .toList();
+                .flatMap(all -> all.stream().limit(CASES_OF_A_PROGRAM));
+        Stream<JobCase> overtaking = JobCase.of(ONCE_ON_THREE_THREADS, true, true).stream()
+                .filter(each ->
+                        interpreter.hasOnce() && each.faults().get(0).cause() == JobCase.Cause.LOST_COMMIT_ANSWER);
+        List<JobCase> cases = Stream.concat(drawn, overtaking).toList();
         try (JobSite site = new JobSite(database, interpreter)) {
             List<Trial> trials = Trials.run(site, cases);
             List<JobCase.Cause> struck =

@@ -55,6 +55,7 @@ public final class JobRun {
     private final Map<Object, String> awaitingCall = new LinkedHashMap<>();
 
     private final Map<Object, String> adoptedThrough = new ConcurrentHashMap<>();
+    private final AtomicReference<@Nullable String> rowInDoubt = new AtomicReference<>();
     /** What each further checkpoint, step and effect throws. */
     private final AtomicReference<@Nullable Throwable> ending = new AtomicReference<>();
 
@@ -228,6 +229,11 @@ public final class JobRun {
     /** Returns, for each database, how far this run has read the owed pushes of its job. The caller updates it. */
     public Map<Object, String> adoptedThrough() {
         return adoptedThrough;
+    }
+
+    /** Holds the name of this run's last row of owed pushes, until it is known whether that has committed. The caller updates it. */
+    public AtomicReference<@Nullable String> rowInDoubt() {
+        return rowInDoubt;
     }
 
     /** Adds what an earlier run owes. Blocks while the owed commands fill more than one request, and throws as a checkpoint. */

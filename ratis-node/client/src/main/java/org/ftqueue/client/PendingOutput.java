@@ -120,14 +120,17 @@ final class PendingOutput {
         return Entry.commandsOf(entries);
     }
 
-    /** Adds what an earlier run owes, before the plain commands of this one, unless this run has it. */
+    /** Adds owed commands from the database right after the last owed ones, or first, unless this run has them. */
     synchronized void adopt(List<QueueCommand> guarded) {
         long serial = ((SendOnce) guarded.get(0)).serial();
         if (entries.stream()
                 .anyMatch(entry -> entry.commands.get(0) instanceof SendOnce guard && guard.serial() == serial)) {
             return;
         }
-        int place = (int) entries.stream().takeWhile(Entry::isOwed).count();
+        int place = entries.size();
+        while (place > 0 && !entries.get(place - 1).isOwed()) {
+            place--;
+        }
         entries.add(place, new Entry(added++, guarded, wholeRun, Thread.currentThread(), 0));
     }
 

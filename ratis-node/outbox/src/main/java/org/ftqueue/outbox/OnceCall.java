@@ -93,6 +93,7 @@ final class OnceCall implements OnceTransactions.Steps {
                 && !run.adoptedThrough().containsKey(database)) {
             OwedPushes.adopt(item, database, reading);
         }
+        OwedPushes.adoptInDoubt(item, reading);
         commitWhenFree(transactions);
         if (ofEarlierRun && run.hasReliableKey()) {
             // That run may have committed while this one waited.
@@ -257,6 +258,7 @@ final class OnceCall implements OnceTransactions.Steps {
                     item.lease().delivery(),
                     owed.serial(),
                     cluster.orElseThrow().setId());
+            run.rowInDoubt().set(name.toString());
             new OwedRows(table)
                     .insert(
                             new OnceTable.Id(Once.keyOf(item), name.toString()),
@@ -278,6 +280,7 @@ final class OnceCall implements OnceTransactions.Steps {
         } else if (postgres) {
             PgJdbc.requireReplicated(connection.getWarnings());
         }
+        run.rowInDoubt().set(null);
         part.keep();
     }
 

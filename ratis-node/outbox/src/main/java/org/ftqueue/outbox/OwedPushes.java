@@ -56,6 +56,17 @@ record OwedPushes(OnceTransactions transactions, JobStates cluster) {
                                 .forEach(Once.keyOf(item), after, before, run::adopt));
     }
 
+    /** Adds those of a commit that has seemed to fail, so that the next effect of its run does not overtake them. */
+    static void adoptInDoubt(WorkItem item, OnceTransactions transactions) throws Exception {
+        JobRun run = JobRun.of(item);
+        String name = run.rowInDoubt().get();
+        if (name != null) {
+            new OwedPushes(transactions, run.states())
+                    .forEach(Once.keyOf(item), name.substring(0, name.length() - 1), name + "!", run::adopt);
+            run.rowInDoubt().set(null);
+        }
+    }
+
     /** Passes them on in their order, from the rows between these names. Returns the last name that it has read. */
     String forEach(String jobKey, String after, String before, Consumer<JobRun.Output> receiver) throws Exception {
         String last = after;
