@@ -28,7 +28,9 @@ final class RandomUser extends Actor {
         QueueCommand command = commands.command(world.conditions.tenants().fair() ? Level.NEWEST : Level.FOURTH);
         if (sent++ >= world.conditions.randomCommands()) {
             stop();
-        } else if (command instanceof QueueCommand.SetLimits || world.dice.percent(25)) {
+        } else if (command instanceof QueueCommand.SetLimits
+                || command instanceof QueueCommand.ChangeLimits
+                || world.dice.percent(25)) {
             // Limits of a few items would hold for the jobs too.
             QueueCommand.Query query =
                     world.dice.oneOf(commands.query(), commands.listing(Level.NEWEST), commands.jobQuery());
