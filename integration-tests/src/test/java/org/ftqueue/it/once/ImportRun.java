@@ -76,14 +76,14 @@ public final class ImportRun implements AutoCloseable {
         assertFinishes(importer, FEW_ROWS, directory);
     }
 
-    /** Requires that a job without checkpoints gets no further than one worker can. */
+    /** Requires that a job without checkpoints gets no further than one worker can, and pushes what it has committed. */
     public static void assertNeverFinishes(Importer importer, Path directory) throws Exception {
         try (ImportRun run = new ImportRun(directory)) {
             run.replaceWorkers(importer, ROWS);
             assertThat(run.isDone()).isFalse();
             assertThat(run.reads()).isGreaterThan(READS);
             assertThat(run.rows()).isBetween(1L, ROWS / 2L);
-            assertThat(run.pushed()).isEmpty();
+            assertThat(run.pushed()).hasSize((int) run.rows() / ROWS_OF_A_READ).doesNotHaveDuplicates();
         }
     }
 
