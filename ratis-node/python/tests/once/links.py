@@ -109,6 +109,19 @@ class OnPostgres(OwnConnection, PostgresCases):
     def test_a_savepoint_in_sql_takes_its_pushes_back(self):
         self.check_savepoints_in_sql()
 
+    def test_a_release_that_fails_leaves_its_savepoint(self):
+        async def write():
+            for cents in (1, 2):
+                await self.own.execute("SAVEPOINT line")
+                await self.act(ftqueue.current_item(), f"book={cents} push={cents}")
+            for failing in ("SELECT 1 / 0; RELEASE SAVEPOINT line", "RELEASE SAVEPOINT line"):
+                with suppress(Exception):
+                    await self.own.execute(failing)
+            await self.own.execute("ROLLBACK TO line")
+            await self.act(ftqueue.current_item(), "book=4 push=4")
+
+        self.check_that_the_second_line_is_undone(write)
+
 
 class OnMySql(OwnConnection):
     """A subclass gives the module `driver`."""

@@ -8,7 +8,7 @@ from ._run import current_run, inside_once
 _STATEMENT = re.compile(
     r"\s*(?:SAVEPOINT|(?:(ROLLBACK)(?:\s+WORK|\s+TRANSACTION)?\s+TO|(RELEASE))(?:\s+SAVEPOINT)?)\s+([^\s;]+)\s*;?", re.I
 )
-_MENTION = re.compile(r"SAVEPOINT\s+([^\s;]+)", re.I)
+_MENTION = re.compile(r"SAVEPOINT(?<!RELEASE SAVEPOINT)(?<!ROLLBACK TO SAVEPOINT)\s+([^\s;]+)", re.I)
 #: The bytes of a statement include its parameters.
 _MOST_BYTES = 1000
 
@@ -28,10 +28,14 @@ def rolls_back(savepoint: object) -> int | None:
     return since
 
 
+def is_release(statement: object) -> bool:
+    """Tells whether to `follow` it only after its success: it fails in an aborted transaction, and its savepoint then stays."""
+    return bool((found := _STATEMENT.fullmatch(_text_of(statement).strip())) and found[2])
+
+
 def follow(connection: object, statement: object) -> int | None:
     """Takes any SQL, and returns as `rolls_back`. It reads the commands on savepoints at its start."""
-    text = statement[:_MOST_BYTES].decode("latin-1") if isinstance(statement, bytes) else statement
-    if not isinstance(text, str) or not inside_once.get() or not (run := current_run()):
+    if not (text := _text_of(statement)) or not inside_once.get() or not (run := current_run()):
         return None
     # Under a name alone, this has the number of open savepoints with that name. The newest hides the others.
     known = run.output.by_context().savepoints
@@ -51,6 +55,12 @@ def follow(connection: object, statement: object) -> int | None:
     for mentioned in _MENTION.findall(text, position) if known else ():
         known.pop((id(connection), _folded(mentioned)), None)
     return since
+
+
+def _text_of(statement: object) -> str:
+    if isinstance(statement, bytes):
+        return statement[:_MOST_BYTES].decode("latin-1")
+    return statement if isinstance(statement, str) else ""
 
 
 def _folded(name: str) -> str:

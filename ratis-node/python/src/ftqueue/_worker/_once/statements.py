@@ -4,10 +4,11 @@ The function may hold the connection itself, so a proxy would not do. Each drive
 That of sqlite3, the trace callback, would replace the application's own, and can deadlock threads that share the connection.
 """
 
+import inspect
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any
 
 from .. import _savepoints
@@ -60,7 +61,21 @@ def _with_following_execute(base: Any) -> type:
     def execute(self: object, /, *args: object, **kwargs: object) -> object:
         statement = args and args[0]
         composed = getattr(statement, "as_string", None)
-        _savepoints.follow(getattr(self, "connection", self), composed(self) if composed else statement)
+        statement = composed(self) if composed else statement
+        follow = partial(_savepoints.follow, getattr(self, "connection", self), statement)
+        if _savepoints.is_release(statement):
+            return _after_success(base.execute(self, *args, **kwargs), follow)
+        follow()
         return base.execute(self, *args, **kwargs)
 
     return type(base.__name__, (base,), {"__slots__": (), "__module__": base.__module__, "execute": execute})
+
+
+def _after_success(answer: Any, action: Callable[[], object]) -> object:
+    async def awaited() -> object:
+        return _after_success(await answer, action)
+
+    if inspect.iscoroutine(answer):
+        return awaited()
+    action()
+    return answer

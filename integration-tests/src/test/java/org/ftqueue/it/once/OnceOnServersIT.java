@@ -1,6 +1,7 @@
 package org.ftqueue.it.once;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.ftqueue.outbox.OnceScenario.balance;
 import static org.ftqueue.outbox.OnceScenario.book;
@@ -132,6 +133,18 @@ class OnceOnServersIT {
         OnSerializablePostgres() {
             super(postgres.url());
             pool.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
+        }
+
+        @Test
+        void aReleaseThatFailsLeavesItsSavepoint() throws SQLException {
+            checkSavepointsInSql((connection, sql) -> {
+                if (sql.startsWith("rollback")) {
+                    for (String failing : List.of("SELECT 1 / 0; RELEASE SAVEPOINT line", "RELEASE SAVEPOINT line")) {
+                        assertThatThrownBy(() -> Sql.run(connection, failing)).isInstanceOf(SQLException.class);
+                    }
+                }
+                Sql.run(connection, sql);
+            });
         }
     }
 

@@ -19,7 +19,8 @@ final class SqlSavepoints {
             "\\s*+(?:SAVEPOINT|(?:(ROLLBACK)(?:\\s++WORK|\\s++TRANSACTION)?\\s++TO|(RELEASE))(?:\\s++SAVEPOINT)?)"
                     + "\\s++([^\\s;]++)\\s*+;?",
             Pattern.CASE_INSENSITIVE);
-    private static final Pattern MENTION = Pattern.compile("SAVEPOINT\\s++([^\\s;]++)", Pattern.CASE_INSENSITIVE);
+    private static final Pattern MENTION = Pattern.compile(
+            "SAVEPOINT(?<!RELEASE SAVEPOINT|ROLLBACK TO SAVEPOINT)\\s++([^\\s;]++)", Pattern.CASE_INSENSITIVE);
 
     private final OnceTransactions.Steps steps;
     /** For each name, the newest first. */
@@ -48,19 +49,31 @@ final class SqlSavepoints {
         return type.cast(Proxy.newProxyInstance(
                 SqlSavepoints.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     String sql = arguments != null && arguments[0] instanceof String given ? given : preparedSql;
+                    boolean executes = method.getName().startsWith("execute");
+                    boolean releases = executes && isRelease(sql);
                     if (method.getName().equals("equals")) {
                         return proxy == arguments[0];
-                    } else if (method.getName().startsWith("execute")) {
+                    } else if (executes && !releases) {
                         follow(sql);
                     } else if (method.getName().equals("addBatch")) {
                         forget(sql);
                     }
                     try {
-                        return method.invoke(statement, arguments);
+                        Object answer = method.invoke(statement, arguments);
+                        if (releases) {
+                            follow(sql);
+                        }
+                        return answer;
                     } catch (InvocationTargetException e) {
                         throw e.getTargetException();
                     }
                 }));
+    }
+
+    /** A release fails in an aborted transaction, and its savepoint then stays. */
+    private static boolean isRelease(String sql) {
+        Matcher found = COMMAND.matcher(sql.strip());
+        return found.matches() && found.group(2) != null;
     }
 
     /** Notes a savepoint that has begun now. It hides an earlier one with its name. */
