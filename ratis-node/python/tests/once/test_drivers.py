@@ -18,6 +18,7 @@ from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
 from ftqueue import WorkerFaultError, create_once_table, current_item, testing
 from ftqueue._worker._once import known
 from tests import LIMIT
+from tests.once.adoption import AdoptionCases
 from tests.once.cases import BOOK, PORTS
 from tests.once.links import MYSQL, POSTGRES, OnMySql, OnPostgres, OnSqlite
 from tests.once.sessions import SessionCases
@@ -145,7 +146,7 @@ class PyMySqlTest(OnMySql, TestCase):
         return pymysql.connect(**MYSQL, charset="latin1", cursorclass=pymysql.cursors.DictCursor)
 
 
-class SqliteTest(OnSqlite, TestCase):
+class SqliteTest(AdoptionCases, OnSqlite, TestCase):
     thorough, guarded = True, False
 
     def connect(self):

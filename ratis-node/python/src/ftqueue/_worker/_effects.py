@@ -22,8 +22,8 @@ class Effects:
         self.returned: dict[tuple[str, str], Scope] = {}
         #: The names of earlier effects whose pushes only a further call can send.
         self.awaiting_call: set[str] = set()
-        #: The name of the run's last row of owed pushes, until it is known whether that has committed.
-        self.row_in_doubt = ""
+        #: For each effect that is not known to have committed: its row of pushes, and the databases that were asked for that.
+        self.in_doubt: dict[tuple[str, str], tuple[str, set[object]]] = {}
         #: For each database, the last row of owed pushes that the run has read.
         self.adopted_through: dict[object, str] = {}
         #: The engine or connection that was last read, and the key of its database there.

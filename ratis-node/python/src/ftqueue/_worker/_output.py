@@ -5,6 +5,7 @@ from collections.abc import Generator, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
+from enum import Enum, auto
 from itertools import count
 from typing import Any, NamedTuple
 
@@ -38,6 +39,17 @@ class Committed(NamedTuple):
     def is_owed(self) -> bool:
         """The database has the commands too, and the cluster runs them once however often they are sent."""
         return is_guard(self.commands[0])
+
+
+class Origin(Enum):
+    """Where committed commands come from, which decides their place among the others."""
+
+    #: The call that returns now. They go last.
+    CALL = auto()
+    #: They go before the plain commands of this run.
+    EARLIER_RUN = auto()
+    #: A commit of an overlapping run, or one that has seemed to fail. They go right after the other owed commands.
+    LATE = auto()
 
 
 class Scope:
@@ -105,13 +117,17 @@ class PendingOutput:
         with self.lock:
             self.entries.append(Entry([command], self.current(), None, None if _has_context() else threading.current_thread()))
 
-    def add_committed(self, committed: Committed, adopted: bool) -> None:
-        """What is `adopted` from the database goes right after the last owed commands, or first."""
+    def owes(self, serial: int) -> bool:
+        return any(each.is_owed and each.committed and each.committed.serial == serial for each in self.entries)
+
+    def add_committed(self, committed: Committed, origin: Origin) -> None:
         with self.lock:
             place = len(self.entries)
-            while adopted and place and not self.entries[place - 1].is_owed:
+            if origin is Origin.EARLIER_RUN:
+                place = next((at for at, each in enumerate(self.entries) if not each.is_owed), place)
+            while origin is Origin.LATE and place and not self.entries[place - 1].is_owed:
                 place -= 1
-            owner = self.whole if adopted else self.current()
+            owner = self.whole if origin is Origin.EARLIER_RUN else self.current()
             self.entries.insert(place, Entry(committed.commands, owner, committed, is_owed=committed.is_owed))
 
     def set_value(self, value: bytes) -> None:

@@ -32,7 +32,7 @@ from . import _clock
 from ._effects import Effects
 from ._limits import Limits
 from ._messages import Message, Reply, RunEnds, Save, TimedOut, Verdict, refuse_late
-from ._output import Added, Committed, PendingOutput, Scope, handled
+from ._output import Added, Committed, Origin, PendingOutput, Scope, handled
 
 T = TypeVar("T")
 
@@ -287,11 +287,11 @@ class Run:
             self.output.set_value(value)
         return self.require_live()
 
-    def add_committed(self, committed: Committed, adopted: bool = False) -> None:
+    def add_committed(self, committed: Committed, origin: Origin = Origin.CALL) -> None:
         """Raises like `require_live`."""
         if self.is_live:
             with self.output.lock:
-                self.output.add_committed(committed, adopted)
+                self.output.add_committed(committed, origin)
                 if self.tell:
                     self.tell(committed)
                 elif committed.serial:

@@ -100,12 +100,13 @@ class _Call:
         async with drivers.opened(source) as database:
             found = await self._commit(run, database, identity[0])
             if self._of_earlier_run and not earlier and run.cluster and run.taken_millis:
-                # That run may have committed while this one waited.
+                # That commit may have ended while this call waited.
+                await owed.adopt_in_doubt(run, database, identity)
                 await owed.adopt(run, database, again=True)
         effects.returned[identity] = scope
         effects.skipped += not self._called
         if self._owed:
-            effects.row_in_doubt = ""
+            del effects.in_doubt[identity]
             await owed.add(run, self._owed, database.is_async)
         replays = not found.for_other_jobs if self._called or self._of_earlier_run else self._shared
         if not earlier and replays and found.steps and not _checkpoints.has_serial(run.saved, found.serial):

@@ -20,7 +20,7 @@ from ..._wire import _checkpoints, _replies, _serials
 from ..._wire._serials import SentReport
 from ...errors import FtqError, Reason, RejectedError
 from .._messages import Save
-from .._output import Committed, commands_of
+from .._output import Committed, Origin, commands_of
 from .._run import Cluster, Run
 from . import outcome, replays
 from .database import Database
@@ -151,7 +151,8 @@ async def insert(run: Run, report: SentReport, effect: Row, steps: Sequence[Any]
     """Adds the row in the transaction of its effect."""
     assert run.cluster
     serial = next(_shared(run.cluster).serials)
-    name = run.effects.row_in_doubt = f"{_prefix(run)}{serial:016x} {report.set_id:016x}"
+    name = f"{_prefix(run)}{serial:016x} {report.set_id:016x}"
+    run.effects.in_doubt[effect.identity] = name, set()
     await effect.insert_beside(run.item.idempotency_key, name, Outcome(b"null", None, steps, serial).encode(None), UNCONFIRMED)
     return Committed(serial, _serials.guarded(serial, steps))
 
@@ -216,12 +217,7 @@ async def _claim(database: Database, rows: Sequence[Head]) -> list[tuple[str, Co
 async def adopt(run: Run, database: Database, again: bool = False) -> None:
     """Adds what earlier runs owe to this one. For the same database it looks only `again`, and then at their newer rows."""
     assert run.cluster
-    effects, through = run.effects, run.effects.adopted_through
-    origin = getattr(getattr(database.connection, "bind", database.connection), "engine", database.connection)
-    if origin is not effects.last_database[0]:
-        async with database.transaction():
-            effects.last_database = origin, tuple((await database.execute(database.dialect.identity)).rows[0])
-    place = effects.last_database[1]
+    place, through = await _place_of(run, database), run.effects.adopted_through
     if place not in through:
         await replays.find(run, database)
     if again or place not in through:
@@ -229,23 +225,40 @@ async def adopt(run: Run, database: Database, again: bool = False) -> None:
         async for name, committed in unsent(database, run.cluster, run.item.idempotency_key, last, before):
             last = name
             if committed:
-                await add(run, committed, database.is_async, adopted=True)
+                await add(run, committed, database.is_async, Origin.LATE if again else Origin.EARLIER_RUN)
         through[place] = last
 
 
-async def adopt_in_doubt(run: Run, database: Database) -> None:
-    """Adds the pushes of a commit that has seemed to fail, so that the next effect of its run does not overtake them."""
-    if run.cluster and (name := run.effects.row_in_doubt):
-        async for _, committed in unsent(database, run.cluster, run.item.idempotency_key, name[:-1], name + "!"):
-            if committed:
-                await add(run, committed, database.is_async, adopted=True)
-        run.effects.row_in_doubt = ""
+async def adopt_in_doubt(run: Run, database: Database, found: tuple[str, str] | None = None) -> None:
+    """Adds the pushes of commits that have seemed to fail, so that the next effect of their run does not overtake them.
+
+    It asks each database once, and again for the effect that a call has `found`: that commit may have ended meanwhile.
+    """
+    for effect, (name, asked) in list(run.effects.in_doubt.items()):
+        if run.cluster and ((place := await _place_of(run, database)) not in asked or effect == found):
+            async for _, committed in unsent(database, run.cluster, run.item.idempotency_key, name[:-1], name + "!"):
+                if committed:
+                    await add(run, committed, database.is_async, Origin.LATE)
+                    del run.effects.in_doubt[effect]
+            asked.add(place)
 
 
-async def add(run: Run, committed: Committed, suspends: bool, adopted: bool = False) -> None:
+async def _place_of(run: Run, database: Database) -> object:
+    """Returns the same for all connections to one database."""
+    effects = run.effects
+    origin = getattr(getattr(database.connection, "bind", database.connection), "engine", database.connection)
+    if origin is not effects.last_database[0]:
+        async with database.transaction():
+            effects.last_database = origin, tuple((await database.execute(database.dialect.identity)).rows[0])
+    return effects.last_database[1]
+
+
+async def add(run: Run, committed: Committed, suspends: bool, origin: Origin = Origin.CALL) -> None:
     """Adds owed commands to the run, and sends the oldest if they fill a request. Then it raises like a checkpoint."""
     effects, output = run.effects, run.output
-    run.add_committed(committed, adopted)
+    if origin is not Origin.CALL and output.owes(committed.serial):
+        return
+    run.add_committed(committed, origin)
     effects.owed_steps += len(committed.commands)
     effects.owed_bytes += _serials.size_of(committed.commands)
     if effects.owed_steps < _serials.MOST_STEPS and effects.owed_bytes < _serials.MOST_BYTES:

@@ -40,6 +40,7 @@ class Row:
     def __init__(self, database: Database, key: str, name: str, job: str, keep_millis: int) -> None:
         self._database, self._job, self._keep_millis = database, job, keep_millis
         self._check_at = f"{database.dialect.now} + {keep_millis // CHECKS_PER_KEEP}"
+        self.identity = key, name
         # MySQL would put '?' for each character that the connection's character set lacks.
         self._key = (key.encode(), name.encode()) if database.dialect is MYSQL else (key, name)
 

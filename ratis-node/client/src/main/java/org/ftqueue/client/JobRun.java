@@ -14,6 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.api.Checkpoints;
@@ -54,8 +55,7 @@ public final class JobRun {
     /** The names of earlier effects whose pushes only a further call can send. */
     private final Map<Object, String> awaitingCall = new LinkedHashMap<>();
 
-    private final Map<Object, String> adoptedThrough = new ConcurrentHashMap<>();
-    private final AtomicReference<@Nullable String> rowInDoubt = new AtomicReference<>();
+    private final Map<Class<?>, Object> attachments = new ConcurrentHashMap<>();
     /** What each further checkpoint, step and effect throws. */
     private final AtomicReference<@Nullable Throwable> ending = new AtomicReference<>();
 
@@ -159,7 +159,7 @@ public final class JobRun {
     synchronized void beginIn(String kit, Predicate<String> interruptsAfter) {
         testKit = Optional.of(kit);
         keptParts.clear();
-        adoptedThrough.clear();
+        attachments.clear();
         output.begin();
         steps.beginInKit(interruptsAfter);
     }
@@ -226,19 +226,20 @@ public final class JobRun {
         return effects.isLocked();
     }
 
-    /** Returns, for each database, how far this run has read the owed pushes of its job. The caller updates it. */
-    public Map<Object, String> adoptedThrough() {
-        return adoptedThrough;
-    }
-
-    /** Holds the name of this run's last row of owed pushes, until it is known whether that has committed. The caller updates it. */
-    public AtomicReference<@Nullable String> rowInDoubt() {
-        return rowInDoubt;
+    /** Returns the state of this type that another module keeps for the run. Thread-safe. */
+    public <T> T attachment(Class<T> type, Supplier<T> first) {
+        return type.cast(attachments.computeIfAbsent(type, absent -> first.get()));
     }
 
     /** Adds what an earlier run owes. Blocks while the owed commands fill more than one request, and throws as a checkpoint. */
     public void adopt(Output owed) {
         output.adopt(owed.guarded(true));
+        steps.boundOwed(owed.guarded(true));
+    }
+
+    /** Adds what has committed during this run: in an overlapping run, or with a lost answer. Blocks and throws as {@link #adopt}. */
+    public void adoptLate(Output owed) {
+        output.adoptLate(owed.guarded(true));
         steps.boundOwed(owed.guarded(true));
     }
 

@@ -120,18 +120,26 @@ final class PendingOutput {
         return Entry.commandsOf(entries);
     }
 
-    /** Adds owed commands from the database right after the last owed ones, or first, unless this run has them. */
+    /** Adds what an earlier run owes, before the plain commands of this one. */
     synchronized void adopt(List<QueueCommand> guarded) {
-        long serial = ((SendOnce) guarded.get(0)).serial();
-        if (entries.stream()
-                .anyMatch(entry -> entry.commands.get(0) instanceof SendOnce guard && guard.serial() == serial)) {
-            return;
-        }
+        addIfAbsent((int) entries.stream().takeWhile(Entry::isOwed).count(), guarded, wholeRun);
+    }
+
+    /** Adds what has committed during this run, right after its other owed commands. It goes with this thread's step. */
+    synchronized void adoptLate(List<QueueCommand> guarded) {
         int place = entries.size();
         while (place > 0 && !entries.get(place - 1).isOwed()) {
             place--;
         }
-        entries.add(place, new Entry(added++, guarded, wholeRun, Thread.currentThread(), 0));
+        addIfAbsent(place, guarded, scope());
+    }
+
+    private void addIfAbsent(int place, List<QueueCommand> guarded, Scope owner) {
+        long serial = ((SendOnce) guarded.get(0)).serial();
+        if (entries.stream()
+                .noneMatch(entry -> entry.commands.get(0) instanceof SendOnce guard && guard.serial() == serial)) {
+            entries.add(place, new Entry(added++, guarded, owner, Thread.currentThread(), 0));
+        }
     }
 
     synchronized void remove(Predicate<Entry> which) {

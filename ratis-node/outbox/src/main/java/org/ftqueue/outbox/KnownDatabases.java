@@ -57,7 +57,7 @@ final class KnownDatabases {
             long beganNanos = Clock.system().monotonicNanos();
             try {
                 if (run.mayBeRepeat(run.states().recentReport())) {
-                    OwedPushes.adopt(item, database, new JdbcTransactions(database));
+                    Adoption.of(item).catchUp(database, new JdbcTransactions(database), true);
                 }
             } catch (OwedPushes.LevelTooLow wouldLoseThem) {
                 throw wouldLoseThem;

@@ -28,6 +28,7 @@ final class OnceCall implements OnceTransactions.Steps {
 
     private final WorkItem item;
     private final JobRun run;
+    private final Adoption adoption;
     private final JobRun.Part part;
     private final DataSource database;
     private final OnceTable.Id row;
@@ -36,6 +37,9 @@ final class OnceCall implements OnceTransactions.Steps {
     private final Once.Effect effect;
     /** Empty if the cluster cannot remember owed pushes. */
     private Optional<SentReport> cluster = Optional.empty();
+
+    /** The row of pushes, from its insertion until its commit is durable. */
+    private Optional<OwedName> unconfirmed = Optional.empty();
 
     private boolean postgres;
     /** An earlier run of this job has committed the effect. */
@@ -75,6 +79,7 @@ final class OnceCall implements OnceTransactions.Steps {
             Once.Effect effect) {
         this.item = item;
         this.run = JobRun.of(item);
+        this.adoption = Adoption.of(item);
         this.part = part;
         this.database = database;
         this.row = row;
@@ -88,16 +93,14 @@ final class OnceCall implements OnceTransactions.Steps {
         cluster = run.hasReliableKey() ? run.states().namedReport() : Optional.empty();
         // The rows of a test may be in a transaction that it never commits.
         OnceTransactions reading = run.testKit().isPresent() ? transactions : new JdbcTransactions(database);
-        if (run.hasReliableKey()
-                && run.mayBeRepeat(cluster)
-                && !run.adoptedThrough().containsKey(database)) {
-            OwedPushes.adopt(item, database, reading);
+        adoption.catchUp(database, reading, run.hasReliableKey() && run.mayBeRepeat(cluster));
+        try {
+            commitWhenFree(transactions);
+        } finally {
+            unconfirmed.ifPresent(name -> adoption.doubt(row, name));
         }
-        OwedPushes.adoptInDoubt(item, reading);
-        commitWhenFree(transactions);
-        if (ofEarlierRun && run.hasReliableKey()) {
-            // That run may have committed while this one waited.
-            OwedPushes.adopt(item, database, reading);
+        if (ofEarlierRun) {
+            adoption.catchUp(database, reading, false);
         }
         return value;
     }
@@ -258,7 +261,7 @@ final class OnceCall implements OnceTransactions.Steps {
                     item.lease().delivery(),
                     owed.serial(),
                     cluster.orElseThrow().setId());
-            run.rowInDoubt().set(name.toString());
+            unconfirmed = Optional.of(name);
             new OwedRows(table)
                     .insert(
                             new OnceTable.Id(Once.keyOf(item), name.toString()),
@@ -280,7 +283,11 @@ final class OnceCall implements OnceTransactions.Steps {
         } else if (postgres) {
             PgJdbc.requireReplicated(connection.getWarnings());
         }
-        run.rowInDoubt().set(null);
+        unconfirmed = Optional.empty();
+        if (ofEarlierRun && run.hasReliableKey()) {
+            // Before the effect of another thread can begin.
+            adoption.foundCommitted(row, database);
+        }
         part.keep();
     }
 

@@ -5,12 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import javax.sql.DataSource;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.SentReport;
 import org.ftqueue.client.JobRun;
 import org.ftqueue.client.JobStates;
-import org.ftqueue.client.WorkItem;
 import org.ftqueue.outbox.OwedRows.Head;
 
 /**
@@ -28,42 +26,6 @@ record OwedPushes(OnceTransactions transactions, JobStates cluster) {
         LevelTooLow() {
             super(
                     "the job has committed pushes at level 7, and the restored cluster is below that; run 'ftq cluster upgrade'");
-        }
-    }
-
-    /** Adds them to a run of their job. A later call for the same database reads only the newer rows of earlier runs. */
-    static void adopt(WorkItem item, DataSource database, OnceTransactions transactions) throws Exception {
-        JobRun run = JobRun.of(item);
-        boolean again = run.adoptedThrough().containsKey(database);
-        String before =
-                again ? new OwedName(run.takenMillis(), item.lease().delivery(), 0, 0).toString() : OwedName.LAST;
-        String after = run.adoptedThrough().getOrDefault(database, OwedName.FIRST);
-        if (!again) {
-            transactions.commit(connection -> {
-                OnceTable table = new OnceTable(connection);
-                try {
-                    new ReplayableRows(table).showTo(item);
-                } catch (SQLException e) {
-                    table.throwIfMissing(e);
-                    throw e;
-                }
-            });
-        }
-        run.adoptedThrough()
-                .put(
-                        database,
-                        new OwedPushes(transactions, run.states())
-                                .forEach(Once.keyOf(item), after, before, run::adopt));
-    }
-
-    /** Adds those of a commit that has seemed to fail, so that the next effect of its run does not overtake them. */
-    static void adoptInDoubt(WorkItem item, OnceTransactions transactions) throws Exception {
-        JobRun run = JobRun.of(item);
-        String name = run.rowInDoubt().get();
-        if (name != null) {
-            new OwedPushes(transactions, run.states())
-                    .forEach(Once.keyOf(item), name.substring(0, name.length() - 1), name + "!", run::adopt);
-            run.rowInDoubt().set(null);
         }
     }
 
