@@ -80,6 +80,10 @@ class InterruptedChangesTest {
     }
 
     record Case(Change change, int step, Interruption interruption, Reach reach, boolean grpc, long seed) {
+        boolean replaces() {
+            return change.leaving.isPresent() && change.joining.isPresent();
+        }
+
         NodeId moving() {
             return change.joining
                     .filter(node -> step <= 2)
@@ -94,6 +98,10 @@ class InterruptedChangesTest {
     }
 
     static Stream<Case> cases() {
+        return allCases().filter(scene -> !scene.replaces());
+    }
+
+    static Stream<Case> allCases() {
         long seed = Tier.seed();
         Random random = new Random(seed);
         return Stream.of(Change.values()).flatMap(change -> {
@@ -119,6 +127,10 @@ class InterruptedChangesTest {
     @ParameterizedTest
     @MethodSource("cases")
     void theChangeEndsAndLosesNothing(Case scene) throws Exception {
+        assertEndsAndLosesNothing(scene, data);
+    }
+
+    static void assertEndsAndLosesNothing(Case scene, Path data) throws Exception {
         Change change = scene.change();
         try (ChangingCluster cluster = new ChangingCluster(data, scene.grpc())) {
             Membership before = cluster.found(change.size);
