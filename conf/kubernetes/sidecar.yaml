@@ -31,7 +31,7 @@ spec:
             - {name: FTQ_URL_SECRET, valueFrom: {secretKeyRef: {name: shop-route, key: secret}}}
       containers:
         - name: worker
-          image: ftqueue:0.7.0
+          image: ftqueue:0.8.0
           command: [tini, --, bash, -c, 'exec ftq work pages --url http://127.0.0.1:3000/jobs --parallel 16 --limit 1m --grace 95s']
           env:
             - {name: FTQ_CONNECT, value: 'ftqueue-client:7201'}
