@@ -80,8 +80,7 @@ def in_memory(tasks: Tasks, *, twice: bool = False, interrupt_after: Interrupts 
 
 
 def _run(handler: Callable[[WorkItem], object], job: SimulatedJob) -> None:
-    for item in job.runs():
-        run_of(item).blocking_task = current_task()
+    for item in job.runs(current_task()):
         with job.running():
             if (raised := _calls.call(handler, item)) is not None:
                 excused = run_of(item).interrupted or isinstance(raised, (PermanentFailureError, WorkerFaultError, ImportError))

@@ -11,6 +11,7 @@ import sys
 from unittest import mock
 
 import ftqueue
+from ftqueue._worker._settlement import Settlement
 from tests import LIMIT
 from tests.clock import virtual_clock
 from tests.cluster.long_handlers import LongHandlers, finished
@@ -21,14 +22,14 @@ WAITING = ("hangs", "swallows", "outlasts", "lasts")
 
 def slow_saves(clock):
     """Stands for the answer 'slow': the worker sees its timeout pass during a save."""
-    store = ftqueue.worker.Worker._store
+    store = Settlement.store
 
-    async def slowly(worker, *arguments):
+    async def slowly(settlement, *arguments):
         clock.advance(1.2)
-        worker._watch(clock.now())
-        return await store(worker, *arguments)
+        settlement._worker._watch(clock.now())
+        return await store(settlement, *arguments)
 
-    return mock.patch.object(ftqueue.worker.Worker, "_store", slowly)
+    return mock.patch.object(Settlement, "store", slowly)
 
 
 def work(clock, mode, address, does):

@@ -3,9 +3,9 @@
 import unittest
 from datetime import timedelta
 
-from ftqueue import Reason, RejectedError, commands
+from ftqueue import commands
 from ftqueue._wire import _group_steps
-from ftqueue._worker._refused_results import FullGroups
+from ftqueue._worker._full_groups import FullGroups
 from tests.unit.test_bytes import golden
 
 
@@ -54,11 +54,10 @@ class GroupBytesTest(unittest.TestCase):
 
 class FullGroupsTest(unittest.TestCase):
     def test_a_tenant_that_is_known_to_be_full_waits_only_while_no_other_succeeds(self):
-        groups, full = FullGroups(), RejectedError(Reason.NO_SPACE, "full; its largest group is 'ann'")
-        self.assertTrue(groups.ends_the_wait("ann", full, 1.5, 0))
-        self.assertFalse(groups.ends_the_wait("ann", full, 0, 0))
+        groups = FullGroups()
+        groups.went_back("ann")
+        self.assertFalse(groups.holds_up_others("ann"))
         groups.succeeded(None)
-        self.assertFalse(groups.ends_the_wait("ann", full, 5, 60))
-        self.assertTrue(groups.ends_the_wait("ann", full, 0, 0))
+        self.assertTrue(groups.holds_up_others("ann"))
         groups.succeeded("ann")
-        self.assertFalse(groups.ends_the_wait("ann", full, 0, 0))
+        self.assertFalse(groups.holds_up_others("ann"))

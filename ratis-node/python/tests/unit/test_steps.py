@@ -304,7 +304,7 @@ class WaitsTest(WithEndlessQueue):
 
     def test_a_checkpoint_that_stays_refused_frees_its_handler_for_other_jobs(self):
         self.fake.script = lambda attempt: Reason.NO_SPACE if attempt.command[:1] == bytes([CHECKPOINT]) else None
-        with mock.patch("ftqueue._worker._refused_results._SHORTEST_SAVE_WAIT_SECONDS", 0.1):
+        with mock.patch("ftqueue._worker._rules._CHECKPOINT_WAIT", 100):
             self.connect(*self.fake.nodes).work("q", lambda item: item.body[0] or item.checkpoint("a", 1), count=2)
         (returned,) = self.executed(GIVE_BACK)
         self.assertEqual((returned[17], int.from_bytes(returned[18:26], "big"), len(self.executed(ACK))), (UNCOUNTED, 5000, 1))

@@ -422,7 +422,7 @@ class ItemWait(NodeWait):
 
     def __init__(self, engine: Engine, queues: list[Queue], only_while_throttled: bool = False) -> None:
         super().__init__(engine, only_while_throttled)
-        self._queues = queues
+        self.queues = queues
         #: Whether the last attempt found ready items that their queue did not deliver yet.
         self.throttled = False
         #: The last rejection, if it was that of a stalled queue.
@@ -479,7 +479,7 @@ class ItemWait(NodeWait):
         """Returns whether an attempt follows."""
         engine = self._engine
         self._woken = engine.loop.create_future()
-        references = map(commands._reference, self._queues)
+        references = map(commands._reference, self.queues)
         self._awaits = [engine.dispatcher.await_item(each, empty_at, self._ticket, self._wake) for each in references]
         await self._watch(deadline)
         if self._cancelled:

@@ -52,8 +52,10 @@ class TaskWorker:
 
     def work(self, queues: Sequence[str], given: Mapping[str, Any], launch: Launch | None = None, preload: bool = False) -> None:
         """Works like `Client.work` with the `given` options. Handler processes are forks with `preload`, or without `launch`."""
+        # A job can go to another queue than that of its task.
+        holds_takes = all(each.limits.max_deliveries != 1 for each in self.tasks)
         application = Application(
-            self.hooks.around_process, self.report_death, None if preload else launch, launch is not None, self.sweep
+            self.hooks.around_process, self.report_death, None if preload else launch, launch is not None, self.sweep, holds_takes
         )
         given = {"fair": len(queues) > 1, **given, "_application": application}
         # Not a copy, which would share mutable values such as Sentry's scope. But an initializer sets variables for the jobs.

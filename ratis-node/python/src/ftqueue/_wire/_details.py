@@ -15,6 +15,7 @@ _HINT_ENDS = {
     Obstacle.STALLED: r"'ftq queue skip-lost' deletes them$",
 }
 _MOVED_HINT = r"item \S+ was moved to another queue; ask for its status there"
+_MISSING_RIGHT_HINT = r"(?s)'(.+?)'(?: with key \S+)? needs the right '(\w+)' on queue (?:'(.+)'|id (\d+))"
 _FULL_HINT = r"queue '(.*)' holds (\d+) (item|byte)s? of at most (\d+); (\d+) more do not fit$"
 _GROUP_FULL_HINT = (
     r"(?:the unnamed group|group '(.*)') of queue '(.*)' has (\d+) items?, and (\d+) more would exceed its limit of (\d+); "
@@ -25,6 +26,17 @@ _GROUP_FULL_HINT = (
 def blames_a_group(reason: Reason, hint: str) -> bool:
     """Tells whether space is short because of a large group of a fair queue. Its small groups can still push then."""
     return reason is Reason.NO_SPACE and "; its largest group is " in hint
+
+
+def missing_right(reason: Reason, hint: str) -> tuple[str, str, str | int] | None:
+    """Returns the identity, the right and the queue that a refusal names."""
+    found = reason is Reason.ACCESS_DENIED and re.fullmatch(_MISSING_RIGHT_HINT, hint)
+    return (found[1], found[2], found[3] or int(found[4])) if found else None
+
+
+def refused_step(hint: str) -> int | None:
+    """Returns which operation of a transaction was refused, from 1."""
+    return int(found[1]) if (found := re.match(r"operation (\d+) of ", hint)) else None
 
 
 def read_rejection(data: bytes) -> tuple[Reason, str]:

@@ -15,7 +15,7 @@ import logging
 import math
 import os
 import weakref
-from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterator, Mapping
 from concurrent.futures import Future
 from contextlib import contextmanager
 from contextvars import Context, ContextVar
@@ -33,6 +33,7 @@ from ._effects import Effects
 from ._limits import Limits
 from ._messages import Message, Reply, RunEnds, Save, TimedOut, Verdict, refuse_late
 from ._output import Added, Committed, Origin, PendingOutput, Scope, handled
+from ._rules import Cause, Decision
 
 T = TypeVar("T")
 
@@ -91,6 +92,17 @@ class Unstarted(NamedTuple):
     task: object
 
 
+class Policy(NamedTuple):
+    """What a run may assume about its surroundings. The defaults are those of a worker, and a test kit passes in others."""
+
+    #: Whether the job can run again. If not, `once` needs no table.
+    may_repeat: bool = True
+    #: Whether a crash can take what the run has in memory. If not, all committed pushes are as safe as owed ones.
+    may_crash: bool = True
+    #: The task that calls a blocking handler.
+    blocking_task: object = None
+
+
 class Run:
     """Times are those of `_clock.now`."""
 
@@ -107,10 +119,7 @@ class Run:
     lease_from = 0
     #: The number of the take that delivered it.
     take = 1
-    #: False in a test that runs the job only once. There `once` needs no table.
-    may_repeat = True
-    #: The task of a test that calls a blocking handler.
-    blocking_task: object = None
+    policy = Policy()
     #: Takes the messages of checkpoints, steps and progress: the worker, the pipe to it, or a test.
     receive: Callable[[Message, Reply], None] | None = None
     #: Runs an action on the thread of `receive`, if that needs a certain one. Raises FtqError if that thread has ended.
@@ -153,10 +162,12 @@ class Run:
     deadline = extend_at = ending_at = math.inf
     #: Since when its work is not stored.
     started_at = 0.0
-    overdue = lost = has_saved = drops_progress = False
+    overdue = has_saved = drops_progress = False
+    #: The refusal which has said that the lease is lost.
+    lost: BaseException | None = None
     ending: BaseException | None = None
-    #: The results of the checkpoint whose rejection is `ending`.
-    refused: Sequence[Command[Any]] = ()
+    #: What the rules have said of a refused acknowledgement or checkpoint.
+    decided: tuple[Cause, Decision] | None = None
     #: Its newest checkpoint that the cluster has not answered. Each waits for the one before.
     saving: "asyncio.Task[None] | None" = None
     #: The handler process that has `failure`.

@@ -2,7 +2,7 @@
 
 import asyncio
 import logging
-from collections.abc import Coroutine, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Sequence
 from functools import partial
 from typing import Any, Protocol
 
@@ -10,18 +10,17 @@ from .. import commands
 from .._connection._engine import Engine
 from .._wire import _checkpoints, _serials, _tracing
 from ..commands import Command
-from ..errors import FtqError, JobInterrupted, PermanentFailureError, Reason, RejectedError
+from ..errors import FtqError, JobInterrupted, RejectedError
 from ..items import Item
 from ..records import Progress
 from . import _clock
+from ._causes import BELOW_THE_LEVEL, UPGRADE
 from ._excuses import stops
 from ._insisting import is_cancelled, is_lost
 from ._messages import MayGoOn, Message, Reply, RunEnds, Save, TimedOut, Verdict, refuse_late
 from ._run import Run
 
 _PROGRESS_SECONDS = 1.0
-_BELOW_THE_LEVEL = (Reason.NOT_YET, Reason.MALFORMED)
-_UPGRADE = "checkpoints need level 6; run 'ftq cluster upgrade'"
 
 log = logging.getLogger("ftqueue")
 
@@ -38,14 +37,12 @@ class Owner(Protocol):
 
     def _lose(self, run: Run, error: BaseException) -> None: ...
 
-    async def _store(self, run: Run, command: Command[Any], save: Save | None = None) -> Any: ...
-
 
 class Saves:
     """A checkpoint is stored or ends its run, since the handler no longer has the results that it carries."""
 
-    def __init__(self, engine: Engine, worker: Owner) -> None:
-        self._engine, self._worker, self._now = engine, worker, _clock.now
+    def __init__(self, engine: Engine, worker: Owner, store: Callable[[Run, Command[Any], Save], Awaitable[Any]]) -> None:
+        self._engine, self._worker, self._store, self._now = engine, worker, store, _clock.now
         self._told_level = False
 
     def receive(self, run: Run, message: Message, reply: Reply) -> None:
@@ -80,7 +77,7 @@ class Saves:
                     raise
             # The checkpoint gives them the rights of a running job.
             save = Save(_checkpoints.ONCE, b"", [command for each in first for command in each])
-            await self._worker._store(run, _tracing.transaction([*_checkpoints_of(run, save), *save.results]), save)
+            await self._store(run, _tracing.transaction([*_checkpoints_of(run, save), *save.results]), save)
             sent = set(map(id, first))
             results = [command for each in groups if id(each) not in sent for command in each]
         return head[0]
@@ -91,10 +88,10 @@ class Saves:
         if run.ending:
             return
         try:
-            await self._worker._store(run, await self.request(run, _checkpoints_of(run, save), save.results), save)
+            await self._store(run, await self.request(run, _checkpoints_of(run, save), save.results), save)
         except Exception as error:
-            run.refused, run.lost = save.results, run.lost or is_lost(error)
-            run.end(_explained(error))
+            run.lost = error if is_lost(error) else run.lost
+            run.end(error)
         else:
             run.note_stored(save)
             run.restart_timeout(self._worker._timeout(run))
@@ -123,11 +120,11 @@ class Saves:
         def answered(answer: "asyncio.Future[None]") -> None:
             if (error := answer.exception()) and is_lost(error):
                 self._worker._lose(run, error)
-            elif isinstance(error, RejectedError) and error.reason in _BELOW_THE_LEVEL:
+            elif isinstance(error, RejectedError) and error.reason in BELOW_THE_LEVEL:
                 run.drops_progress = True
                 if not self._told_level:
                     self._told_level = True
-                    log.warning("progress is dropped: progress and %s. This is logged once", _UPGRADE)
+                    log.warning("progress is dropped: progress and %s. This is logged once", UPGRADE)
             self._engine.loop.call_later(sent_at + _PROGRESS_SECONDS - self._now(), reply, False)
 
         sent_at, command = self._now(), commands.progress(run.item, progress.done, progress.total, progress.text)
@@ -145,11 +142,3 @@ def handover(item: Item) -> Command[Any]:
     """Gives back a job that has advanced and was then stopped, so that this uses up neither its excuses nor its backoff."""
     counted = commands._checkpoint(item, _checkpoints.STOPS, b"%d" % (stops(item) + 1))
     return commands.transaction([counted, commands.release(item, uncounted=True)])
-
-
-def _explained(error: Exception) -> Exception:
-    if isinstance(error, RejectedError) and error.reason is Reason.TOO_LARGE:
-        return PermanentFailureError(error.hint)
-    if isinstance(error, RejectedError) and error.reason in _BELOW_THE_LEVEL:
-        return RejectedError(Reason.NOT_YET, f"{_UPGRADE} ({error.hint})")
-    return error

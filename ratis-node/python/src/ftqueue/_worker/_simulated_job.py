@@ -18,7 +18,7 @@ from ..items import Lease
 from ..records import Progress
 from ._messages import Message, Reply, RunEnds, Save, Verdict
 from ._output import Added, Committed
-from ._run import Run, run_of
+from ._run import Policy, Run, run_of
 from ._work_item import WorkItem
 
 #: The names of checkpoints and steps, or True for all.
@@ -93,7 +93,7 @@ class SimulatedJob:
         self._unreplayed: dict[int, Committed] = {}
         self._stopping = self._stopped = False
 
-    def runs(self) -> Iterator[WorkItem]:
+    def runs(self, blocking_task: object = None) -> Iterator[WorkItem]:
         """Yields an item for each run. The caller calls the handler inside `running`."""
         pushed_at, lost_acknowledgements, faults = _new_push_time(), 0, self._faults
         for self.output.runs in range(1, _MOST_RUNS + 1):
@@ -101,7 +101,7 @@ class SimulatedJob:
             item = replace(item, _run=Run(), _saved=dict(self._saved), **self._fields)
             item.deliveries += lost_acknowledgements
             run, item._options = run_of(item), self._options
-            run.may_repeat = faults.twice or faults.after_each or bool(faults.names)
+            run.policy = Policy(faults.twice or faults.after_each or bool(faults.names), False, blocking_task)
             run.receive, self._stopping, self._stopped = self._receive, False, False
             self._unreplayed, self._unsent = self._unsent, run.unsent
             yield item

@@ -104,7 +104,7 @@ class Steps:
             self._names[name] = is_step
 
     def _is_async(self) -> bool:
-        return current_task() not in (None, self._run.blocking_task)
+        return current_task() not in (None, self._run.policy.blocking_task)
 
     def _start(self, call: str, work: Callable[[], Coroutine[Any, Any, Any]]) -> Any:
         async def checkpoint_or_step() -> Any:
@@ -211,8 +211,8 @@ class Steps:
             save = Save(name, value, results, serials, owed)
             checkpoints = [commands._checkpoint(self._run.item, *each) for each in save.values(self._run.saved).items()]
             try:
-                # The worker sends owed ones ahead if they do not fit. In a test, all that have committed stand for those.
-                own = [each for each in entries if not (each.is_owed if self._run.cluster else each.committed)]
+                # The worker sends owed ones ahead if they do not fit.
+                own = [each for each in entries if not (each.is_owed if self._run.policy.may_crash else each.committed)]
                 _tracing.fitting(checkpoints, commands_of(own))
             except ValueError as error:
                 raise ValueError(f"{name!r} has too many pushes: {error}; save more often") from None

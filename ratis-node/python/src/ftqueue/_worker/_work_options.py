@@ -38,6 +38,8 @@ class Application:
     by_command: bool = False
     #: Sends the pushes that ended jobs owe.
     sweep: Callable[[Cluster], None] = engines.sweep
+    #: Whether an idle worker leaves its take with the node. If the worker then freezes, that uses up a delivery.
+    holds_takes: bool = True
 
 
 def _limit(what: str, most: int | None) -> float:

@@ -125,7 +125,7 @@ class _Call:
 
     async def _commit(self, run: Run, database: Database, key: str) -> Outcome:
         cluster, item = run.cluster, run.item
-        if await database.is_in_transaction() or (cluster and database.commits_later()):
+        if await database.is_in_transaction() or (run.policy.may_crash and database.commits_later()):
             raise MisuseError(
                 f"once {self._name!r} needs a transaction of its own, but the connection has one open, perhaps from a read;"
                 " end that first, or move its statements into the function"
@@ -140,7 +140,7 @@ class _Call:
         try:
             return await self._with_row(run, database, Row(database, key, self._name, job, self._keep_millis))
         except MissingTableError:
-            if run.may_repeat:
+            if run.policy.may_repeat:
                 raise
         async with database.transaction():
             return self._split(run, await self._record(run, database))[0]
@@ -213,12 +213,12 @@ class _Call:
         ack = commands.ack(run.item.lease, result=run.output.whole.value if made.result is None else made.result)
         head = [ack, commands._checkpoint(run.item.lease, _checkpoints.ONCE, b"[]")]
         steps = _tracing.fitting(head, made.steps)
-        staying = commands_of(each for each in run.output.entries if not each.is_owed) if run.cluster else []
+        staying = commands_of(each for each in run.output.entries if not each.is_owed) if run.policy.may_crash else []
         # Such a close must wait for members that only a run can send.
         waiting = [each for each in steps if _pushes.closes_early(each, staying)]
         free = _pushes.with_their_opens([each for each in steps if each not in waiting], staying)
         if not self._report or (self._shared and waiting) or not _serials.count_fitting([_serials.guarded(1, free)]):
-            if run.cluster and free:
+            if run.policy.may_crash and free:
                 remedy = "push less in one call, and close batches outside it" if self._report else _UPGRADE
                 warn_once(f"after a crash, the pushes of a once arrive only if the next run calls it again; {remedy}")
             return made._replace(steps=_tracing.fitting([*head, *staying], steps), serial=run.effects.next_serial()), ()

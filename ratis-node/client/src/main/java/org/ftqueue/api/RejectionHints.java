@@ -1,5 +1,6 @@
 package org.ftqueue.api;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -12,7 +13,7 @@ import org.ftqueue.api.RejectionDetail.QueueFull;
 import org.ftqueue.api.RejectionDetail.UnknownOperation;
 
 /**
- * Writes and reads the hints that stand for a {@link RejectionDetail}; no other class may parse a hint. Their words never change:
+ * Writes and reads the hints that stand for a {@link RejectionDetail}; only the workers' {@code MissingRight} parses another. Their words never change:
  * replicas store and compare them, and released clients read them. So a detail needs no stored form of its own, and is also known
  * for the answers of released nodes. Thread-safe.
  */
@@ -41,6 +42,7 @@ public final class RejectionHints {
             Pattern.compile("^the new node has (\\d{1,18}) of (\\d{1,18}) bytes of the backlog; ask again$");
     private static final Pattern GRANT = Pattern.compile("(?s)^'(.+)" + LOCKED_OUT + "'\\1' admin$");
     private static final Pattern MOVED_ITEM = Pattern.compile("^item \\S+" + MOVED + "$");
+    private static final Pattern STEP = Pattern.compile("^operation ([1-9]\\d{0,3}) of ");
     private static final Pattern OPCODE = Pattern.compile("^opcode (\\d{1,3}) is no ");
 
     private RejectionHints() {}
@@ -97,6 +99,12 @@ public final class RejectionHints {
     /** Returns whether space is short because of a large group of a fair queue. Its small groups can still push then. */
     public static boolean blamesAGroup(Outcome.Rejected refusal) {
         return refusal.reason() == Reason.NO_SPACE && refusal.hint().contains(LARGEST_GROUP);
+    }
+
+    /** Returns the step of a transaction that the refusal names; empty if it names none. */
+    public static Optional<QueueCommand> refusedStep(Outcome.Rejected refusal, List<QueueCommand> steps) {
+        Matcher step = STEP.matcher(refusal.hint());
+        return step.find() ? steps.stream().skip(number(step, 1) - 1).findFirst() : Optional.empty();
     }
 
     /** Returns the detail of a rejection; empty if it has none. */

@@ -37,7 +37,7 @@ final class CertificateExpiry {
     }
 
     private void check() {
-        if (loop.ended().isDone() || loop.isLeaving()) {
+        if (loop.ended().isDone() || loop.phase() == RunRules.Phase.LEAVING) {
             return;
         }
         Instant expiry = tls.identity().end();

@@ -42,11 +42,20 @@ final class Excuses {
     }
 
     /**
-     * Notes a failure that may be the worker's; returns false if it must use up a delivery.
+     * Notes a failure; returns false if it must use up a delivery.
      *
      * @param newestTake the number of the worker's last take so far
      */
-    boolean excuse(WorkItem item, long newestTake) {
+    boolean excuse(WorkItem item, RemoteWork.Blame blame, long newestTake) {
+        return switch (blame) {
+            case JOB -> false;
+            case UNCLEAR -> excuse(item, newestTake);
+            case APPLICATION -> hasExcusesLeft(item);
+            case NOBODY -> true;
+        };
+    }
+
+    private boolean excuse(WorkItem item, long newestTake) {
         Optional<Long> earlier = Optional.ofNullable(firstExcused.remove(item.id()));
         if (inRecord(item).filter(failed -> !lastSuccessAt.isBefore(failed)).isPresent()) {
             earlier = Optional.of(0L);
@@ -59,7 +68,7 @@ final class Excuses {
     }
 
     /** Returns whether a failure that is known to be the worker's still uses up no delivery. */
-    boolean hasExcusesLeft(WorkItem item) {
+    private boolean hasExcusesLeft(WorkItem item) {
         return lastSuccess == NO_TAKE || item.uncountedDeliveries() < MOST_FOR_AN_ITEM;
     }
 

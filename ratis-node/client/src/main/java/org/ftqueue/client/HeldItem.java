@@ -2,7 +2,6 @@ package org.ftqueue.client;
 
 import static org.ftqueue.client.Answers.isRefused;
 
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -19,40 +18,56 @@ import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueCommand.GiveBack.How;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
+import org.ftqueue.client.RunRules.Cause;
+import org.ftqueue.client.RunRules.Decision;
+import org.ftqueue.client.RunRules.Phase;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.wire.queue.JobOps;
+import org.jspecify.annotations.Nullable;
 
-/** An item from when a worker got it until it is known what became of it. Confined to the client's thread. */
+/**
+ * An item from when a worker got it until it is known what became of it. This class keeps the lease and the timeout, and carries out what
+ * {@link RunRules} decides. Confined to the client's thread.
+ */
 final class HeldItem {
     /** A lease is extended so many times within its length, so that a failed attempt or two end none. */
     private static final int EXTENSIONS = 3;
 
-    private static final JobInterruptedError STOP = new JobInterruptedError("the worker stops");
+    /** The cluster checks rights before leases, so only an extension tells a waiting job of its cancellation. */
+    private static final long EXTENSION_WHILE_WAITING_MILLIS = 5_000;
 
-    /** No limit on deliveries ends the returns of an item that goes back uncounted, so its delay is never shorter. */
-    private static final Duration SHORTEST_UNCOUNTED_DELAY = Duration.ofSeconds(1);
-
-    /** Oversized results fail in the same way until somebody acts, so the delay doubles from the first to the longest. */
-    private static final Duration FIRST_OVERSIZED_DELAY = Duration.ofMinutes(1);
-
-    private static final Duration LONGEST_OVERSIZED_DELAY = Duration.ofDays(1);
+    /** A queue that is full for a shorter time is no news. */
+    private static final long REPORTED_WAIT_MILLIS = 1_500;
 
     /** So long after its timeout, a handler is no longer expected to end. */
     private static final long STUCK_MILLIS = 60_000;
 
+    @SuppressWarnings("StaticAssignmentOfThrowable") // It is recognised by its identity, and no log shows it.
+    private static final JobInterruptedError STOP = new JobInterruptedError("the worker stops");
+
     private enum State {
         /** The handler decides. */
         RUNNING,
-        /** The run has ended at a checkpoint. The give-back waits for the handler, so that the next delivery does not run beside it. */
-        ENDING,
-        /** An acknowledgement or a give-back is in flight. */
+        /** The handler has ended, and its results wait for their next attempt. */
+        WAITING,
+        /** The acknowledgement is in flight, or the item is on its way back. */
         SETTLING,
-        /** The work is done, and its results wait for their next attempt. */
-        BLOCKED,
-        /** {@link WorkerFaults} has it. */
-        SUSPECT,
         /** The listener knows its end. The handler may still run. */
-        TOLD
+        ENDED
+    }
+
+    /** The attempts to store one acknowledgement or checkpoint. */
+    private static final class Attempts {
+        final long runMillis;
+        long waitedMillis;
+        boolean reported;
+        QueueCommand request;
+        Optional<Outcome.Rejected> refusal = Optional.empty();
+
+        Attempts(QueueCommand request, long runMillis) {
+            this.request = request;
+            this.runMillis = runMillis;
+        }
     }
 
     private final WorkLoop loop;
@@ -68,31 +83,23 @@ final class HeldItem {
     private final HandlerCall call;
     private final ItemSaves saves;
     private State state = State.RUNNING;
+    private boolean handled;
+    private boolean overdue;
     private EventThread.Timer extension = () -> {};
 
     /** The limit of the handler, or the next attempt at its results or its checkpoint. */
     private EventThread.Timer timer = () -> {};
 
-    private boolean handled;
-    private boolean overdue;
-    private boolean cancelled;
-    private boolean done;
-    private boolean resultRefused;
-
     /** Why the lease cannot be extended: the worker has lost its right. */
     private Optional<RuntimeException> denied = Optional.empty();
 
-    /** Why the item is blocked or a suspect. */
-    private Optional<RuntimeException> obstacle = Optional.empty();
-
-    /** The give-back of an {@link State#ENDING} run. */
-    private Runnable pendingGiveBack = () -> {};
+    /** What is left to send for a run that has ended before its handler. */
+    private Runnable afterHandler = () -> {};
 
     /** When the handler began, or stored its last checkpoint. */
     private long startedNanos;
 
-    private long runMillis;
-    private RefusalPauses pauses = new RefusalPauses();
+    private Attempts attempts;
 
     HeldItem(WorkLoop loop, EventThread thread, WorkItem item, long take) {
         this.loop = loop;
@@ -101,6 +108,7 @@ final class HeldItem {
         this.take = take;
         this.cluster = loop.client().dispatcher().session().cluster();
         this.call = new HandlerCall(loop.handler(), item);
+        this.attempts = new Attempts(new QueueCommand.Acknowledge(item.lease()), 0);
         this.saves = new ItemSaves(loop, this, cluster);
     }
 
@@ -115,19 +123,20 @@ final class HeldItem {
         item.run().steps().heldBy(saves);
         extendLater();
         restartTimeout();
-        call.ended().whenCompleteAsync(this::handled, thread);
+        var unused = call.ended().whenCompleteAsync(this::handled, thread);
         handlers.execute(call);
     }
 
     // ---- the lease
 
     private void extendLater() {
-        extension = thread.schedule(loop.options().lease().toMillis() / EXTENSIONS, this::extend);
+        long millis = loop.options().lease().toMillis() / EXTENSIONS;
+        extension = thread.schedule(handled ? Math.min(millis, EXTENSION_WHILE_WAITING_MILLIS) : millis, this::extend);
     }
 
     private void extend() {
         long millis = loop.options().lease().toMillis();
-        loop.client().submit(new Extend(lease(), millis), cluster).thenAcceptAsync(this::extended, thread);
+        var unused = loop.client().submit(new Extend(lease(), millis), cluster).thenAcceptAsync(this::extended, thread);
         extension.cancel();
         extendLater();
     }
@@ -145,9 +154,12 @@ final class HeldItem {
 
     /** Ends a run whose extension, checkpoint or progress has got this refusal. */
     void leaseLost(Outcome refusal) {
-        if (state == State.RUNNING) {
-            cancelled = Answers.isCancelled(refusal);
-            tell(cancelled ? listener -> listener.cancelled(item) : listener -> listener.lost(item));
+        boolean cancelled = Answers.isCancelled(refusal);
+        if (state == State.WAITING) {
+            timer.cancel();
+            endWithoutLease(cancelled);
+        } else if (state == State.RUNNING) {
+            endWithoutLease(cancelled);
             call.interrupt();
             if (saves.isWaiting()) {
                 restartTimeout();
@@ -172,28 +184,25 @@ final class HeldItem {
     }
 
     /** Suspends the timeout for a checkpoint. If that has passed, ends the run and returns false. */
-    boolean beginSave() {
+    boolean beginSave(QueueCommand request) {
         if (overdue) {
             failed(new JobInterruptedError("the handler was interrupted"));
         } else {
-            beginWait();
+            beginAttempts(request);
         }
         return !overdue;
     }
 
-    private void beginWait() {
+    private void beginAttempts(QueueCommand request) {
         timer.cancel();
-        runMillis = TimeUnit.NANOSECONDS.toMillis(loop.client().dispatcher().nowNanos() - startedNanos);
-        pauses = new RefusalPauses();
+        attempts = new Attempts(
+                request,
+                TimeUnit.NANOSECONDS.toMillis(loop.client().dispatcher().nowNanos() - startedNanos));
     }
 
     /** Ends the run at a checkpoint or step. */
     void handOver() {
-        if (overdue || denied.isPresent()) {
-            failed(STOP);
-        } else {
-            returnUncounted(STOP);
-        }
+        decide(new RunEvent(overdue ? Cause.TIMED_OUT : Cause.INTERRUPTED, STOP));
     }
 
     /** The lease is kept for a moment, so that the next delivery does not run beside a handler that is ending. */
@@ -209,11 +218,17 @@ final class HeldItem {
         call.interrupt();
     }
 
+    /** Begins the last seconds for which a stopping worker waits for space. */
+    void workerStops() {
+        attempts.waitedMillis = 0;
+        retryNow();
+    }
+
     /** The handler is to end now, and results are to wait no longer. */
     void hurry() {
         call.interrupt();
-        if (state == State.BLOCKED) {
-            returnUncounted(obstacle.orElseThrow());
+        if (state == State.WAITING) {
+            attempts.refusal.ifPresent(this::refused);
         } else if (saves.isWaiting()) {
             handOver();
         }
@@ -222,100 +237,161 @@ final class HeldItem {
     /** Settles the item if its handler is what ends the JVM. As an ordinary stop, that would repeat the job without limit. */
     void failIfExiting() {
         if (!handled && call.isExiting()) {
-            leaveHandler();
-            if (state == State.RUNNING) {
-                postponeOrCount(new WorkerFaultException("the handler called System.exit"));
-            }
-            loop.handled(this, state == State.TOLD);
+            leaveHandler(() -> decide(
+                    new RunEvent(Cause.WORKER_FAULT, new WorkerFaultException("the handler called System.exit")),
+                    Phase.WORKING));
         }
     }
 
     /** Gives the item back without its handler, which does not end. */
     void takeBack() {
+        leaveHandler(() -> interrupted(new InterruptedException("its handler did not finish")));
+    }
+
+    private void handled(QueueCommand acknowledgement, @Nullable Throwable thrown) {
+        leaveHandler(thrown == null ? () -> succeeded(acknowledgement) : () -> failed(thrown));
+    }
+
+    /** Frees the slot. {@code outcome} runs unless something else has ended the run before. */
+    private void leaveHandler(Runnable outcome) {
         if (!handled) {
-            leaveHandler();
-            if (state == State.RUNNING) {
-                returnUncounted(
-                        denied.isPresent() ? denied.get() : new InterruptedException("its handler did not finish"));
-            }
-            loop.handled(this, state == State.TOLD);
+            handled = true;
+            timer.cancel();
+            extension.cancel();
+            saves.end();
+            (state == State.RUNNING ? outcome : afterHandler).run();
+            loop.handled(this, state == State.ENDED);
         }
     }
 
-    private void handled(QueueCommand acknowledgement, Throwable thrown) {
-        if (handled) {
-            return;
-        }
-        leaveHandler();
-        extension.cancel();
-        if (state == State.RUNNING && thrown == null) {
-            beginWait();
-            state = State.SETTLING;
-            loop.acknowledge(acknowledgement, cluster, outcome -> acknowledged(acknowledgement, outcome));
-        } else if (state == State.RUNNING) {
-            failed(thrown);
-        }
-        loop.handled(this, state == State.TOLD);
+    // ---- deciding
+
+    private void succeeded(QueueCommand acknowledgement) {
+        beginAttempts(acknowledgement);
+        decide(RunEvent.DONE, loop.phase());
     }
 
-    private void leaveHandler() {
-        handled = true;
-        timer.cancel();
-        saves.end();
-        if (state == State.ENDING) {
-            pendingGiveBack.run();
-        } else if (state == State.TOLD) {
-            pushWithoutLease();
-        }
-    }
-
-    private void pushWithoutLease() {
-        CompletableFuture<Void> sent = saves.pushCommitted(cancelled ? LastPushes.Job.CANCELLED : LastPushes.Job.LEFT);
-        if (!sent.isDone()) {
-            loop.endAfter(sent);
-        }
-    }
-
-    // ---- after a failure
-
-    /** What fails while the worker stops may have failed because of that: a signal reached it, or what it uses was closed. */
     void failed(Throwable thrown) {
-        if (denied.isPresent()) {
-            returnUncounted(denied.get());
-        } else if (thrown instanceof RemoteWork.AttemptFailure remote) {
-            failedRemotely(remote);
-        } else if (thrown instanceof WorkerFaultException fault) {
-            suspect(fault);
-        } else if (thrown instanceof LinkageError) {
-            postponeOrCount(thrown);
-        } else if (thrown instanceof PermanentFailureException) {
-            count(How.REJECT, thrown);
-        } else if (loop.isStopped() && !overdue) {
-            returnUncounted(thrown);
+        if (thrown instanceof RemoteWork.AttemptFailure remote && remote.mayStillRun && !overdue && denied.isEmpty()) {
+            leaveLeased();
         } else {
-            count(How.RELEASE, thrown);
+            decide(RunEvent.of(thrown, overdue));
         }
     }
 
-    private void failedRemotely(RemoteWork.AttemptFailure why) {
-        Duration shortest = why.delay
-                .filter(delay -> delay.compareTo(SHORTEST_UNCOUNTED_DELAY) > 0)
-                .orElse(SHORTEST_UNCOUNTED_DELAY);
-        if (why.mayStillRun && !overdue) {
-            leaveLeased();
-        } else if (loop.isStopped() && !overdue) {
-            long delayMillis = why.delay.orElse(Duration.ZERO).toMillis();
-            giveBack(new GiveBack(lease(), How.UNCOUNTED, delayMillis, ""), why);
-        } else if (why.blame == RemoteWork.Blame.JOB) {
-            Duration delay = why.delay.orElseGet(() -> loop.delayAfter(item.deliveries()));
-            giveBack(new GiveBack(lease(), How.RELEASE, delay.toMillis(), FailureText.of(why)), why);
-        } else if (why.blame == RemoteWork.Blame.NOBODY
-                || (why.blame == RemoteWork.Blame.APPLICATION && loop.excuses().hasExcusesLeft(item))) {
-            postpone(why, shortest);
-        } else {
-            postponeOrCount(why, shortest);
+    void interrupted(Throwable why) {
+        decide(new RunEvent(Cause.INTERRUPTED, why));
+    }
+
+    /** Handles the refusal of an acknowledgement or a checkpoint, unless it says that the lease is lost. */
+    void refused(Outcome.Rejected refusal) {
+        boolean first = attempts.refusal.isEmpty();
+        attempts.refusal = Optional.of(refusal);
+        decide(RunEvent.of(refusal, attempts.request, !handled));
+        if (first && state == State.WAITING) {
+            extend();
         }
     }
+
+    private void decide(RunEvent event) {
+        decide(denied.map(why -> new RunEvent(Cause.INTERRUPTED, why)).orElse(event), loop.phase());
+    }
+
+    private void decide(RunEvent event, Phase phase) {
+        Cause cause = event.cause();
+        boolean excused = loop.excuses().excuse(item, event.blame(), loop.newestTake());
+        boolean futile = (cause == Cause.FULL_GROUP && loop.fullGroups().holdsUpOthers(item.group()))
+                || (!handled && !item.run().policy().waitsAtCheckpoints());
+        Decision decision = RunRules.decide(
+                cause,
+                phase,
+                new RunRules.Deliveries(
+                        item.deliveries(),
+                        item.uncountedDeliveries(),
+                        loop::backoffMillis,
+                        event.askedMillis(),
+                        excused),
+                new RunRules.Wait(attempts.waitedMillis, attempts.runMillis, futile));
+        timer.cancel();
+        switch (decision.action()) {
+            case ACKNOWLEDGE -> inItsTurn(() -> loop.acknowledge(attempts.request, cluster, this::acknowledged));
+            case WAIT -> pause(event.why(), decision.delayMillis());
+            case GIVE_BACK -> returnUncounted(event, decision.delayMillis());
+            case COUNT -> count(How.RELEASE, event, decision.delayMillis());
+            case REJECT -> count(How.REJECT, event, decision.delayMillis());
+        }
+    }
+
+    // ---- acknowledging and waiting
+
+    private void acknowledgeAgain() {
+        inItsTurn(() -> loop.whenAnswered(loop.requests().send(attempts.request, cluster), this::acknowledged));
+    }
+
+    private void inItsTurn(Runnable send) {
+        state = State.SETTLING;
+        loop.waiting().refusalAhead(item, attempts.request).ifPresentOrElse(this::refused, send);
+    }
+
+    private void acknowledged(Outcome outcome) {
+        QueueCommand request = attempts.request;
+        if (outcome instanceof Outcome.Applied applied) {
+            KeptResults.whyNotKept(item, request, applied.reply()).ifPresent(why -> loop.resultNotKept(item, why));
+            loop.succeeded(item, take);
+            end(listener -> listener.done(item), () -> {});
+        } else if (!(outcome instanceof Outcome.Rejected refusal)) {
+            interrupted(FailureText.withoutFrames(Answers.failure(new Answer(Optional.empty(), outcome))));
+        } else if (refusal.reason() == Reason.LEASE_LOST) {
+            tooLate(
+                    new TimeoutException("its handler returned after the lease had expired"),
+                    Answers.isCancelled(refusal));
+        } else if (refusal.reason().mayMeanLowerLevel()
+                && KeptResults.withoutResult(request).isPresent()) {
+            // The work is done, and a cluster below level 4 would refuse its result in every delivery.
+            attempts.request = KeptResults.withoutResult(request).orElseThrow();
+            acknowledgeAgain();
+        } else {
+            refused(refusal);
+        }
+    }
+
+    /** Keeps the lease and the results, so that the work is not done twice. */
+    private void pause(Throwable why, long millis) {
+        if (attempts.waitedMillis >= REPORTED_WAIT_MILLIS && !attempts.reported) {
+            attempts.reported = true;
+            String name = saves.name();
+            loop.tell(
+                    handled
+                            ? listener -> listener.blocked(item, why)
+                            : listener -> listener.checkpointBlocked(item, name, why));
+        }
+        attempts.waitedMillis += millis;
+        if (handled) {
+            state = State.WAITING;
+            timer = thread.schedule(millis, this::acknowledgeAgain);
+            loop.waiting().add(item, attempts.request, attempts.refusal.orElseThrow(), this::becameFirst);
+            loop.waitingChanged();
+        } else {
+            timer = thread.schedule(millis, () -> saves.send(attempts.request));
+        }
+    }
+
+    /** A target that has accepted a result may soon accept the next, so the pauses begin again. */
+    private void becameFirst() {
+        if (!loop.isStopped()) {
+            attempts.waitedMillis = 0;
+        }
+        retryNow();
+    }
+
+    private void retryNow() {
+        if (state == State.WAITING) {
+            timer.cancel();
+            timer = thread.schedule(0, this::acknowledgeAgain);
+        }
+    }
+
+    // ---- giving back
 
     /** Lets the lease expire at the handler's timeout, so that no delivery runs beside work that cannot be interrupted. */
     private void leaveLeased() {
@@ -324,248 +400,108 @@ final class HeldItem {
                 .limit()
                 .minusNanos(loop.client().dispatcher().nowNanos() - startedNanos)
                 .toMillis();
-        loop.requests()
-                .send(new Extend(lease(), Math.max(1, Math.min(leftMillis, Lease.MAX_MILLIS))), cluster)
-                .thenAccept(outcome -> tell(listener -> listener.unsettled(item)))
-                .exceptionally(loop::broken);
+        loop.whenAnswered(
+                loop.requests().send(new Extend(lease(), Math.max(1, Math.min(leftMillis, Lease.MAX_MILLIS))), cluster),
+                outcome -> endUndone(listener -> listener.unsettled(item)));
     }
 
-    private void count(How how, Throwable why) {
-        count(how, why, Duration.ZERO);
-        loop.worked();
-    }
-
-    private void count(How how, Throwable why, Duration shortest) {
-        String timeout = overdue ? "timeout after " + loop.options().limit().toMillis() + " ms: " : "";
-        long delayMillis = Math.max(loop.delayAfter(item.deliveries()).toMillis(), shortest.toMillis());
+    private void count(How how, RunEvent event, long delayMillis) {
+        Throwable why = event.why();
+        boolean hasOwnTimeout = why instanceof RemoteWork.AttemptFailure;
+        String timeout = overdue && !hasOwnTimeout
+                ? "timeout after " + loop.options().limit().toMillis() + " ms: "
+                : "";
         giveBack(new GiveBack(lease(), how, delayMillis, FailureText.of(timeout, why)), why);
-    }
-
-    void returnUncounted(Throwable why) {
-        giveBack(WorkRequests.untouched(lease()), why);
-    }
-
-    private void suspect(WorkerFaultException fault) {
-        if (loop.isStopped()) {
-            returnUncounted(fault);
-            return;
+        if (event.blame() == RemoteWork.Blame.JOB) {
+            loop.worked();
         }
-        Excuses excuses = loop.excuses();
-        if (!(fault.isIntermittent() ? excuses.hasExcusesLeft(item) : excuses.excuse(item, loop.newestTake()))) {
-            count(How.RELEASE, fault, Duration.ZERO);
-            return;
-        }
-        state = State.SUSPECT;
-        obstacle = Optional.of(fault);
-        extend();
-        loop.suspect(this, fault);
     }
 
-    /** Gives a suspect back uncounted, with the fault as its failure. */
-    void returnSuspect(boolean delayed) {
-        RuntimeException fault = obstacle.orElseThrow();
-        if (delayed) {
-            postpone(fault, SHORTEST_UNCOUNTED_DELAY);
+    private void returnUncounted(RunEvent event, long delayMillis) {
+        Throwable why = event.why();
+        Cause cause = event.cause();
+        // A stop is no failure of the job.
+        boolean bare = cause == Cause.INTERRUPTED || cause == Cause.FAILED || (delayMillis == 0 && saves.hasAdvanced());
+        String reason = bare ? "" : FailureText.of(why);
+        Consumer<Boolean> back =
+                delayed -> giveBack(new GiveBack(lease(), How.UNCOUNTED, delayed ? delayMillis : 0, reason), why);
+        if (cause == Cause.FULL_GROUP) {
+            loop.fullGroups().wentBack(item.group());
+        }
+        if (why instanceof WorkerFaultException fault && !loop.isStopped()) {
+            state = State.SETTLING;
+            extend();
+            loop.suspect(new WorkerFaults.Suspect(item, back), fault);
         } else {
-            giveBack(new GiveBack(lease(), How.UNCOUNTED, 0, FailureText.of(fault)), fault);
+            back.accept(true);
         }
     }
 
-    /** Gives the item back with a backoff. The worker goes on, since other items may not meet this fault. */
-    void postponeOrCount(Throwable why) {
-        postponeOrCount(why, SHORTEST_UNCOUNTED_DELAY);
-    }
-
-    private void postponeOrCount(Throwable why, Duration shortest) {
-        if (loop.excuses().excuse(item, loop.newestTake())) {
-            postpone(why, shortest);
-        } else {
-            count(How.RELEASE, why, shortest);
-        }
-    }
-
-    private void postpone(Throwable why, Duration shortest) {
-        long delayMillis =
-                Math.max(loop.delayAfter(lease().delivery() - item.handovers()).toMillis(), shortest.toMillis());
-        giveBack(new GiveBack(lease(), How.UNCOUNTED, delayMillis, FailureText.of(why)), why);
-    }
-
+    /** Waits a moment for a handler that still runs, so that the next delivery does not run beside it. */
     private void giveBack(GiveBack back, Throwable why) {
-        timer.cancel();
+        state = State.SETTLING;
         if (handled) {
             sendGiveBack(back, why);
             return;
         }
-        state = State.ENDING;
-        pendingGiveBack = () -> sendGiveBack(back, why);
+        afterHandler = () -> sendGiveBack(back, why);
         timer = thread.schedule(WorkLoop.GRACE_MILLIS, () -> {
             call.interrupt();
-            pendingGiveBack.run();
+            sendGiveBack(back, why);
             restartTimeout();
         });
         saves.end(why);
     }
 
     private void sendGiveBack(GiveBack back, Throwable why) {
-        state = State.SETTLING;
+        afterHandler = () -> {};
         extension.cancel();
         saves.progress().flush();
-        boolean stopped = why.equals(STOP);
-        boolean handsOver =
-                saves.hasAdvanced() && (stopped || loop.isStopped()) && back.equals(WorkRequests.untouched(lease()));
-        saves.pushCommitted(LastPushes.Job.HELD)
-                .thenCompose(sent -> handsOver
-                        ? loop.requests().handOver(item, cluster)
-                        : loop.requests().giveBack(back, cluster))
-                .thenAccept(returned -> returned.how()
+        boolean handsOver = saves.hasAdvanced()
+                && (why.equals(STOP) || loop.isStopped())
+                && back.equals(WorkRequests.untouched(lease()));
+        loop.whenAnswered(
+                saves.pushCommitted(LastPushes.Job.HELD)
+                        .thenCompose(sent -> handsOver
+                                ? loop.requests().handOver(item, cluster)
+                                : loop.requests().giveBack(back, cluster)),
+                returned -> returned.how()
                         .ifPresentOrElse(
-                                how -> tell(listener -> {
-                                    switch (how) {
-                                        case RELEASE -> listener.failed(item, why, returned.delay());
-                                        case UNCOUNTED -> {
-                                            if (stopped) {
-                                                listener.stopped(item);
-                                            } else {
-                                                listener.returned(item, why, returned.delay());
-                                            }
-                                        }
-                                        case REJECT -> listener.dead(item, why, returned.deadLetters());
-                                    }
-                                    if (returned.refused()) {
-                                        listener.unsettled(item);
-                                    }
-                                }),
-                                () -> tooLate(why, returned.cancelled())))
-                .exceptionally(loop::broken);
+                                how -> endUndone(listener -> report(listener, how, returned, why)),
+                                () -> tooLate(why, returned.cancelled())));
     }
 
-    // ---- after a success
+    // ---- the end
 
-    private void acknowledged(QueueCommand acknowledgement, Outcome outcome) {
-        if (outcome instanceof Outcome.Applied applied) {
-            if (resultRefused) {
-                loop.resultNotKept(item, KeptResults.BELOW_LEVEL);
-            } else if (KeptResults.wasDropped(acknowledgement, applied.reply())) {
-                loop.resultNotKept(item, KeptResults.DROPPED);
-            }
-            loop.excuses().succeeded(item, take);
-            loop.fullGroups().succeeded(item.group());
-            loop.worked();
-            done = true;
-            tell(listener -> listener.done(item));
+    private void report(WorkListener listener, How how, WorkRequests.Returned returned, Throwable why) {
+        if (how == How.RELEASE) {
+            listener.failed(item, why, returned.delay());
+        } else if (how == How.REJECT) {
+            listener.dead(item, why, returned.deadLetters());
+        } else if (why.equals(STOP)) {
+            listener.stopped(item);
         } else {
-            refused(acknowledgement, outcome);
+            listener.returned(item, why, returned.delay());
         }
-    }
-
-    /** Handles any outcome of an acknowledgement or a checkpoint but its success. */
-    void refused(QueueCommand request, Outcome outcome) {
-        RuntimeException why = FailureText.withoutFrames(Answers.failure(new Answer(Optional.empty(), outcome)));
-        if (!(outcome instanceof Outcome.Rejected refusal)) {
-            returnUncounted(why);
-            return;
+        if (returned.refused()) {
+            listener.unsettled(item);
         }
-        switch (refusal.reason()) {
-            case LEASE_LOST ->
-                tooLate(
-                        new TimeoutException("its handler returned after the lease had expired"),
-                        Answers.isCancelled(refusal));
-            case LIMIT_EXCEEDED -> {
-                if (OversizedResults.neverFit(request, refusal)) {
-                    postponeOrCount(why, oversizedDelay());
-                } else {
-                    blockOrPostpone(request, refusal, why);
-                }
-            }
-            case NO_SPACE, ACCESS_DENIED -> blockOrPostpone(request, refusal, why);
-            case TOO_LARGE, NO_SUCH_BATCH, BATCH_CLOSED, BATCH_CONFLICT -> count(How.RELEASE, why);
-            case NOT_YET, MALFORMED ->
-                KeptResults.withoutResult(request)
-                        .ifPresentOrElse(this::acknowledgeWithoutResult, () -> postponeOrCount(why));
-            default -> postponeOrCount(why);
-        }
-    }
-
-    /** A redelivered item keeps its place. With delays that are shorter than their runs, two items would take turns for ever. */
-    private Duration oversizedDelay() {
-        Duration doubled = FIRST_OVERSIZED_DELAY.multipliedBy(1L << Math.min(item.uncountedDeliveries(), Integer.SIZE));
-        return doubled.compareTo(LONGEST_OVERSIZED_DELAY) < 0 ? doubled : LONGEST_OVERSIZED_DELAY;
-    }
-
-    private void blockOrPostpone(QueueCommand request, Outcome.Rejected refusal, RuntimeException why) {
-        // In the test kit, nothing can free space while a handler waits.
-        boolean cannotWait = !handled
-                && (pauses.endTheWaitOfAHandler(runMillis)
-                        || item.run().testKit().isPresent());
-        if (cannotWait || loop.fullGroups().endsTheWait(item.group(), refusal, pauses.totalMillis(), runMillis)) {
-            postpone(why, FullGroups.delayOf(item));
-        } else {
-            block(request, why);
-        }
-    }
-
-    /** Keeps the lease and the results, so that the work is not done twice. A worker that stops waits only a moment longer. */
-    private void block(QueueCommand request, RuntimeException why) {
-        if (denied.isPresent() || loop.isLeaving() || pauses.holdUpTheStop()) {
-            returnUncounted(denied.orElse(why));
-            return;
-        }
-        boolean first = pauses.totalMillis() == 0;
-        long pauseMillis = pauses.next(loop.isStopped());
-        if (pauses.isTimeToTell()) {
-            String name = saves.name();
-            loop.tell(
-                    handled
-                            ? listener -> listener.blocked(item, why)
-                            : listener -> listener.checkpointBlocked(item, name, why));
-        }
-        if (!handled) {
-            timer = thread.schedule(pauseMillis, () -> saves.send(request));
-            return;
-        }
-        if (first) {
-            loop.blocked(this);
-            extend();
-        }
-        state = State.BLOCKED;
-        obstacle = Optional.of(why);
-        timer = thread.schedule(pauseMillis, () -> {
-            state = State.SETTLING;
-            acknowledgeAgain(request);
-        });
-    }
-
-    /** The work is done, and a cluster below level 4 would refuse its result in every delivery. */
-    private void acknowledgeWithoutResult(QueueCommand plain) {
-        resultRefused = true;
-        acknowledgeAgain(plain);
-    }
-
-    private void acknowledgeAgain(QueueCommand acknowledgement) {
-        loop.requests().send(acknowledgement, cluster).thenAccept(outcome -> acknowledged(acknowledgement, outcome));
     }
 
     /** The cluster makes the dead letter itself if a handler outlasts its timeout and then its last lease. */
-    private void tooLate(Throwable why, boolean wasCancelled) {
-        cancelled = wasCancelled;
-        if (cancelled) {
-            tell(listener -> listener.cancelled(item));
+    private void tooLate(Throwable why, boolean cancelled) {
+        if (cancelled || !overdue) {
+            endWithoutLease(cancelled);
             return;
         }
-        if (!overdue) {
-            tell(listener -> listener.lost(item));
-            return;
-        }
-        loop.client()
-                .read(new QueueCommand.Query.Status(item.queue(), item.id()))
-                .thenApply(answer -> deadLettersOfThisDelivery(answer.outcome()))
-                .thenAcceptAsync(
-                        queue -> tell(
-                                queue.isPresent()
-                                        ? listener -> listener.dead(item, why, queue)
-                                        : listener -> listener.lost(item)),
-                        thread)
-                .exceptionally(loop::broken);
+        loop.whenAnswered(
+                loop.client()
+                        .read(new QueueCommand.Query.Status(item.queue(), item.id()))
+                        .thenApplyAsync(answer -> deadLettersOfThisDelivery(answer.outcome()), thread),
+                queue -> endUndone(
+                        queue.isPresent()
+                                ? listener -> listener.dead(item, why, queue)
+                                : listener -> listener.lost(item)));
     }
 
     private Optional<Label> deadLettersOfThisDelivery(Outcome status) {
@@ -578,16 +514,35 @@ final class HeldItem {
                 : Optional.empty();
     }
 
-    private void tell(Consumer<WorkListener> end) {
-        state = State.TOLD;
+    private void endWithoutLease(boolean cancelled) {
+        if (cancelled) {
+            end(listener -> listener.cancelled(item), () -> pushCommitted(LastPushes.Job.CANCELLED));
+        } else {
+            endUndone(listener -> listener.lost(item));
+        }
+    }
+
+    private void endUndone(Consumer<WorkListener> event) {
+        end(event, () -> pushCommitted(LastPushes.Job.LEFT));
+    }
+
+    private void pushCommitted(LastPushes.Job job) {
+        CompletableFuture<Void> sent = saves.pushCommitted(job);
+        if (!sent.isDone()) {
+            loop.endAfter(sent);
+        }
+    }
+
+    private void end(Consumer<WorkListener> event, Runnable lastPushes) {
+        state = State.ENDED;
         saves.progress().close();
         extension.cancel();
-        loop.tell(end);
+        loop.tell(event);
         if (handled) {
-            if (!done) {
-                pushWithoutLease();
-            }
+            lastPushes.run();
             loop.settled(this);
+        } else {
+            afterHandler = lastPushes;
         }
     }
 

@@ -9,7 +9,6 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Progress;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
-import org.ftqueue.api.RejectedException;
 import org.ftqueue.env.EventThread;
 
 /** Sends the checkpoints and the progress of a {@link HeldItem}. Confined to the client's thread, but for the methods of the holder. */
@@ -49,7 +48,7 @@ final class ItemSaves implements JobSteps.Holder {
     public CompletableFuture<Void> save(JobSteps.Save save) {
         thread.execute(() -> notSaved.addAll(save.entries()));
         return unlessEnded(() -> {
-            if (held.beginSave()) {
+            if (held.beginSave(save.request())) {
                 name = save.name();
                 inRequest = save.entries().size();
                 waiting = new CompletableFuture<>();
@@ -138,7 +137,7 @@ final class ItemSaves implements JobSteps.Holder {
             inFlight = (request instanceof QueueCommand.Transaction
                             ? loop.requests().sendAtMostOnce(request, cluster)
                             : loop.requests().send(request, cluster))
-                    .thenAccept(outcome -> answered(request, outcome))
+                    .thenAccept(this::answered)
                     .exceptionally(loop::broken);
         }
     }
@@ -163,7 +162,7 @@ final class ItemSaves implements JobSteps.Holder {
         return inFlight;
     }
 
-    private void answered(QueueCommand request, Outcome outcome) {
+    private void answered(Outcome outcome) {
         if (!(outcome instanceof Outcome.Rejected)) {
             boolean applied = outcome instanceof Outcome.Applied;
             notSaved.subList(0, inRequest).removeIf(entry -> applied || !entry.isOwed());
@@ -177,17 +176,12 @@ final class ItemSaves implements JobSteps.Holder {
             held.restartTimeout();
             waiting.complete(null);
         } else if (!(outcome instanceof Outcome.Rejected refusal)) {
-            held.returnUncounted(new JobInterruptedError(
+            held.interrupted(new JobInterruptedError(
                     "it is unknown whether checkpoint '" + name + "' is stored; the next delivery will know"));
         } else if (refusal.reason() == Reason.LEASE_LOST) {
             held.leaseLost(refusal);
-        } else if (refusal.reason() == Reason.TOO_LARGE) {
-            held.failed(new PermanentFailureException(refusal.hint()));
-        } else if (Fallback.isTooNew(refusal)) {
-            held.postponeOrCount(FailureText.withoutFrames(
-                    new RejectedException(Reason.NOT_YET, "checkpoints need level 6; run 'ftq cluster upgrade'")));
         } else {
-            held.refused(request, refusal);
+            held.refused(refusal);
         }
     }
 

@@ -64,6 +64,10 @@ final class ItemWait {
         this.untilNanos = nowNanos + wait.toNanos();
     }
 
+    List<QueueRef> queues() {
+        return queues;
+    }
+
     /** Sets what gets the hint whenever the wait goes on at a stalled queue. */
     void whenStalled(Consumer<String> listener) {
         stalled = listener;

@@ -13,7 +13,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,8 +48,6 @@ public final class JobRun {
     private final ReentrantLock effects = new ReentrantLock(true);
 
     private final Map<Object, PendingOutput.Scope> keptParts = new HashMap<>();
-    /** What each part owes in a test kit. A second call of the handler has these pushes in the same order as the first. */
-    private final Map<Object, List<QueueCommand>> owedInKit = new HashMap<>();
 
     /** The names of earlier effects whose pushes only a further call can send. */
     private final Map<Object, String> awaitingCall = new LinkedHashMap<>();
@@ -60,7 +57,7 @@ public final class JobRun {
     private final AtomicReference<@Nullable Throwable> ending = new AtomicReference<>();
 
     private volatile boolean interrupted;
-    private volatile Optional<String> testKit = Optional.empty();
+    private volatile RunPolicy policy = RunPolicy.OF_A_WORKER;
     private volatile @Nullable Part open;
     private volatile BooleanSupplier inFrameworkTransaction = () -> false;
     /** 0 until the run needs one. */
@@ -150,18 +147,17 @@ public final class JobRun {
         return item.pushedAt().map(Instant::toEpochMilli).orElse(0L) <= states.firstTakenMillis(takenMillis());
     }
 
-    /** Returns a random name of the test kit that runs the job; empty on a real cluster. */
-    public Optional<String> testKit() {
-        return testKit;
+    public RunPolicy policy() {
+        return policy;
     }
 
-    /** Forgets the output that a crash would lose, so that a test kit can call the handler again. */
-    synchronized void beginIn(String kit, Predicate<String> interruptsAfter) {
-        testKit = Optional.of(kit);
+    /** Forgets the output that a crash would lose, so that the handler can be called again, under this policy. */
+    synchronized void restart(RunPolicy next) {
+        policy = next;
         keptParts.clear();
         attachments.clear();
         output.begin();
-        steps.beginInKit(interruptsAfter);
+        steps.forgetNames();
     }
 
     // ---- its end
@@ -444,10 +440,7 @@ public final class JobRun {
             synchronized (JobRun.this) {
                 keptParts.put(identity, before.scope());
                 skipped += called ? 0 : 1;
-                if (testKit.isPresent() && !isRepeated()) {
-                    owed = owedInKit.computeIfAbsent(identity, first -> owed);
-                    output.remove(entry -> entry.commands().equals(owed));
-                }
+                owed = isRepeated() ? owed : policy.owedBy(identity, owed);
                 output.bind(before, List.of(new Output(owed, Optional.empty(), 0), replayed));
             }
             kept = true;

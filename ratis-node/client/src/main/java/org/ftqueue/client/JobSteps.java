@@ -67,7 +67,6 @@ final class JobSteps {
     private int owedOperations;
 
     private volatile @Nullable Holder holder;
-    private volatile Predicate<String> stopsAfter = name -> false;
 
     JobSteps(WorkItem item, PendingOutput output, Checkpoints delivered) {
         this.item = item;
@@ -84,11 +83,10 @@ final class JobSteps {
         return Objects.requireNonNull(holder);
     }
 
-    /** Lets a test kit use the names again, and end the run after the checkpoints that it chooses. */
-    void beginInKit(Predicate<String> interruptsAfter) {
+    /** Lets a further call of the handler use the same names. */
+    void forgetNames() {
         stepNames.clear();
         checkpointNames.clear();
-        stopsAfter = interruptsAfter;
     }
 
     Checkpoints stored() {
@@ -123,7 +121,7 @@ final class JobSteps {
         });
         save(values, scope::isWithin);
         checkpointNames.addAll(jsonByName.keySet());
-        stopIf(jsonByName.keySet().stream().anyMatch(stopsAfter));
+        stopIf(jsonByName.keySet().stream().anyMatch(item.run().policy()::stopsAfter));
     }
 
     String step(String name, Callable<@Nullable String> work) throws Exception {
@@ -150,7 +148,7 @@ final class JobSteps {
                 stepNames.remove(name);
             }
         }
-        stopIf(stopsAfter.test(name));
+        stopIf(item.run().policy().stopsAfter(name));
         return value;
     }
 
@@ -322,10 +320,10 @@ final class JobSteps {
     }
 
     /** Nothing is stored after a stop, so it waits until the steps of other threads have come to this point too. */
-    private void stopIf(boolean kitInterrupts) {
-        if (kitInterrupts || holder().isStopping()) {
+    private void stopIf(boolean atOnce) {
+        if (atOnce || holder().isStopping()) {
             try {
-                output.pause().await(kitInterrupts ? 0 : LONGEST_PAUSE_SECONDS, TimeUnit.SECONDS);
+                output.pause().await(atOnce ? 0 : LONGEST_PAUSE_SECONDS, TimeUnit.SECONDS);
             } catch (InterruptedException hurried) {
                 Thread.currentThread().interrupt();
             }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.wire.queue.JobOps;
+import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 
 /** Looks at the result in a worker's acknowledgement, which stands alone or is the first step of a transaction. Thread-safe. */
@@ -14,8 +15,17 @@ final class KeptResults {
 
     private KeptResults() {}
 
+    /** Returns why the item's result is not stored after this acknowledgement; empty if it is, or if there is none. */
+    static Optional<String> whyNotKept(WorkItem item, QueueCommand acknowledgement, byte[] reply) {
+        if (item.run().output().result().isPresent()
+                && QueueOps.steps(acknowledgement).get(0) instanceof QueueCommand.Acknowledge) {
+            return Optional.of(BELOW_LEVEL);
+        }
+        return wasDropped(acknowledgement, reply) ? Optional.of(DROPPED) : Optional.empty();
+    }
+
     /** Returns whether the acknowledgement had a result, and its reply says that the cluster did not keep it. */
-    static boolean wasDropped(QueueCommand acknowledgement, byte[] reply) {
+    private static boolean wasDropped(QueueCommand acknowledgement, byte[] reply) {
         if (acknowledgement instanceof QueueCommand.Transaction all) {
             return all.operations().get(0) instanceof QueueCommand.AcknowledgeWith first
                     && wasDropped(first, QueueReplies.decodeReplies(reply).get(0));

@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.Optional;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.wire.OneLine;
 
 /** For a program that does not listen: what went wrong is in its log all the same. */
@@ -32,15 +34,27 @@ final class LoggedWork implements WorkListener {
 
     @Override
     public void blocked(WorkItem item, Throwable why) {
-        LOG.log(Level.WARNING, name(item) + " is done, but its results cannot be pushed yet: " + why.getMessage());
+        LOG.log(levelOfWait(why), name(item) + " is done, but its results cannot be pushed yet: " + why.getMessage());
     }
 
     @Override
     public void checkpointBlocked(WorkItem item, String name, Throwable why) {
         LOG.log(
-                Level.WARNING,
+                levelOfWait(why),
                 "checkpoint '" + OneLine.of(name) + "' of " + name(item) + " cannot be stored yet: "
                         + why.getMessage());
+    }
+
+    /** Space may come by itself, and a right does not. */
+    private static Level levelOfWait(Throwable why) {
+        return why instanceof RejectedException refusal && refusal.reason() == Reason.ACCESS_DENIED
+                ? Level.ERROR
+                : Level.WARNING;
+    }
+
+    @Override
+    public void queueHeldBack(String why) {
+        LOG.log(Level.ERROR, why);
     }
 
     @Override

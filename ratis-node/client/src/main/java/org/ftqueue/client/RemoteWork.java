@@ -3,6 +3,7 @@ package org.ftqueue.client;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import org.ftqueue.api.QueueRef;
 
 /**
  * What a handler needs beyond the API if its work runs in another process, which it cannot interrupt. For FTQueue's own libraries, not for
@@ -60,6 +61,11 @@ public final class RemoteWork {
     /** Stops or resumes taking items. That takes effect before the end of any handler that still runs. */
     public static void setPaused(Worker worker, boolean paused) {
         worker.setPaused(paused);
+    }
+
+    /** Names the queue to which every job pushes, so that the worker runs no further jobs while that queue refuses their results. */
+    public static void setCommonTarget(Worker worker, QueueRef target) {
+        worker.setCommonTarget(target);
     }
 
     /** As {@link WorkItem#checkpoint}, for one or more values that are stored all or none. */

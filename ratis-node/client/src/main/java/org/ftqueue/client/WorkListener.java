@@ -57,7 +57,7 @@ public interface WorkListener {
 
     /**
      * The work is done, but the cluster has refused its results for more than a second: their queue is full, or a right is missing. The
-     * worker keeps the lease and tries again. Called at most once for a delivery.
+     * worker keeps the lease, tries again, and runs other jobs meanwhile. Called at most once for a delivery.
      *
      * @param why the refusal
      */
@@ -71,6 +71,15 @@ public interface WorkListener {
      */
     default void checkpointBlocked(WorkItem item, String name, Throwable why) {
         new LoggedWork().checkpointBlocked(item, name, why);
+    }
+
+    /**
+     * So many {@link #blocked} jobs of one queue wait for something other than space that the worker takes no more from that queue.
+     *
+     * @param why the queue, the cause and the remedy, in one line
+     */
+    default void queueHeldBack(String why) {
+        new LoggedWork().queueHeldBack(why);
     }
 
     /** The worker stops, and has given the item back at a checkpoint or step. That uses up no delivery, and is no failure. */

@@ -3,7 +3,6 @@ package org.ftqueue.client;
 import static org.ftqueue.client.Answers.isRefused;
 
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +15,9 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Transaction;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.client.RunRules.Phase;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -48,6 +49,7 @@ final class WorkLoop {
     private final WorkRequests requests;
     private final HeldTakes holds;
     private final WorkerFaults faults;
+    private final WaitingResults waiting;
     private final Excuses excuses = new Excuses();
     private final FullGroups fullGroups = new FullGroups();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -55,9 +57,6 @@ final class WorkLoop {
     private final CompletableFuture<Void> over = new CompletableFuture<>();
     private final Set<HeldItem> held = new LinkedHashSet<>();
     private int running;
-
-    /** Items whose results were refused. Each keeps the place of a handler, so that a full queue slows the worker down. */
-    private final Set<HeldItem> blocked = new HashSet<>();
 
     /** Items whose handlers ignore their timeout. */
     private final Set<HeldItem> stuck = new LinkedHashSet<>();
@@ -68,7 +67,9 @@ final class WorkLoop {
     /** Requests for items that are not held, such as those that came too late and are being given back. */
     private int late;
 
+    /** How many more items it takes; 0 also after a stop, and at the empty queues that end it. */
     private long left;
+
     private long takes;
     private ItemWait wait;
 
@@ -78,13 +79,9 @@ final class WorkLoop {
     private boolean taking;
     private boolean paused;
 
-    /** Takes nothing any more, for whatever reason. */
-    private boolean stopping;
+    /** Handlers read it too. */
+    private volatile Phase phase = Phase.WORKING;
 
-    /** Because it was told to, or cannot go on. Handlers read it too. */
-    private volatile boolean stopped;
-
-    private boolean leaving;
     private String lastStall = "";
     private boolean disconnected;
     private boolean toldResultNotKept;
@@ -114,6 +111,7 @@ final class WorkLoop {
         this.requests = new WorkRequests(client, options, this::connection);
         this.holds = new HeldTakes(client, this::endAfter);
         this.faults = new WorkerFaults(thread);
+        this.waiting = new WaitingResults(options, why -> tell(hearing -> hearing.queueHeldBack(why)));
         this.left = options.count();
     }
 
@@ -134,7 +132,7 @@ final class WorkLoop {
                 Randomness.system());
     }
 
-    /** Stops or resumes taking items. For the test kit. */
+    /** Stops or resumes taking items. */
     void setPaused(boolean pause) {
         paused = pause;
         next();
@@ -152,7 +150,7 @@ final class WorkLoop {
 
     /** Returns whether it goes on taking, and has a session for {@link HeldTakes}. */
     boolean holdsTakes() {
-        return !stopping && holds.hasSession();
+        return !isStopped() && holds.hasSession();
     }
 
     void start() {
@@ -162,8 +160,11 @@ final class WorkLoop {
 
     /** Takes nothing any more. */
     void stop() {
-        stopping = true;
-        stopped = true;
+        if (!isStopped()) {
+            phase = Phase.STOPPING;
+            held.forEach(HeldItem::workerStops);
+        }
+        left = 0;
         faults.release();
         List.copyOf(held).forEach(HeldItem::failIfExiting);
         if (wait != null) {
@@ -196,7 +197,7 @@ final class WorkLoop {
 
     /** Interrupts the handlers, too, and gives back what they have. */
     void leave() {
-        leaving = true;
+        phase = Phase.LEAVING;
         stop();
         List.copyOf(held).forEach(HeldItem::hurry);
         long graceMillis = running == 0 ? 0 : GRACE_MILLIS;
@@ -207,22 +208,26 @@ final class WorkLoop {
     // ---- taking
 
     private void next() {
-        if (stopping || left == 0) {
+        if (left == 0) {
             if (faults.suspects() > 0 && isIdle()) {
                 fail(faults.last());
             } else if ((!taking && late == 0 || disconnected) && held.isEmpty()) {
                 // What a cluster that does not answer may have given out is ready again when the lease ends.
                 end();
             }
-        } else if (!taking && !paused && free() > 0 && exchanging < left) {
+        } else if (!taking
+                && !paused
+                && free() > 0
+                && exchanging < left
+                && !waiting.openQueues().isEmpty()) {
             take();
-        } else if (taking && (paused || mustNotWait())) {
+        } else if (taking && (paused || mustNotWait() || !wait.queues().equals(waiting.openQueues()))) {
             wait.cancel();
         }
     }
 
     private int free() {
-        return options.parallel() - running - exchanging - blocked.size();
+        return options.parallel() - running - exchanging;
     }
 
     private boolean isIdle() {
@@ -237,9 +242,9 @@ final class WorkLoop {
     private void take() {
         taking = true;
         boolean last = mustNotWait();
-        QueueCommand take = requests.take((int) Math.min(left - exchanging, free()));
-        wait = new ItemWait(
-                client, take, options.queues(), ANY_TIME, client.dispatcher().nowNanos());
+        List<QueueRef> open = waiting.openQueues();
+        QueueCommand take = requests.take((int) Math.min(left - exchanging, free()), open);
+        wait = new ItemWait(client, take, open, ANY_TIME, client.dispatcher().nowNanos());
         wait.whenStalled(this::stalled);
         if (takes > 0 && !last && !options.untilEmpty()) {
             wait.holdWith(holds);
@@ -310,7 +315,7 @@ final class WorkLoop {
 
     private void foundNothing() {
         if (options.untilEmpty()) {
-            stopping = true;
+            left = 0;
         } else if (faults.everWorked()) {
             faults.postpone();
         } else if (faults.suspects() > 0) {
@@ -319,7 +324,7 @@ final class WorkLoop {
     }
 
     private void begin(List<WorkItem> items) {
-        if (stopping) {
+        if (left == 0) {
             endAfter(requests.returnUntouched(items));
             return;
         }
@@ -345,6 +350,11 @@ final class WorkLoop {
                             next();
                         },
                         thread);
+    }
+
+    /** Runs the action with the answer. An exception of either ends the worker. */
+    <T> void whenAnswered(CompletableFuture<T> request, Consumer<T> action) {
+        request.thenAccept(action).exceptionally(this::broken);
     }
 
     Requests client() {
@@ -375,18 +385,24 @@ final class WorkLoop {
         return takes;
     }
 
-    Duration delayAfter(int deliveries) {
-        return options.delayAfter(deliveries, jitter);
+    long backoffMillis(int deliveries) {
+        return options.delayAfter(deliveries, jitter).toMillis();
     }
 
     /** Whether the worker was told to stop, or cannot go on. */
     boolean isStopped() {
-        return stopped;
+        return phase != Phase.WORKING;
     }
 
-    /** Whether items go back at once. */
-    boolean isLeaving() {
-        return leaving;
+    Phase phase() {
+        return phase;
+    }
+
+    /** The cluster has accepted the acknowledgement of an item from the take with this number. */
+    void succeeded(WorkItem item, long take) {
+        excuses.succeeded(item, take);
+        fullGroups.succeeded(item.group());
+        worked();
     }
 
     /** The handler could work at an item, with or without success. */
@@ -395,8 +411,7 @@ final class WorkLoop {
     }
 
     /** The handler blames the worker. Where each further item would use up a delivery, none is tried. */
-    void suspect(HeldItem item, WorkerFaultException fault) {
-        blocked.remove(item);
+    void suspect(WorkerFaults.Suspect item, WorkerFaultException fault) {
         if (faults.add(item, fault) >= WorkerFaults.MOST_IN_A_ROW || !requests.canLeaveUncounted()) {
             fail(fault);
         } else {
@@ -428,9 +443,12 @@ final class WorkLoop {
         }
     }
 
-    /** The results of the item wait until the cluster accepts them. */
-    void blocked(HeldItem item) {
-        blocked.add(item);
+    WaitingResults waiting() {
+        return waiting;
+    }
+
+    void waitingChanged() {
+        thread.execute(this::next);
     }
 
     /**
@@ -441,8 +459,13 @@ final class WorkLoop {
         List<QueueCommand> operations = acknowledgement instanceof Transaction transaction
                 ? transaction.operations()
                 : List.of(acknowledgement);
-        if (taking || paused || stopping || exchanging == left || operations.size() == Transaction.MAX_OPERATIONS) {
-            requests.send(acknowledgement, cluster).thenAccept(answered);
+        List<QueueRef> open = waiting.openQueues();
+        if (taking
+                || paused
+                || exchanging >= left
+                || open.isEmpty()
+                || operations.size() == Transaction.MAX_OPERATIONS) {
+            whenAnswered(requests.send(acknowledgement, cluster), answered);
             return;
         }
         exchanging++;
@@ -451,7 +474,7 @@ final class WorkLoop {
             answered.accept(outcome);
             next();
         };
-        QueueCommand take = requests.take(1);
+        QueueCommand take = requests.take(1, open);
         List<QueueCommand> both =
                 Stream.concat(operations.stream(), Stream.of(take)).toList();
         requests.send(new Transaction(both), cluster)
@@ -471,7 +494,7 @@ final class WorkLoop {
                                 .exceptionally(this::broken);
                     } else {
                         // It may be the take that was refused.
-                        requests.send(acknowledgement, cluster).thenAccept(exchanged);
+                        whenAnswered(requests.send(acknowledgement, cluster), exchanged);
                     }
                 })
                 .exceptionally(this::broken);
@@ -490,7 +513,7 @@ final class WorkLoop {
     /** It is known what became of an item whose handler has ended. */
     void settled(HeldItem item) {
         held.remove(item);
-        blocked.remove(item);
+        waiting.remove(item.item());
         next();
     }
 

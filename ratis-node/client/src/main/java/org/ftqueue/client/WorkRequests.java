@@ -77,12 +77,15 @@ final class WorkRequests {
 
     // ---- taking
 
-    /** Returns the next take, for at most so many items. */
-    QueueCommand take(int free) {
+    /** Returns the next take, for at most so many items of these queues. */
+    QueueCommand take(int free, List<QueueRef> open) {
+        List<QueueRef> order = open.size() == queues.size()
+                ? List.copyOf(queues)
+                : queues.stream().filter(open::contains).toList();
         // All items of a take are of one queue.
-        int count = options.fair() ? (free + queues.size() - 1) / queues.size() : free;
-        Take take = new Take(List.copyOf(queues), count, options.lease().toMillis());
-        served(queues.get(0));
+        int count = options.fair() ? (free + order.size() - 1) / order.size() : free;
+        Take take = new Take(order, count, options.lease().toMillis());
+        served(order.get(0));
         return fallback.formOf(new TakeItems(take, options.name()));
     }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueRef;
 
 /**
  * Works at the items of queues until it is closed: each is leased to it, handed to the handler, and acknowledged when that
@@ -105,6 +106,10 @@ public final class Worker implements AutoCloseable {
 
     void setPaused(boolean paused) {
         thread.execute(() -> loop.setPaused(paused));
+    }
+
+    void setCommonTarget(QueueRef target) {
+        thread.execute(() -> loop.waiting().setCommonTarget(target));
     }
 
     private void awaitEnd() {

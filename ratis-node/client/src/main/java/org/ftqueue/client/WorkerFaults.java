@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.env.EventThread;
 
@@ -23,18 +24,21 @@ final class WorkerFaults {
     private static final long LONGEST_WAIT_MILLIS = 5_000;
 
     private final EventThread thread;
-    private final List<HeldItem> suspects = new ArrayList<>();
+    private final List<Suspect> suspects = new ArrayList<>();
     private final Set<ItemId> inARow = new HashSet<>();
     private Optional<WorkerFaultException> last = Optional.empty();
     private EventThread.Timer verdict = () -> {};
     private boolean everWorked;
+
+    /** An item that is kept. {@code giveBack} is called once, with whether the item gets its backoff. */
+    record Suspect(WorkItem item, Consumer<Boolean> giveBack) {}
 
     WorkerFaults(EventThread thread) {
         this.thread = thread;
     }
 
     /** Keeps the item as a suspect; returns how many different items have failed so in a row. */
-    int add(HeldItem suspect, WorkerFaultException fault) {
+    int add(Suspect suspect, WorkerFaultException fault) {
         suspects.add(suspect);
         inARow.add(suspect.item().id());
         last = Optional.of(fault);
@@ -69,7 +73,7 @@ final class WorkerFaults {
 
     /** Gives the suspects back with a delay, for a worker that goes on. */
     void postpone() {
-        takeSuspects().forEach(suspect -> suspect.returnSuspect(true));
+        takeSuspects().forEach(suspect -> suspect.giveBack().accept(true));
     }
 
     /**
@@ -78,14 +82,14 @@ final class WorkerFaults {
      */
     void release() {
         boolean inTheWay = inARow.size() >= MOST_IN_A_ROW;
-        for (HeldItem suspect : takeSuspects()) {
-            suspect.returnSuspect(inTheWay && suspect.item().uncountedDeliveries() > 1);
+        for (Suspect suspect : takeSuspects()) {
+            suspect.giveBack().accept(inTheWay && suspect.item().uncountedDeliveries() > 1);
         }
     }
 
-    private List<HeldItem> takeSuspects() {
+    private List<Suspect> takeSuspects() {
         verdict.cancel();
-        List<HeldItem> all = List.copyOf(suspects);
+        List<Suspect> all = List.copyOf(suspects);
         suspects.clear();
         return all;
     }

@@ -123,7 +123,7 @@ public final class Once {
                             key == null || pushOnce ? OnceCall.Pushes.FIRST_JOB : OnceCall.Pushes.EACH_JOB,
                             effect)
                     .commitIn(transactions);
-            if (run.testKit().isEmpty()) {
+            if (run.policy().commitsAreShared()) {
                 CleanupThread.watch(database, run.states(), keep);
             }
             return value;
@@ -142,8 +142,7 @@ public final class Once {
             throw new WorkerFaultException(
                     "once needs a Raft cluster at level 3 or higher; run 'ftq cluster upgrade', or give a key of your own");
         }
-        // Two test kits that start at the same time give the same keys.
-        return item.idempotencyKey() + run.testKit().map(kit -> "/" + kit).orElse("");
+        return run.policy().effectKey(item);
     }
 
     private static String checked(String what, String text) {

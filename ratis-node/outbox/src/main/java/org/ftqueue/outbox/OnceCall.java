@@ -91,8 +91,7 @@ final class OnceCall implements OnceTransactions.Steps {
     /** Returns the value when its transaction is durable, and the run has all pushes that its job owes. */
     String commitIn(OnceTransactions transactions) throws Exception {
         cluster = run.hasReliableKey() ? run.states().namedReport() : Optional.empty();
-        // The rows of a test may be in a transaction that it never commits.
-        OnceTransactions reading = run.testKit().isPresent() ? transactions : new JdbcTransactions(database);
+        OnceTransactions reading = run.policy().commitsAreShared() ? new JdbcTransactions(database) : transactions;
         adoption.catchUp(database, reading, run.hasReliableKey() && run.mayBeRepeat(cluster));
         try {
             commitWhenFree(transactions);

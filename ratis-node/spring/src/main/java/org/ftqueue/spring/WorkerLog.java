@@ -6,6 +6,8 @@ import java.util.function.Consumer;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
@@ -51,17 +53,23 @@ record WorkerLog(String worker, JobScopes scopes, Runnable countReturn, Consumer
 
     @Override
     public void blocked(WorkItem item, Throwable why) {
-        scopes.log(
-                item,
-                () -> LOG.warn(about(item) + " is done, but its results cannot be pushed yet: " + why.getMessage()));
+        waits(item, " is done, but its results cannot be pushed yet: ", why);
     }
 
     @Override
     public void checkpointBlocked(WorkItem item, String name, Throwable why) {
-        scopes.log(
-                item,
-                () -> LOG.warn(about(item) + " waits, since checkpoint '" + OneLine.of(name)
-                        + "' cannot be stored yet: " + why.getMessage()));
+        waits(item, " waits, since checkpoint '" + OneLine.of(name) + "' cannot be stored yet: ", why);
+    }
+
+    private void waits(WorkItem item, String what, Throwable why) {
+        String line = about(item) + what + why.getMessage();
+        boolean lacksRight = why instanceof RejectedException refusal && refusal.reason() == Reason.ACCESS_DENIED;
+        scopes.log(item, lacksRight ? () -> LOG.error(line) : () -> LOG.warn(line));
+    }
+
+    @Override
+    public void queueHeldBack(String why) {
+        LOG.error(worker + ": " + why);
     }
 
     @Override

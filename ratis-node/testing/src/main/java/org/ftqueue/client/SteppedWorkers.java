@@ -1,14 +1,17 @@
 package org.ftqueue.client;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.Randomness;
 
@@ -44,8 +47,9 @@ public final class SteppedWorkers {
 
     private WorkLoop newLoop(Requests owner, WorkOptions options, WorkHandler given, WorkListener listener) {
         WorkHandler handler = item -> {
+            RunPolicy policy = new KitPolicy(item.run());
             for (int runs = twice ? 2 : 1; runs > 0; runs--) {
-                item.run().beginIn(kit, this::interruptsAfter);
+                item.run().restart(policy);
                 given.handle(item);
             }
         };
@@ -57,6 +61,46 @@ public final class SteppedWorkers {
         owner.dispatcher().thread().execute(() -> loop.setPaused(true));
         loops.add(loop);
         return loop;
+    }
+
+    private final class KitPolicy implements RunPolicy {
+        private final JobRun run;
+        private final Map<Object, List<QueueCommand>> owedByEffect = new ConcurrentHashMap<>();
+
+        KitPolicy(JobRun run) {
+            this.run = run;
+        }
+
+        /** Handlers run one at a time. */
+        @Override
+        public boolean waitsAtCheckpoints() {
+            return false;
+        }
+
+        @Override
+        public boolean stopsAfter(String name) {
+            return interruptsAfter(name);
+        }
+
+        /** Two kits that start at the same time give the same idempotency keys. */
+        @Override
+        public String effectKey(WorkItem item) {
+            return item.idempotencyKey() + "/" + kit;
+        }
+
+        /** The rows of a test may be in a transaction that it never commits. */
+        @Override
+        public boolean commitsAreShared() {
+            return false;
+        }
+
+        /** A second call of the handler has these pushes in the same order as the first. */
+        @Override
+        public List<QueueCommand> owedBy(Object effect, List<QueueCommand> committed) {
+            List<QueueCommand> owed = owedByEffect.computeIfAbsent(effect, first -> committed);
+            run.output().remove(entry -> entry.commands().equals(owed));
+            return owed;
+        }
     }
 
     /** Sets whether a handler that returns is called again, as if its worker had died before the acknowledgement. */

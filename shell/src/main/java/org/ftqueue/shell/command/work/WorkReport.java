@@ -200,14 +200,22 @@ final class WorkReport implements WorkListener, AutoCloseable {
 
     @Override
     public void checkpointBlocked(WorkItem item, String name, Throwable why) {
-        remark("checkpoint '" + name + "' of " + name(item) + " cannot be stored yet: " + why.getMessage()
-                + "; the worker keeps the lease and tries again");
+        waits(item, "checkpoint '" + name + "' of " + name(item) + " cannot be stored yet: ", why);
     }
 
     @Override
     public void blocked(WorkItem item, Throwable why) {
-        remark(name(item) + " is done, but its result cannot be pushed: " + why.getMessage()
-                + "; the worker keeps the lease and tries again");
+        waits(item, name(item) + " is done, but its result cannot be pushed: ", why);
+    }
+
+    private void waits(WorkItem item, String what, Throwable why) {
+        remark(what + why.getMessage() + "; the worker keeps the lease and tries again (item " + item.id()
+                + " of queue " + item.queue() + ")");
+    }
+
+    @Override
+    public void queueHeldBack(String why) {
+        remark(why);
     }
 
     @Override

@@ -1,0 +1,82 @@
+package org.ftqueue.client;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.OptionalLong;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
+import org.ftqueue.client.RemoteWork.Blame;
+import org.ftqueue.client.RunRules.Cause;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The end of a handler or a refusal of the cluster, in the terms of {@link RunRules}.
+ *
+ * @param thrown null if the handler has returned
+ * @param blame tells {@link Excuses} which of its rules applies
+ * @param askedMillis the delay that the handler has chosen
+ */
+record RunEvent(Cause cause, @Nullable Throwable thrown, Blame blame, OptionalLong askedMillis) {
+    static final RunEvent DONE = new RunEvent(Cause.DONE, null, Blame.JOB, OptionalLong.empty());
+
+    RunEvent(Cause cause, Throwable why) {
+        this(
+                cause,
+                why,
+                cause == Cause.WORKER_FAULT || cause == Cause.OVERSIZED ? Blame.UNCLEAR : Blame.JOB,
+                OptionalLong.empty());
+    }
+
+    /** Returns what the log and the item's record show. Not for {@link #DONE}. */
+    Throwable why() {
+        return Objects.requireNonNull(thrown);
+    }
+
+    /** Classifies what a handler has thrown. */
+    static RunEvent of(Throwable thrown, boolean overdue) {
+        Cause ofTheJob = overdue ? Cause.TIMED_OUT : Cause.FAILED;
+        if (thrown instanceof RemoteWork.AttemptFailure remote) {
+            OptionalLong asked =
+                    remote.delay.stream().mapToLong(Duration::toMillis).findAny();
+            return new RunEvent(remote.blame == Blame.JOB ? ofTheJob : Cause.WORKER_FAULT, thrown, remote.blame, asked);
+        } else if (thrown instanceof WorkerFaultException fault && fault.isIntermittent()) {
+            return new RunEvent(Cause.WORKER_FAULT, thrown, Blame.APPLICATION, OptionalLong.empty());
+        } else if (thrown instanceof WorkerFaultException || thrown instanceof LinkageError) {
+            return new RunEvent(Cause.WORKER_FAULT, thrown);
+        }
+        return new RunEvent(thrown instanceof PermanentFailureException ? Cause.PERMANENT : ofTheJob, thrown);
+    }
+
+    /** Classifies the final refusal of an acknowledgement or a checkpoint whose lease is not known to be lost. */
+    static RunEvent of(Outcome.Rejected refusal, QueueCommand request, boolean checkpoint) {
+        if (checkpoint && refusal.reason() == Reason.TOO_LARGE) {
+            return new RunEvent(Cause.PERMANENT, new PermanentFailureException(refusal.hint()));
+        }
+        Cause cause = switch (refusal.reason()) {
+            case LIMIT_EXCEEDED, NO_SPACE, ACCESS_DENIED -> obstacle(refusal, request, checkpoint);
+            case TOO_LARGE, NO_SUCH_BATCH, BATCH_CLOSED, BATCH_CONFLICT -> Cause.FAILED;
+            default -> Cause.WORKER_FAULT;
+        };
+        RuntimeException why = checkpoint && Fallback.isTooNew(refusal)
+                ? new RejectedException(
+                        Reason.NOT_YET, "checkpoints need level 6; run 'ftq cluster upgrade' (" + refusal.hint() + ")")
+                : new RejectedException(
+                        refusal.reason(),
+                        refusal.hint()
+                                + MissingRight.of(refusal)
+                                        .map(MissingRight::remedy)
+                                        .orElse(""));
+        return new RunEvent(cause, FailureText.withoutFrames(why));
+    }
+
+    private static Cause obstacle(Outcome.Rejected refusal, QueueCommand request, boolean checkpoint) {
+        if (OversizedResults.neverFit(request, refusal)) {
+            return Cause.OVERSIZED;
+        } else if (FullGroups.causes(refusal)) {
+            return Cause.FULL_GROUP;
+        }
+        return checkpoint ? Cause.BLOCKED_CHECKPOINT : Cause.BLOCKED;
+    }
+}

@@ -1,0 +1,149 @@
+package org.ftqueue.client;
+
+import java.util.OptionalLong;
+import java.util.function.IntToLongFunction;
+
+/**
+ * Decides what becomes of a run. It is a pure function, and Python's {@code _rules.py} is the same. {@code run-rules.txt} has the cases of
+ * both, and {@code workers.md} explains them.
+ */
+final class RunRules {
+    private static final long FIRST_PAUSE_MILLIS = 100;
+    private static final long LONGEST_PAUSE_MILLIS = 3_200;
+    private static final long WAIT_AT_A_STOP_MILLIS = 5_000;
+
+    /** The jobs that would free the space may need the slot of the waiting handler. */
+    private static final long CHECKPOINT_WAIT_MILLIS = 30_000;
+
+    private static final long GROUP_WAIT_MILLIS = 1_500;
+
+    /** A long job is expensive to repeat, so it waits at a full group for its run time divided by this. */
+    private static final int RUN_TIME_DIVISOR = 10;
+
+    /** No limit on deliveries ends the returns of a job that goes back uncounted, so its backoff is never shorter. */
+    private static final long SHORTEST_UNCOUNTED_MILLIS = 1_000;
+
+    private static final Doubling AFTER_A_WAIT = new Doubling(5_000, 600_000);
+    private static final Doubling OVERSIZED = new Doubling(60_000, 86_400_000);
+
+    /** Why a run needs a decision. */
+    enum Cause {
+        DONE,
+        FAILED,
+        TIMED_OUT,
+        PERMANENT,
+        /** The worker has cut the run short, or does not know what the cluster has stored. */
+        INTERRUPTED,
+        /** The deployment may be at fault, and not the job. */
+        WORKER_FAULT,
+        /** The pushes would not fit into their empty target. */
+        OVERSIZED,
+        /** The acknowledgement lacks space or a right. */
+        BLOCKED,
+        BLOCKED_CHECKPOINT,
+        FULL_GROUP
+    }
+
+    /** How far a worker is on its way out. It only moves forward. */
+    enum Phase {
+        WORKING,
+        /** It takes no jobs, and lets its handlers finish. */
+        STOPPING,
+        /** It interrupts its handlers. */
+        LEAVING
+    }
+
+    enum Action {
+        ACKNOWLEDGE,
+        /** Keep the lease, and send the request again after the delay. */
+        WAIT,
+        /** Without using up a delivery. */
+        GIVE_BACK,
+        COUNT,
+        REJECT
+    }
+
+    record Decision(Action action, long delayMillis) {}
+
+    /**
+     * The deliveries of a job, and their delays.
+     *
+     * @param counted includes this one
+     * @param backoff gives the milliseconds after so many deliveries
+     * @param askedMillis the delay that the handler has chosen
+     * @param excused the verdict of {@link Excuses}
+     */
+    record Deliveries(
+            int counted, int uncounted, IntToLongFunction backoff, OptionalLong askedMillis, boolean excused) {}
+
+    /**
+     * The wait of a refused request.
+     *
+     * @param runMillis the work that is repeated if the job goes back
+     * @param futile whether a short wait is known not to help
+     */
+    record Wait(long waitedMillis, long runMillis, boolean futile) {}
+
+    /** A redelivered job keeps its place. With delays that stay shorter than their runs, two jobs would take turns for ever. */
+    private record Doubling(long firstMillis, long longestMillis) {
+        long of(Deliveries job) {
+            return Math.min(firstMillis << Math.min(job.uncounted, Integer.SIZE), longestMillis);
+        }
+    }
+
+    private RunRules() {}
+
+    static Decision decide(Cause cause, Phase worker, Deliveries job, Wait wait) {
+        long askedMillis = job.askedMillis.orElse(0);
+        // What fails while the worker stops may have failed because of that: a signal reached it, or what it uses was
+        // closed.
+        boolean stops = worker != Phase.WORKING;
+        Decision forAnotherWorker = new Decision(Action.GIVE_BACK, askedMillis);
+        return switch (cause) {
+            case DONE -> new Decision(Action.ACKNOWLEDGE, 0);
+            case PERMANENT -> new Decision(Action.REJECT, 0);
+            case TIMED_OUT -> count(job);
+            case INTERRUPTED -> forAnotherWorker;
+            case FAILED -> stops ? forAnotherWorker : count(job);
+            case WORKER_FAULT -> stops ? forAnotherWorker : countUnlessExcused(job, askedMillis);
+            case OVERSIZED -> stops ? forAnotherWorker : countUnlessExcused(job, OVERSIZED.of(job));
+            case BLOCKED -> waitAtMost(Long.MAX_VALUE, worker, job, wait);
+            case BLOCKED_CHECKPOINT ->
+                waitAtMost(limit(CHECKPOINT_WAIT_MILLIS, wait.runMillis, wait), worker, job, wait);
+            case FULL_GROUP ->
+                waitAtMost(limit(GROUP_WAIT_MILLIS, wait.runMillis / RUN_TIME_DIVISOR, wait), worker, job, wait);
+        };
+    }
+
+    private static Decision count(Deliveries job) {
+        return new Decision(Action.COUNT, job.askedMillis.orElseGet(() -> job.backoff.applyAsLong(job.counted)));
+    }
+
+    private static Decision countUnlessExcused(Deliveries job, long shortestMillis) {
+        return job.excused
+                ? postpone(job, shortestMillis)
+                : new Decision(Action.COUNT, Math.max(job.backoff.applyAsLong(job.counted), shortestMillis));
+    }
+
+    private static Decision postpone(Deliveries job, long shortestMillis) {
+        long backoffMillis = Math.max(job.backoff.applyAsLong(job.counted + job.uncounted), SHORTEST_UNCOUNTED_MILLIS);
+        return new Decision(Action.GIVE_BACK, Math.max(backoffMillis, shortestMillis));
+    }
+
+    private static long limit(long shortMillis, long byRunTimeMillis, Wait wait) {
+        if (byRunTimeMillis > shortMillis) {
+            return byRunTimeMillis;
+        }
+        return wait.futile ? 0 : shortMillis;
+    }
+
+    private static Decision waitAtMost(long limitMillis, Phase worker, Deliveries job, Wait wait) {
+        if (wait.waitedMillis >= limitMillis) {
+            return postpone(job, AFTER_A_WAIT.of(job));
+        } else if (worker == Phase.LEAVING
+                || (worker == Phase.STOPPING && wait.waitedMillis >= WAIT_AT_A_STOP_MILLIS)) {
+            return new Decision(Action.GIVE_BACK, 0);
+        }
+        return new Decision(Action.WAIT, Math.min(wait.waitedMillis + FIRST_PAUSE_MILLIS, LONGEST_PAUSE_MILLIS));
+    }
+}

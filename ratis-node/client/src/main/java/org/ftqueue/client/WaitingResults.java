@@ -1,0 +1,250 @@
+package org.ftqueue.client;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionDetail;
+import org.ftqueue.api.RejectionHints;
+import org.ftqueue.wire.OneLine;
+import org.ftqueue.wire.queue.QueueOps;
+
+/**
+ * The finished jobs of a worker whose acknowledgements are refused for now. They take no slot, so this class bounds them: it holds back the
+ * queue from which too many have come.
+ *
+ * <p>A target that is full or forbidden has a line. Later results for that target join the line, and only the first is sent. That keeps
+ * their order, and costs one request for each pause. A job holds up nothing at its other targets. It joins no line for its own queue, where
+ * its acknowledgement frees space. Confined to the client's thread.
+ */
+final class WaitingResults {
+    /** For each queue, the most jobs that wait for anything but space. */
+    static final int MOST_JOBS = 100;
+
+    /** For each queue, the most bytes of waiting bodies and results. Jobs that run at that moment can add theirs. */
+    static final long MOST_BYTES = 16 << 20;
+
+    private final WorkOptions options;
+    private final Consumer<String> limitReached;
+    private final Map<WorkItem, Result> results = new HashMap<>();
+    private final Map<QueueRef, Line> lines = new HashMap<>();
+    private final Map<QueueRef, Source> sources = new HashMap<>();
+    private Optional<QueueRef> commonTarget = Optional.empty();
+    private long numbers;
+
+    private static final class Result {
+        final long number;
+        final long bytes;
+        final Runnable atItsTurn;
+        Optional<QueueRef> line = Optional.empty();
+        boolean forSpace;
+
+        Result(long number, long bytes, Runnable atItsTurn) {
+            this.number = number;
+            this.bytes = bytes;
+            this.atItsTurn = atItsTurn;
+        }
+    }
+
+    private static final class Line {
+        final NavigableSet<Result> members = new TreeSet<>(Comparator.comparingLong(result -> result.number));
+        final Set<QueueRef> sources = new HashSet<>();
+        Outcome.Rejected refusal;
+
+        /** Its first result has left, and the next was not refused yet. Its sources pause, or a fast worker would never empty it. */
+        boolean moving;
+
+        Line(Outcome.Rejected refusal) {
+            this.refusal = refusal;
+        }
+    }
+
+    private static final class Source {
+        int forSpace;
+        int others;
+        long bytes;
+        boolean reported;
+
+        void add(Result result, int sign) {
+            forSpace += result.forSpace ? sign : 0;
+            others += result.forSpace ? 0 : sign;
+            bytes += sign * result.bytes;
+        }
+
+        boolean isAtLimit() {
+            return others >= MOST_JOBS || bytes >= MOST_BYTES;
+        }
+    }
+
+    /** Creates them; {@code limitReached} gets the line for the log when a queue is held back for another cause than space. */
+    WaitingResults(WorkOptions options, Consumer<String> limitReached) {
+        this.options = options;
+        this.limitReached = limitReached;
+    }
+
+    /** Names the queue to which every job pushes. A missing right there holds back the sources as a full queue does. */
+    void setCommonTarget(QueueRef target) {
+        commonTarget = Optional.of(target);
+    }
+
+    /** Returns the refusal of an earlier result that this acknowledgement must not overtake. */
+    Optional<Outcome.Rejected> refusalAhead(WorkItem item, QueueCommand request) {
+        if (lines.isEmpty()) {
+            return Optional.empty();
+        }
+        Result own = results.get(item);
+        return lineAhead(own == null ? Long.MAX_VALUE : own.number, targetsOf(item, request))
+                .map(lines::get)
+                .map(line -> line.refusal);
+    }
+
+    private Optional<QueueRef> lineAhead(long number, List<QueueRef> targets) {
+        return targets.stream()
+                .filter(target ->
+                        lines.containsKey(target) && lines.get(target).members.first().number < number)
+                .findFirst();
+    }
+
+    /** Notes each refusal after which the job waits. {@code atItsTurn} runs when the results before it have left; it must not call back. */
+    void add(WorkItem item, QueueCommand request, Outcome.Rejected refusal, Runnable atItsTurn) {
+        Source source = sources.computeIfAbsent(sourceOf(item), queue -> new Source());
+        Result result = results.get(item);
+        if (result == null) {
+            result = new Result(numbers++, item.bytes().length + MergedPushes.bytesOf(List.of(request)), atItsTurn);
+            results.put(item, result);
+        } else {
+            source.add(result, -1);
+        }
+        List<QueueRef> targets = targetsOf(item, request);
+        Optional<QueueRef> target = lineAhead(result.number, targets)
+                .or(() -> refusingTarget(request, refusal).filter(targets::contains));
+        if (!target.equals(result.line)) {
+            leaveLine(result);
+        }
+        if (target.isPresent()) {
+            joinLine(result, target.get(), sourceOf(item), refusal);
+        }
+        result.forSpace = lacksSpace(item, refusal, targets) || (target.isPresent() && target.equals(commonTarget));
+        source.add(result, 1);
+        if (!result.forSpace && source.isAtLimit() && !source.reported) {
+            source.reported = true;
+            limitReached.accept(
+                    OneLine.of("the worker takes no more jobs from queue " + item.queue() + ", since " + source.others
+                            + " of its finished jobs wait for their pushes; remove the cause, or cancel those jobs. The last refusal: "
+                            + refusal.hint()));
+        }
+    }
+
+    /** Forgets the job, if it has waited. */
+    void remove(WorkItem item) {
+        Result result = results.isEmpty() ? null : results.remove(item);
+        if (result != null) {
+            leaveLine(result);
+            Source source = Objects.requireNonNull(sources.get(sourceOf(item)));
+            source.add(result, -1);
+            if (source.forSpace + source.others == 0) {
+                sources.remove(sourceOf(item));
+            }
+        }
+    }
+
+    private void joinLine(Result result, QueueRef target, QueueRef source, Outcome.Rejected refusal) {
+        Line line = lines.computeIfAbsent(target, absent -> new Line(refusal));
+        result.line = Optional.of(target);
+        line.members.add(result);
+        line.sources.add(source);
+        if (line.members.first().equals(result)) {
+            line.refusal = refusal;
+            line.moving = false;
+        }
+    }
+
+    private void leaveLine(Result result) {
+        result.line.ifPresent(target -> {
+            Line line = Objects.requireNonNull(lines.get(target));
+            boolean wasFirst = line.members.first().equals(result);
+            line.members.remove(result);
+            if (line.members.isEmpty()) {
+                lines.remove(target);
+            } else if (wasFirst) {
+                line.moving = true;
+                line.members.first().atItsTurn.run();
+            }
+        });
+        result.line = Optional.empty();
+    }
+
+    /** Returns the queues of the worker from which it may take now. */
+    List<QueueRef> openQueues() {
+        if (sources.isEmpty()) {
+            return options.queues();
+        }
+        Set<QueueRef> heldBack = new HashSet<>();
+        sources.forEach((queue, source) -> {
+            if (source.forSpace >= options.parallel() || source.isAtLimit()) {
+                heldBack.add(queue);
+            }
+        });
+        lines.values().stream().filter(line -> line.moving).forEach(line -> heldBack.addAll(line.sources));
+        // Below level 3 an item has only the id of its queue, which may be any of those that the worker names by label.
+        return options.queues().containsAll(heldBack)
+                ? options.queues().stream()
+                        .filter(queue -> !heldBack.contains(queue))
+                        .toList()
+                : List.of();
+    }
+
+    /** Returns the item's queue as the worker's options name it. */
+    private QueueRef sourceOf(WorkItem item) {
+        QueueRef byId = QueueRef.of(item.lease().queueId());
+        return options.queues().contains(byId) ? byId : item.queue();
+    }
+
+    /** Returns the queues to which the request pushes, without the item's own. */
+    private static List<QueueRef> targetsOf(WorkItem item, QueueCommand request) {
+        List<QueueRef> own = List.of(item.queue(), QueueRef.of(item.lease().queueId()));
+        return QueueOps.steps(request).stream()
+                .flatMap(step -> step instanceof QueueCommand.Push push ? Stream.of(push.queue()) : Stream.empty())
+                .filter(target -> !own.contains(target))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the target that would refuse the pushes of other jobs too. */
+    private static Optional<QueueRef> refusingTarget(QueueCommand request, Outcome.Rejected refusal) {
+        if (fullQueue(refusal).isEmpty()) {
+            return MissingRight.of(refusal)
+                    .filter(missing -> missing.right().equals("push"))
+                    .map(MissingRight::queue);
+        }
+        // The refusal has the label, and the push may have the id.
+        return RejectionHints.refusedStep(refusal, QueueOps.steps(request))
+                .map(step -> step instanceof QueueCommand.Push push ? push.queue() : null);
+    }
+
+    private static Optional<QueueRef> fullQueue(Outcome.Rejected refusal) {
+        return refusal.detail().orElse(null) instanceof RejectionDetail.QueueFull full
+                ? Optional.of(QueueRef.of(Label.of(full.label())))
+                : Optional.empty();
+    }
+
+    /** Returns whether further jobs of the item's queue would only add to what is full. */
+    private static boolean lacksSpace(WorkItem item, Outcome.Rejected refusal, List<QueueRef> targets) {
+        return FullGroups.causes(refusal)
+                || fullQueue(refusal).filter(full -> !full.equals(item.queue())).isPresent()
+                || (refusal.reason() == Reason.NO_SPACE && !targets.isEmpty());
+    }
+}

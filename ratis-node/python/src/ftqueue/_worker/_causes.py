@@ -1,0 +1,80 @@
+"""Names the `Cause` for the end of a handler, and for a refusal of the cluster."""
+
+import re
+import shlex
+from collections.abc import Sequence
+from typing import Any
+
+from .._connection._failures import DescribedError, is_worker_fault
+from .._wire._details import blames_a_group, missing_right
+from ..commands import Command
+from ..errors import GroupFull, JobInterrupted, OutcomeUnknownError, PermanentFailureError, QueueFull, Reason, RejectedError
+from ._rules import Cause
+
+BELOW_THE_LEVEL = (Reason.NOT_YET, Reason.MALFORMED)
+UPGRADE = "checkpoints need level 6; run 'ftq cluster upgrade'"
+
+
+class TakenBackError(DescribedError):
+    """Stands for the end of a handler that the worker has not started, or no longer waits for."""
+
+
+def of_handler(raised: BaseException | None, overdue: bool) -> Cause:
+    if raised is None:
+        return Cause.DONE
+    if isinstance(raised, PermanentFailureError):
+        return Cause.PERMANENT
+    if isinstance(raised, TakenBackError):
+        return Cause.INTERRUPTED
+    if is_worker_fault(raised) or isinstance(raised, ImportError):
+        return Cause.WORKER_FAULT
+    return Cause.TIMED_OUT if overdue else Cause.FAILED
+
+
+def of_ending(ending: BaseException, overdue: bool) -> Cause:
+    """For a run that has ended before its handler."""
+    return Cause.INTERRUPTED if isinstance(ending, (JobInterrupted, OutcomeUnknownError)) else of_handler(ending, overdue)
+
+
+def of_refusal(error: RejectedError, results: Sequence[Command[Any]], checkpoint: bool) -> Cause:
+    """For the final refusal of a request with these results, whose lease is not known to be lost."""
+    if checkpoint and error.reason is Reason.TOO_LARGE:
+        return Cause.PERMANENT
+    if error.reason in (Reason.TOO_LARGE, Reason.NO_SUCH_BATCH, Reason.BATCH_CLOSED, Reason.BATCH_CONFLICT):
+        return Cause.FAILED
+    if error.reason not in (Reason.LIMIT_EXCEEDED, Reason.NO_SPACE, Reason.ACCESS_DENIED):
+        return Cause.WORKER_FAULT
+    if _never_fit(results, error):
+        return Cause.OVERSIZED
+    if is_of_one_group(error):
+        return Cause.FULL_GROUP
+    return Cause.BLOCKED_CHECKPOINT if checkpoint else Cause.BLOCKED
+
+
+def explained(error: RejectedError, checkpoint: bool) -> Exception:
+    """Returns what the handler, the log and the item's record get for a refusal."""
+    if checkpoint and error.reason is Reason.TOO_LARGE:
+        return PermanentFailureError(error.hint)
+    if checkpoint and error.reason in BELOW_THE_LEVEL:
+        return RejectedError(Reason.NOT_YET, f"{UPGRADE} ({error.hint})")
+    if missing := missing_right(error.reason, error.hint):
+        identity, right, queue = missing
+        # A grant would read a label with a wildcard as a pattern.
+        grant = shlex.join([identity, right, queue if isinstance(queue, str) and not re.search(r"[*?[\\]", queue) else "QUEUE"])
+        return RejectedError(error.reason, f"{error.hint}; cancel the job, or run: ftq access grant {grant}", error.log_index)
+    return error
+
+
+def is_of_one_group(error: RejectedError) -> bool:
+    """Tells whether the results of other tenants would be accepted."""
+    return isinstance(error.detail, GroupFull) or blames_a_group(error.reason, error.hint)
+
+
+def _never_fit(results: Sequence[Command[Any]], error: RejectedError) -> bool:
+    if isinstance(full := error.detail, QueueFull):
+        added = sum(each.adds[2] if full.in_bytes else each.adds[1] for each in results if each.adds[0] == full.label)
+    elif isinstance(full, GroupFull):
+        added = sum(each.adds[1] for each in results if (each.adds[0], each.group) == (full.label, full.group))
+    else:
+        return False
+    return max(added, full.added) > full.limit

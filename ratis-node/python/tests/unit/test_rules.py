@@ -1,0 +1,35 @@
+"""The cases of `run-rules.txt`, which Java's worker follows too."""
+
+import unittest
+from pathlib import Path
+
+from ftqueue import Reason, RejectedError
+from ftqueue._worker import _causes
+from ftqueue._worker._rules import Cause, Deliveries, Phase, Wait, decide
+
+CASES = Path(__file__).parents[3] / "client/src/test/resources/run-rules.txt"
+
+
+def rows(columns):
+    lines = [line.split("|") for line in CASES.read_text().splitlines() if not line.startswith("#")]
+    return [[cell.strip() for cell in line] for line in lines if len(line) == columns]
+
+
+def decision(cause, worker, counted=1, uncounted=0, backoff=2000, waited=0, run=0, asked=None, excused=False, futile=False):
+    job = Deliveries(counted, uncounted, lambda count: count * backoff, asked, excused)
+    action, delay = decide(Cause[cause], Phase[worker], job, Wait(waited, run, futile))
+    return f"{action.name} {delay}"
+
+
+class RulesTest(unittest.TestCase):
+    def test_each_case_gets_its_decision(self):
+        self.assertEqual({row[0] for row in rows(4)}, set(Cause.__members__))
+        for cause, worker, words, expected in rows(4):
+            state = {name: int(value or 1) for name, _, value in (word.partition("=") for word in words.split())}
+            self.assertEqual(decision(cause, worker, **state), expected, (cause, worker, words))
+
+    def test_each_refusal_gets_its_cause(self):
+        self.assertTrue(rows(3))
+        for reason, *expected in rows(3):
+            error = RejectedError(Reason[reason], "no")
+            self.assertEqual([_causes.of_refusal(error, [], checkpoint).name for checkpoint in (False, True)], expected, reason)
