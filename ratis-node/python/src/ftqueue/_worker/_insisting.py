@@ -53,4 +53,4 @@ def is_cancelled(error: object) -> bool:
 
 
 def _is_passing(error: RejectedError) -> bool:
-    return error.reason.retryable or error.reason is Reason.OUT_OF_ORDER
+    return error.reason.retryable or error.reason in (Reason.OUT_OF_ORDER, Reason.SESSION_EXPIRED)
