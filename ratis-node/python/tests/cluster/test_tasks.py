@@ -9,8 +9,9 @@ import threading
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from unittest import mock
 
-from ftqueue import JobFailedError, PermanentFailureError, ResultNotKeptError, Tasks, current_item
+from ftqueue import JobFailedError, PermanentFailureError, ResultNotKeptError, Tasks, current_item, worker
 from tests import LIMIT, REPOSITORY, SOURCE, eventually
 from tests.cluster.nodes import WithNodes
 
@@ -36,6 +37,15 @@ class TasksTest(WithNodes):
         self.addCleanup(thread.shutdown)
         self.addCleanup(stop.set)
         thread.submit((tasks or self.tasks).work, stop=stop, backoff=QUICKLY, **options)
+
+    def test_a_worker_with_a_task_of_one_delivery_leaves_no_take_with_the_node(self):
+        for most, holds in (2, True), (1, False):
+            task = self.define(f"at-most-{most}", lambda: None, max_deliveries=most)
+            with mock.patch.object(worker, "HoldingWait", wraps=worker.HoldingWait) as holding:
+                task.enqueue()
+                task.enqueue()
+                self.tasks.work(count=2)
+            self.assertEqual(holding.called, holds)
 
     def test_a_job_before_the_first_worker_creates_its_queue_and_has_a_result(self):
         job = self.double.enqueue(21)

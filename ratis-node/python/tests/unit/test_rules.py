@@ -3,7 +3,7 @@
 import unittest
 from pathlib import Path
 
-from ftqueue import Reason, RejectedError
+from ftqueue import Lease, Reason, RejectedError, commands
 from ftqueue._worker import _causes
 from ftqueue._worker._rules import Cause, Deliveries, Phase, Wait, decide
 
@@ -31,5 +31,7 @@ class RulesTest(unittest.TestCase):
     def test_each_refusal_gets_its_cause(self):
         self.assertTrue(rows(3))
         for reason, *expected in rows(3):
-            error = RejectedError(Reason[reason], "no")
-            self.assertEqual([_causes.of_refusal(error, [], checkpoint).name for checkpoint in (False, True)], expected, reason)
+            error, request = RejectedError(Reason[reason], "no"), commands.ack(Lease(1, 1, 1))
+            self.assertEqual(
+                [_causes.of_refusal(error, request, [], checkpoint).name for checkpoint in (False, True)], expected, reason
+            )

@@ -16,6 +16,7 @@ _HINT_ENDS = {
 }
 _MOVED_HINT = r"item \S+ was moved to another queue; ask for its status there"
 _MISSING_RIGHT_HINT = r"(?s)'(.+?)'(?: with key \S+)? needs the right '(\w+)' on queue (?:'(.+)'|id (\d+))"
+_STEP_HINT = r"^operation (\d+) of \d+: "
 _FULL_HINT = r"queue '(.*)' holds (\d+) (item|byte)s? of at most (\d+); (\d+) more do not fit$"
 _GROUP_FULL_HINT = (
     r"(?:the unnamed group|group '(.*)') of queue '(.*)' has (\d+) items?, and (\d+) more would exceed its limit of (\d+); "
@@ -36,7 +37,11 @@ def missing_right(reason: Reason, hint: str) -> tuple[str, str, str | int] | Non
 
 def refused_step(hint: str) -> int | None:
     """Returns which operation of a transaction was refused, from 1."""
-    return int(found[1]) if (found := re.match(r"operation (\d+) of ", hint)) else None
+    return int(found[1]) if (found := re.match(_STEP_HINT, hint)) else None
+
+
+def without_step(hint: str) -> str:
+    return re.sub(_STEP_HINT, "", hint)
 
 
 def read_rejection(data: bytes) -> tuple[Reason, str]:

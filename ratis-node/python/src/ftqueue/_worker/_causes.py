@@ -6,8 +6,10 @@ from collections.abc import Sequence
 from typing import Any
 
 from .._connection._failures import DescribedError, is_worker_fault
-from .._wire._details import blames_a_group, missing_right
-from ..commands import Command
+from .._wire import _replies
+from .._wire._details import blames_a_group, missing_right, refused_step
+from .._wire._pushes import read_push
+from ..commands import Command, Queue
 from ..errors import GroupFull, JobInterrupted, OutcomeUnknownError, PermanentFailureError, QueueFull, Reason, RejectedError
 from ._rules import Cause
 
@@ -36,7 +38,7 @@ def of_ending(ending: BaseException, overdue: bool) -> Cause:
     return Cause.INTERRUPTED if isinstance(ending, (JobInterrupted, OutcomeUnknownError)) else of_handler(ending, overdue)
 
 
-def of_refusal(error: RejectedError, results: Sequence[Command[Any]], checkpoint: bool) -> Cause:
+def of_refusal(error: RejectedError, request: Command[Any], results: Sequence[Command[Any]], checkpoint: bool) -> Cause:
     """For the final refusal of a request with these results, whose lease is not known to be lost."""
     if checkpoint and error.reason is Reason.TOO_LARGE:
         return Cause.PERMANENT
@@ -44,7 +46,7 @@ def of_refusal(error: RejectedError, results: Sequence[Command[Any]], checkpoint
         return Cause.FAILED
     if error.reason not in (Reason.LIMIT_EXCEEDED, Reason.NO_SPACE, Reason.ACCESS_DENIED):
         return Cause.WORKER_FAULT
-    if _never_fit(results, error):
+    if _never_fit(results, error, refused_target(request, error)):
         return Cause.OVERSIZED
     if is_of_one_group(error):
         return Cause.FULL_GROUP
@@ -70,11 +72,19 @@ def is_of_one_group(error: RejectedError) -> bool:
     return isinstance(error.detail, GroupFull) or blames_a_group(error.reason, error.hint)
 
 
-def _never_fit(results: Sequence[Command[Any]], error: RejectedError) -> bool:
+def refused_target(request: Command[Any], error: RejectedError) -> Queue | None:
+    """Returns the queue of the refused step as that push names it, which may be by id."""
+    if not (number := refused_step(error.hint)):
+        return None
+    steps = _replies.bodies(request.encoded[1:])
+    return push.queue if number <= len(steps) and (push := read_push(steps[number - 1])) else None
+
+
+def _never_fit(results: Sequence[Command[Any]], error: RejectedError, target: Queue | None) -> bool:
     if isinstance(full := error.detail, QueueFull):
-        added = sum(each.adds[2] if full.in_bytes else each.adds[1] for each in results if each.adds[0] == full.label)
+        added = sum(each.adds[2] if full.in_bytes else each.adds[1] for each in results if each.adds[0] in (full.label, target))
     elif isinstance(full, GroupFull):
-        added = sum(each.adds[1] for each in results if (each.adds[0], each.group) == (full.label, full.group))
+        added = sum(each.adds[1] for each in results if each.adds[0] in (full.label, target) and each.group == full.group)
     else:
         return False
     return max(added, full.added) > full.limit

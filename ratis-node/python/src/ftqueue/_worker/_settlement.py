@@ -62,7 +62,8 @@ class _Attempts:
 
     run_millis: float
     waited_millis: float = 0
-    reported: bool = False
+    #: The hint of each missing right that is logged; an empty text for a lack of space.
+    reported: tuple[str, ...] = ()
     pause: "asyncio.Future[None] | None" = None
 
 
@@ -173,14 +174,15 @@ class Settlement:
                         refusal = error
                 if run.lost:
                     raise run.lost
-                cause, why = _causes.of_refusal(refusal, pushes, checkpoint), _causes.explained(refusal, checkpoint)
+                cause, why = _causes.of_refusal(refusal, command, pushes, checkpoint), _causes.explained(refusal, checkpoint)
                 futile = cause is Cause.FULL_GROUP and self._full.holds_up_others(item.group)
                 _, decision = self._decide(run, cause, why, _rules.Wait(attempts.waited_millis, attempts.run_millis, futile))
                 if decision.action is not Action.WAIT:
                     run.decided = None if run.ending else (cause, decision)
                     raise why
-                if attempts.waited_millis >= _REPORTED_WAIT_MILLIS and not attempts.reported:
-                    attempts.reported = True
+                news = refusal.hint if refusal.reason is Reason.ACCESS_DENIED else ""
+                if attempts.waited_millis >= _REPORTED_WAIT_MILLIS and news not in attempts.reported:
+                    attempts.reported += (news,)
                     _report_wait(run, save if checkpoint else None, refusal, why)
                 if not checkpoint:
                     waiting.add(item, command, pushes, refusal, partial(self._became_first, run))

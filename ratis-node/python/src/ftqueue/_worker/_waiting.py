@@ -12,16 +12,14 @@ import math
 from bisect import insort
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
-from itertools import count
+from itertools import count, takewhile
 from typing import Any
 
-from .._wire import _replies
-from .._wire._details import missing_right, refused_step
-from .._wire._pushes import read_push
+from .._wire._details import missing_right, without_step
 from ..commands import Command, Queue
 from ..errors import QueueFull, Reason, RejectedError
 from ..items import Item
-from ._causes import is_of_one_group
+from ._causes import is_of_one_group, refused_target
 
 #: For each queue, the most jobs that wait for anything but space.
 MOST_JOBS = 100
@@ -34,6 +32,7 @@ log = logging.getLogger("ftqueue")
 @dataclass(eq=False)
 class _Result:
     number: int
+    source: Queue
     size: int
     line: Queue | None = None
     for_space: bool = False
@@ -79,11 +78,17 @@ class WaitingResults:
         if not self._lines:
             return None
         own = self._results.get(id(item))
-        target = self._line_ahead(own.number if own else math.inf, _targets_of(item, pushes))
+        target = self._line_ahead(item, own.number if own else math.inf, _targets_of(item, pushes))
         return None if target is None else self._lines[target].refusal
 
-    def _line_ahead(self, number: float, targets: Sequence[Queue]) -> Queue | None:
-        return next((each for each in targets if each in self._lines and self._lines[each].members[0].number < number), None)
+    def _line_ahead(self, item: Item, number: float, targets: Sequence[Queue]) -> Queue | None:
+        """A job that frees space for a line waits only behind jobs of its own queue, or two lines could wait for each other."""
+        awaited, source = item.queue in self._lines or item.lease.queue_id in self._lines, self._source_of(item)
+        for target in filter(self._lines.__contains__, targets):
+            earlier = takewhile(lambda each: each.number < number, self._lines[target].members)
+            if any(not awaited or each.source == source for each in earlier):
+                return target
+        return None
 
     def add(
         self,
@@ -99,14 +104,14 @@ class WaitingResults:
             source.add(result, -1)
         else:
             size = len(item.body) + len(request.encoded)
-            result = self._results[id(item)] = _Result(next(self._numbers), size, at_its_turn=at_its_turn)
+            result = self._results[id(item)] = _Result(next(self._numbers), self._source_of(item), size, at_its_turn=at_its_turn)
         targets = _targets_of(item, pushes)
-        if (target := self._line_ahead(result.number, targets)) is None:
+        if (target := self._line_ahead(item, result.number, targets)) is None:
             target = named if (named := _refusing_target(request, refusal)) in targets else None
         if target != result.line:
             self._leave_line(result)
         if target is not None:
-            self._join_line(result, target, self._source_of(item), refusal)
+            self._join_line(result, target, refusal)
         result.for_space = _lacks_space(item, refusal, targets)
         source.add(result, 1)
         if not result.for_space and source.is_at_limit() and not source.reported:
@@ -120,17 +125,18 @@ class WaitingResults:
             self._leave_line(result)
             source = self._sources[self._source_of(item)]
             source.add(result, -1)
+            source.reported &= source.others > MOST_JOBS / 2 or source.size > MOST_BYTES / 2
             if not source.for_space + source.others:
                 del self._sources[self._source_of(item)]
 
-    def _join_line(self, result: _Result, target: Queue, source: Queue, refusal: RejectedError) -> None:
+    def _join_line(self, result: _Result, target: Queue, refusal: RejectedError) -> None:
         line = self._lines.setdefault(target, _Line(refusal))
         if result.line is None:
             result.line = target
             insort(line.members, result, key=lambda each: each.number)
-            line.sources.add(source)
+            line.sources.add(result.source)
         if line.members[0] is result:
-            line.refusal, line.moving = refusal, False
+            line.refusal, line.moving = RejectedError(refusal.reason, without_step(refusal.hint), 0, refusal.detail), False
 
     def _leave_line(self, result: _Result) -> None:
         target, result.line = result.line, None
@@ -168,11 +174,7 @@ def _refusing_target(request: Command[Any], refusal: RejectedError) -> Queue | N
     if missing := missing_right(refusal.reason, refusal.hint):
         _identity, right, queue = missing
         return queue if right == "push" else None
-    if isinstance(refusal.detail, QueueFull) and (number := refused_step(refusal.hint)):
-        # The refusal has the label, and the push may have the id.
-        steps = _replies.bodies(request.encoded[1:])
-        return push.queue if number <= len(steps) and (push := read_push(steps[number - 1])) else None
-    return None
+    return refused_target(request, refusal) if isinstance(refusal.detail, QueueFull) else None
 
 
 def _lacks_space(item: Item, refusal: RejectedError, targets: Sequence[Queue]) -> bool:

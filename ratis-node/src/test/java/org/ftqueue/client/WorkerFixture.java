@@ -158,6 +158,11 @@ abstract class WorkerFixture {
         }
 
         @Override
+        public void queueHeldBack(String why) {
+            heard.add(why);
+        }
+
+        @Override
         public void resultNotKept(WorkItem item, String why) {
             heard.add("not kept " + item.text() + ": " + why);
         }

@@ -73,7 +73,7 @@ class PythonClientIT {
     @Test
     void certificatesAndAccessKeysAreChecked() throws Exception {
         new InProcessFtq(UserEnvironment.at(home)).done("local", "start", "--nodes", "1", "--tls", "--dir", cluster());
-        runAndStopCluster("tests.cluster.test_tls");
+        runAndStopCluster("tests.cluster.test_tls", "tests.cluster.test_waiting");
     }
 
     @Test
@@ -90,9 +90,9 @@ class PythonClientIT {
         return home.resolve("cluster").toString();
     }
 
-    private void runAndStopCluster(String module) throws Exception {
+    private void runAndStopCluster(String... modules) throws Exception {
         try {
-            run(UserEnvironment.at(home), module);
+            run(UserEnvironment.at(home), modules);
         } finally {
             new InProcessFtq(UserEnvironment.at(home)).run("local", "stop", "--dir", cluster());
         }

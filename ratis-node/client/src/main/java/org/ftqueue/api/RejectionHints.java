@@ -42,7 +42,7 @@ public final class RejectionHints {
             Pattern.compile("^the new node has (\\d{1,18}) of (\\d{1,18}) bytes of the backlog; ask again$");
     private static final Pattern GRANT = Pattern.compile("(?s)^'(.+)" + LOCKED_OUT + "'\\1' admin$");
     private static final Pattern MOVED_ITEM = Pattern.compile("^item \\S+" + MOVED + "$");
-    private static final Pattern STEP = Pattern.compile("^operation ([1-9]\\d{0,3}) of ");
+    private static final Pattern STEP = Pattern.compile("^operation ([1-9]\\d{0,3}) of \\d+: ");
     private static final Pattern OPCODE = Pattern.compile("^opcode (\\d{1,3}) is no ");
 
     private RejectionHints() {}
@@ -101,10 +101,20 @@ public final class RejectionHints {
         return refusal.reason() == Reason.NO_SPACE && refusal.hint().contains(LARGEST_GROUP);
     }
 
-    /** Returns the step of a transaction that the refusal names; empty if it names none. */
-    public static Optional<QueueCommand> refusedStep(Outcome.Rejected refusal, List<QueueCommand> steps) {
-        Matcher step = STEP.matcher(refusal.hint());
-        return step.find() ? steps.stream().skip(number(step, 1) - 1).findFirst() : Optional.empty();
+    /** Returns the queue of the refused step as that push names it, which may be by id; empty if the refusal names no push. */
+    public static Optional<QueueRef> refusedTarget(Outcome.Rejected refusal, List<QueueCommand> steps) {
+        return Optional.of(STEP.matcher(refusal.hint()))
+                .filter(Matcher::find)
+                .flatMap(step -> steps.stream().skip(number(step, 1) - 1).findFirst())
+                .map(step -> step instanceof QueueCommand.Push push ? push.queue() : null);
+    }
+
+    /** Returns the refusal of a transaction without the number of its step. */
+    public static Outcome.Rejected withoutStep(Outcome.Rejected refusal) {
+        return new Outcome.Rejected(
+                refusal.position(),
+                refusal.reason(),
+                STEP.matcher(refusal.hint()).replaceFirst(""));
     }
 
     /** Returns the detail of a rejection; empty if it has none. */

@@ -2,7 +2,9 @@ package org.ftqueue.client;
 
 import static org.ftqueue.client.Answers.isRefused;
 
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -60,7 +62,10 @@ final class HeldItem {
     private static final class Attempts {
         final long runMillis;
         long waitedMillis;
-        boolean reported;
+
+        /** The hint of each missing right that the listener knows; an empty text for a lack of space. */
+        final Set<String> reported = new HashSet<>();
+
         QueueCommand request;
         Optional<Outcome.Rejected> refusal = Optional.empty();
 
@@ -157,7 +162,8 @@ final class HeldItem {
         boolean cancelled = Answers.isCancelled(refusal);
         if (state == State.WAITING) {
             timer.cancel();
-            endWithoutLease(cancelled);
+            state = State.SETTLING;
+            acknowledged(refusal);
         } else if (state == State.RUNNING) {
             endWithoutLease(cancelled);
             call.interrupt();
@@ -357,8 +363,9 @@ final class HeldItem {
 
     /** Keeps the lease and the results, so that the work is not done twice. */
     private void pause(Throwable why, long millis) {
-        if (attempts.waitedMillis >= REPORTED_WAIT_MILLIS && !attempts.reported) {
-            attempts.reported = true;
+        Outcome.Rejected refusal = attempts.refusal.orElseThrow();
+        String news = refusal.reason() == Reason.ACCESS_DENIED ? refusal.hint() : "";
+        if (attempts.waitedMillis >= REPORTED_WAIT_MILLIS && attempts.reported.add(news)) {
             String name = saves.name();
             loop.tell(
                     handled
@@ -369,7 +376,7 @@ final class HeldItem {
         if (handled) {
             state = State.WAITING;
             timer = thread.schedule(millis, this::acknowledgeAgain);
-            loop.waiting().add(item, attempts.request, attempts.refusal.orElseThrow(), this::becameFirst);
+            loop.waiting().add(item, attempts.request, refusal, this::becameFirst);
             loop.waitingChanged();
         } else {
             timer = thread.schedule(millis, () -> saves.send(attempts.request));

@@ -1,6 +1,7 @@
 package org.ftqueue.client;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
@@ -11,6 +12,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.api.RejectionDetail.GroupFull;
 import org.ftqueue.api.RejectionDetail.QueueFull;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.wire.OneLine;
 
 /**
@@ -25,13 +27,13 @@ final class OversizedResults {
     static boolean neverFit(QueueCommand acknowledgement, Outcome.Rejected refusal) {
         RejectionDetail detail = refusal.detail().orElse(null);
         if (detail instanceof QueueFull full) {
-            long all = pushesTo(full.label(), acknowledgement)
+            long all = pushesTo(full.label(), acknowledgement, refusal)
                     .mapToLong(
                             push -> full.inBytes() ? bytes(push) : push.items().size())
                     .sum();
             return Math.max(all, full.added()) > full.limit();
         } else if (detail instanceof GroupFull full) {
-            long all = pushesTo(full.label(), acknowledgement)
+            long all = pushesTo(full.label(), acknowledgement, refusal)
                     .filter(push -> same(
                             full.group(),
                             push.options().group().map(Label::toString).orElse("")))
@@ -42,14 +44,16 @@ final class OversizedResults {
         return false;
     }
 
-    private static Stream<Push> pushesTo(String label, QueueCommand acknowledgement) {
+    private static Stream<Push> pushesTo(String label, QueueCommand acknowledgement, Outcome.Rejected refusal) {
         List<QueueCommand> operations =
                 acknowledgement instanceof Transaction transaction ? transaction.operations() : List.of();
+        Optional<QueueRef> refused = RejectionHints.refusedTarget(refusal, operations);
         return operations.stream()
                 .filter(Push.class::isInstance)
                 .map(Push.class::cast)
                 .filter(push -> push.queue() instanceof QueueRef.ByLabel queue
-                        && same(label, queue.label().toString()));
+                        ? same(label, queue.label().toString())
+                        : refused.equals(Optional.of(push.queue())));
     }
 
     private static boolean same(String ofHint, String name) {

@@ -47,13 +47,15 @@ final class WaitingResults {
 
     private static final class Result {
         final long number;
+        final QueueRef source;
         final long bytes;
         final Runnable atItsTurn;
         Optional<QueueRef> line = Optional.empty();
         boolean forSpace;
 
-        Result(long number, long bytes, Runnable atItsTurn) {
+        Result(long number, QueueRef source, long bytes, Runnable atItsTurn) {
             this.number = number;
+            this.source = source;
             this.bytes = bytes;
             this.atItsTurn = atItsTurn;
         }
@@ -106,16 +108,25 @@ final class WaitingResults {
             return Optional.empty();
         }
         Result own = results.get(item);
-        return lineAhead(own == null ? Long.MAX_VALUE : own.number, targetsOf(item, request))
+        return lineAhead(item, own == null ? Long.MAX_VALUE : own.number, targetsOf(item, request))
                 .map(lines::get)
-                .map(line -> line.refusal);
+                .map(line -> RejectionHints.withoutStep(line.refusal));
     }
 
-    private Optional<QueueRef> lineAhead(long number, List<QueueRef> targets) {
+    /** A job that frees space for a line waits only behind jobs of its own queue, or two lines could wait for each other. */
+    private Optional<QueueRef> lineAhead(WorkItem item, long number, List<QueueRef> targets) {
+        boolean awaited = namesOfQueue(item).stream().anyMatch(lines::containsKey);
+        QueueRef source = sourceOf(item);
         return targets.stream()
-                .filter(target ->
-                        lines.containsKey(target) && lines.get(target).members.first().number < number)
+                .filter(target -> lines.containsKey(target)
+                        && lines.get(target).members.stream()
+                                .takeWhile(earlier -> earlier.number < number)
+                                .anyMatch(earlier -> !awaited || earlier.source.equals(source)))
                 .findFirst();
+    }
+
+    private static List<QueueRef> namesOfQueue(WorkItem item) {
+        return List.of(item.queue(), QueueRef.of(item.lease().queueId()));
     }
 
     /** Notes each refusal after which the job waits. {@code atItsTurn} runs when the results before it have left; it must not call back. */
@@ -123,19 +134,20 @@ final class WaitingResults {
         Source source = sources.computeIfAbsent(sourceOf(item), queue -> new Source());
         Result result = results.get(item);
         if (result == null) {
-            result = new Result(numbers++, item.bytes().length + MergedPushes.bytesOf(List.of(request)), atItsTurn);
+            result = new Result(
+                    numbers++, sourceOf(item), item.bytes().length + MergedPushes.bytesOf(List.of(request)), atItsTurn);
             results.put(item, result);
         } else {
             source.add(result, -1);
         }
         List<QueueRef> targets = targetsOf(item, request);
-        Optional<QueueRef> target = lineAhead(result.number, targets)
+        Optional<QueueRef> target = lineAhead(item, result.number, targets)
                 .or(() -> refusingTarget(request, refusal).filter(targets::contains));
         if (!target.equals(result.line)) {
             leaveLine(result);
         }
         if (target.isPresent()) {
-            joinLine(result, target.get(), sourceOf(item), refusal);
+            joinLine(result, target.get(), refusal);
         }
         result.forSpace = lacksSpace(item, refusal, targets) || (target.isPresent() && target.equals(commonTarget));
         source.add(result, 1);
@@ -155,17 +167,18 @@ final class WaitingResults {
             leaveLine(result);
             Source source = Objects.requireNonNull(sources.get(sourceOf(item)));
             source.add(result, -1);
+            source.reported &= source.others > MOST_JOBS / 2 || source.bytes > MOST_BYTES / 2;
             if (source.forSpace + source.others == 0) {
                 sources.remove(sourceOf(item));
             }
         }
     }
 
-    private void joinLine(Result result, QueueRef target, QueueRef source, Outcome.Rejected refusal) {
+    private void joinLine(Result result, QueueRef target, Outcome.Rejected refusal) {
         Line line = lines.computeIfAbsent(target, absent -> new Line(refusal));
         result.line = Optional.of(target);
         line.members.add(result);
-        line.sources.add(source);
+        line.sources.add(result.source);
         if (line.members.first().equals(result)) {
             line.refusal = refusal;
             line.moving = false;
@@ -215,7 +228,7 @@ final class WaitingResults {
 
     /** Returns the queues to which the request pushes, without the item's own. */
     private static List<QueueRef> targetsOf(WorkItem item, QueueCommand request) {
-        List<QueueRef> own = List.of(item.queue(), QueueRef.of(item.lease().queueId()));
+        List<QueueRef> own = namesOfQueue(item);
         return QueueOps.steps(request).stream()
                 .flatMap(step -> step instanceof QueueCommand.Push push ? Stream.of(push.queue()) : Stream.empty())
                 .filter(target -> !own.contains(target))
@@ -230,9 +243,7 @@ final class WaitingResults {
                     .filter(missing -> missing.right().equals("push"))
                     .map(MissingRight::queue);
         }
-        // The refusal has the label, and the push may have the id.
-        return RejectionHints.refusedStep(refusal, QueueOps.steps(request))
-                .map(step -> step instanceof QueueCommand.Push push ? push.queue() : null);
+        return RejectionHints.refusedTarget(refusal, QueueOps.steps(request));
     }
 
     private static Optional<QueueRef> fullQueue(Outcome.Rejected refusal) {

@@ -57,7 +57,7 @@ public interface WorkListener {
 
     /**
      * The work is done, but the cluster has refused its results for more than a second: their queue is full, or a right is missing. The
-     * worker keeps the lease, tries again, and runs other jobs meanwhile. Called at most once for a delivery.
+     * worker keeps the lease, tries again, and runs other jobs meanwhile. In one delivery, it is called at most once for space, and once for each right.
      *
      * @param why the refusal
      */
@@ -67,7 +67,7 @@ public interface WorkListener {
 
     /**
      * The cluster has refused a checkpoint or step for more than a second. The handler waits, and the worker keeps the lease and tries
-     * again. Called at most once for each such wait.
+     * again. In one such wait, it is called as often as {@link #blocked}.
      */
     default void checkpointBlocked(WorkItem item, String name, Throwable why) {
         new LoggedWork().checkpointBlocked(item, name, why);
