@@ -11,7 +11,7 @@ import org.ftqueue.wire.OneLine;
 
 /** For a program that does not listen: what went wrong is in its log all the same. */
 final class LoggedWork implements WorkListener {
-    private static final ClientLog LOG = new ClientLog(Worker.class);
+    private static final ClientLog LOG = new ClientLog("org.ftqueue.client.Worker");
 
     @Override
     public void failed(WorkItem item, Throwable why, Duration delay) {
