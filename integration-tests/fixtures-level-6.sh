@@ -101,7 +101,7 @@ fillOnce() {
 
 # Runs a worker of the release on the cluster in the directory $1.
 book() {
-  FTQ_CONNECT=127.0.0.1:$(grep -oE 'binary: [0-9]+' "$1/cluster.yaml" | cut -d ' ' -f 2) PYTHONPATH=$(echo "$home"/python/*.whl) \
+  FTQ_CONNECT=$(address "$1" binary) PYTHONPATH=$(echo "$home"/python/*.whl) \
     python3 -B "$here/src/test/release/book.py" checkpoints/once.sqlite "${@:2}"
 }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * At a released level, this version applies entries exactly as that release does, so that the replicas of an upgrade stay equal.
- * Each release has recorded {@link ReplicaLogs} that go from level 1 to its own.
+ * The first release of each level has recorded {@link ReplicaLogs} that go from level 1 to its own.
  */
 @Slow
 class ReleasedReplicaTest {
@@ -27,7 +27,7 @@ class ReleasedReplicaTest {
     }
 
     static IntStream releasedLevels() {
-        return IntStream.range(Level.SECOND.number(), Level.NEWEST.number());
+        return IntStream.rangeClosed(Level.SECOND.number(), Level.SEVENTH.number());
     }
 
     @ParameterizedTest

@@ -15,10 +15,11 @@ public enum Release {
     V0_3_0(Level.THIRD, "dd0d39afe771006bf6f4974988a6e140a5d7baac"),
     V0_4_0(Level.FOURTH, "7661c63c84882335c2c4213be0140c5782d50799"),
     V0_5_0(Level.FIFTH, "c878cce6613be5a7347ebe425c18e31663f05b1f"),
-    V0_6_0(Level.SIXTH, "fca86d22d93c4663bf201eb668b2ae7467628d28");
+    V0_6_0(Level.SIXTH, "fca86d22d93c4663bf201eb668b2ae7467628d28"),
+    V0_7_0(Level.SEVENTH, "a25a07e5b3d799184ebabe770d21e329be8dfa52");
 
     /** The release before this version. */
-    public static final Release PREVIOUS = V0_6_0;
+    public static final Release PREVIOUS = V0_7_0;
 
     private final Level level;
     private final String commit;
@@ -33,7 +34,7 @@ public enum Release {
      *
      * @throws IllegalArgumentException if there is none
      */
-    static Release of(String version) {
+    public static Release of(String version) {
         return Arrays.stream(values())
                 .filter(release -> release.toString().equals(version))
                 .findFirst()
@@ -52,8 +53,13 @@ public enum Release {
     }
 
     /** Returns the highest level that its nodes know. */
-    Level level() {
+    public Level level() {
         return level;
+    }
+
+    /** Tells whether this version has no higher level, so that a cluster can always go back to it. */
+    boolean hasNewestLevel() {
+        return level.isAtLeast(Level.NEWEST);
     }
 
     /** Tells whether its nodes know leases, push keys and dead letters. */
@@ -69,6 +75,6 @@ public enum Release {
     /** Returns its version. */
     @Override
     public String toString() {
-        return level.since();
+        return name().substring(1).replace('_', '.');
     }
 }

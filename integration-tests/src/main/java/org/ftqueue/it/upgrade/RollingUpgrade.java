@@ -47,7 +47,7 @@ import org.ftqueue.it.upgrade.Steps.Kind;
 /**
  * Three nodes of a release under load, replaced one by one by the current build, on the same directories and ports. While both
  * versions are there, leaders of each die, and each sends a snapshot to the other. Then the way back, forward again, and the level
- * is raised, which ends the way back.
+ * is raised, which ends the way back. To a release of the same level, the way back must stay open.
  */
 final class RollingUpgrade implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
@@ -124,7 +124,11 @@ final class RollingUpgrade implements AutoCloseable {
             besideAnApplication(() -> {
                 replaceAllAtOnce(release);
                 replaceAllAtOnce(current);
-                raiseLevel();
+                if (from.hasNewestLevel()) {
+                    takeOneBack();
+                } else {
+                    raiseLevel();
+                }
             });
             progress.accept("letting the clients finish");
             if (work != null) {
@@ -202,15 +206,19 @@ final class RollingUpgrade implements AutoCloseable {
 
     /** As an operator does it. @param old all nodes of the release that are left */
     private void replace(NodeId node, List<NodeId> old) throws InterruptedException {
-        commands.requireNoUpgrade(current, old);
+        if (!from.hasNewestLevel()) {
+            commands.requireNoUpgrade(current, old);
+        }
         recorder.awaitFurtherAnswers(ANSWERS_BETWEEN_STEPS);
-        steps.take(Kind.REPLACE, node + " is replaced by the current build", () -> {
-            operator.drain(node);
-            cluster.terminate(node);
-            cluster.install(node, current);
-            cluster.restart(node);
-            cluster.awaitCaughtUp(node);
-        });
+        steps.take(Kind.REPLACE, node + " is replaced by the current build", () -> drainAndInstall(node, current));
+    }
+
+    private void drainAndInstall(NodeId node, Distribution version) throws InterruptedException {
+        operator.drain(node);
+        cluster.terminate(node);
+        cluster.install(node, version);
+        cluster.restart(node);
+        cluster.awaitCaughtUp(node);
     }
 
     /**
@@ -260,6 +268,18 @@ final class RollingUpgrade implements AutoCloseable {
             cluster.restart(late);
             cluster.awaitCaughtUp(late);
         });
+        compareReplicas();
+    }
+
+    /** Without a new level, {@code cluster upgrade} changes nothing: a node of the release still joins the others. */
+    private void takeOneBack() throws InterruptedException {
+        commands.upgrade(current);
+        NodeId node = cluster.awaitLeader();
+        steps.take(
+                Kind.OTHER,
+                node + " goes back to the release after 'cluster upgrade'",
+                () -> drainAndInstall(node, release));
+        recorder.awaitFurtherAnswers(ANSWERS_BETWEEN_STEPS);
         compareReplicas();
     }
 

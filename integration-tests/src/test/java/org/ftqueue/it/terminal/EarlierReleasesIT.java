@@ -94,13 +94,22 @@ class EarlierReleasesIT {
     }
 
     static Stream<Arguments> backupsOfItemRecords() {
-        return Stream.of("records", "jobs", "tenants", "converting", "checkpoints")
+        return Stream.of("records", "jobs", "tenants", "converting", "checkpoints", "serials")
                 .flatMap(cluster -> releasesWith(cluster + ".txt").map(release -> Arguments.of(release, cluster)));
     }
 
     /** Each release with the directory of each cluster that it left; a transcript has the same name. */
     private static Stream<Arguments> allClusters() {
-        return Stream.of("stopped", "killed", "secured", "records", "jobs", "tenants", "converting", "checkpoints")
+        return Stream.of(
+                        "stopped",
+                        "killed",
+                        "secured",
+                        "records",
+                        "jobs",
+                        "tenants",
+                        "converting",
+                        "checkpoints",
+                        "serials")
                 .flatMap(cluster -> Releases.files(cluster + ".txt").stream()
                         .map(transcript -> Arguments.of(transcript.getParent(), cluster)));
     }
@@ -200,7 +209,16 @@ class EarlierReleasesIT {
         if (line.startsWith("book.py ")) {
             return Assertions.assertDoesNotThrow(() -> book(directory, line));
         }
-        return line.startsWith("AmazonSQS.") ? askSqs(directory, line) : run(directory, line);
+        if (line.startsWith("AmazonSQS.")) {
+            String[] words = line.split(" ", 2);
+            return post(
+                    directory, "/", words[1], "Content-Type", "application/x-amz-json-1.0", "X-Amz-Target", words[0]);
+        }
+        if (line.startsWith("POST ")) {
+            String[] words = line.split(" ", 4);
+            return post(directory, words[1], words[3], "Idempotency-Key", words[2]);
+        }
+        return run(directory, line);
     }
 
     /** Runs a Python worker of this build on the database that the release's worker left. */
@@ -221,22 +239,20 @@ class EarlierReleasesIT {
         return new FtqCommand.Ended(worker.exitValue(), Files.readString(out), Files.readString(err));
     }
 
-    private FtqCommand.Ended askSqs(String directory, String line) {
+    private FtqCommand.Ended post(String directory, String path, String body, String... headers) {
         int port = ClusterConfigFile.read(files.resolve(directory).resolve("cluster.yaml"))
                 .nodes()
                 .get(0)
                 .sqsPort()
                 .orElseThrow();
-        String[] targetAndBody = line.split(" ", 2);
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/"))
-                .header("Content-Type", "application/x-amz-json-1.0")
-                .header("X-Amz-Target", targetAndBody[0])
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .headers(headers)
                 .timeout(Waits.TIMEOUT)
-                .POST(HttpRequest.BodyPublishers.ofString(targetAndBody[1]))
+                .POST(HttpRequest.BodyPublishers.ofString(body))
                 .build();
         HttpResponse<String> response =
                 HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
-        return new FtqCommand.Ended(response.statusCode() == 200 ? 0 : 1, response.body(), response.body());
+        return new FtqCommand.Ended(response.statusCode() / 100 == 2 ? 0 : 1, response.body(), response.body());
     }
 
     private NodeAddress node(String directory) {
@@ -279,7 +295,8 @@ class EarlierReleasesIT {
         startCluster(cluster);
         assertSameDigests(release, cluster);
         repeat(release, cluster, cluster);
-        assertThat(level(cluster)).isLessThan(Level.NEWEST.number());
+        assertThat(level(cluster))
+                .isEqualTo(Release.of(release.getFileName().toString()).level().number());
         // Those of later releases begin at a level that has 'queue move'.
         if (release.endsWith("0.1.0") && cluster.equals("killed")) {
             assertRaised("killed");

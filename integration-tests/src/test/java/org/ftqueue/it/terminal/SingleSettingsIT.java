@@ -19,6 +19,7 @@ import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.upgrade.Release;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -90,8 +91,9 @@ class SingleSettingsIT {
     }
 
     @Test
-    void aClusterOfTheLastReleaseGetsTheOlderForms() throws IOException {
-        Distribution release = Release.PREVIOUS.distribution(System.out::println);
+    @Tag("full")
+    void aClusterAtLevel6GetsTheOlderForms() throws IOException {
+        Distribution release = Release.V0_6_0.distribution(System.out::println);
         try (TestCluster old = TestCluster.start(release, new ClusterSpec(1, RaftConfig.DEFAULT, Set.of(), 0, 0));
                 FtqClient client = FtqClient.connect(ClientOptions.of(old.addresses()))) {
             InProcessFtq ftq =

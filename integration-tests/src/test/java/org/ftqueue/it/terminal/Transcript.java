@@ -22,7 +22,8 @@ import org.ftqueue.it.protocol.Json;
 /**
  * What {@code ftq} answered to commands, in a file that {@code integration-tests/fixtures} writes: {@code ftq> COMMAND}, and below it
  * the answer in JSON or its checksum, and the exit code if that is not 0. {@code {files}} is the directory of the files that it is about.
- * A command {@code AmazonSQS.ACTION JSON} is a request to the SQS port, and {@code book.py QUEUE END} runs that worker.
+ * A command {@code AmazonSQS.ACTION JSON} is a request to the SQS port, {@code POST PATH IDEMPOTENCY-KEY JSON} is one to the JSON API,
+ * and {@code book.py QUEUE END} runs that worker.
  */
 record Transcript(List<Exchange> exchanges, boolean restored) {
     /** The fields that show a queue id or an item number, and what that looks like after its jump. */

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.sql.DataSource;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.testing.FullNode;
@@ -19,12 +18,12 @@ import org.junit.jupiter.api.Test;
 class OutboxTest extends OutboxCases {
     @BeforeAll
     static void recordForARelease() throws Exception {
-        if (Boolean.getBoolean("ftq.write")) {
+        String release = System.getProperty("ftq.release");
+        if (release != null) {
             JdbcDataSource database = new JdbcDataSource();
             database.setURL("jdbc:h2:mem:released;DB_CLOSE_DELAY=-1");
             Path directory = Files.createDirectories(Path.of("src/test/resources/org/ftqueue/outbox"));
-            Files.writeString(
-                    directory.resolve("released-" + Level.NEWEST.since() + ".sql"), ReleasedTables.record(database));
+            Files.writeString(directory.resolve("released-" + release + ".sql"), ReleasedTables.record(database));
         }
     }
 

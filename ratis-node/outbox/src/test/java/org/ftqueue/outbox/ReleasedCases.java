@@ -122,7 +122,7 @@ public abstract class ReleasedCases {
     @Test
     protected void theLastReleaseWorksOnTheTablesOfThisOne(@TempDir Path directory) throws Exception {
         Outbox.createTables(database());
-        try (URLClassLoader old = jarOf("0.6.0", directory);
+        try (URLClassLoader old = jarOf("0.7.0", directory);
                 Connection connection = database().getConnection()) {
             Class<?> outbox = old.loadClass(Outbox.class.getName());
             Class<?> relay = old.loadClass(OutboxRelay.class.getName());
