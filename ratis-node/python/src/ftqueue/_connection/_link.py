@@ -38,6 +38,8 @@ class Link(asyncio.Protocol):
         self.leader = ("", "")
         #: The term of the last leader that this node has named.
         self.led_term = 0
+        #: The key of the hello, if any.
+        self.access_key = ""
         self.heard = self.closed = False
         self.receiver: Callable[[list[bytes]], None] = lambda bodies: None
         self.on_close: Callable[[], None] = lambda: None
@@ -70,9 +72,10 @@ class Link(asyncio.Protocol):
         await asyncio.get_running_loop().create_connection(lambda: self, *split_address(self.address), ssl=context)
         if self.closed:
             raise LinkError(f"{self.address} closed the connection")
+        self.access_key = tls.current_key() if tls else ""
         if tls and (why := tls.objection(self._transport.get_extra_info("ssl_object").getpeercert(binary_form=True))):
             raise LinkError(f"{self.address}: {why}", Reason.ACCESS_DENIED)
-        self._transport.write(_codec.hello("ftqueue-python", tls.access_key if tls else ""))
+        self._transport.write(_codec.hello("ftqueue-python", self.access_key))
         if error := await self._greeting:
             raise error
 

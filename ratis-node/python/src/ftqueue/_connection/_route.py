@@ -9,6 +9,7 @@ from typing import Protocol
 
 from .._wire import _codec
 from ..errors import Reason
+from ._key_watch import KeyWatch
 from ._link import Link, LinkError
 from ._settings import Settings, split_address
 from ._standbys import Standbys
@@ -51,6 +52,7 @@ class Route:
         self._leader_link: Link | None = None
         self._attempts: list[asyncio.Task[None]] = []
         self._standbys = Standbys(settings)
+        self._keys = KeyWatch(settings, self._move_to)
         self._members: list[str] = []
         self._failures: dict[str, LinkError] = {}
         self._linked_at = self._pause = 0.0
@@ -179,6 +181,7 @@ class Route:
         if self.newest_level >= 4:
             link.send(_codec.want_details())
         link.receiver, link.on_close = self._received, self._lost
+        self._keys.watch(link)
         self._follow(link, link.leader)
         self._dispatcher.send_all()
 
@@ -186,6 +189,7 @@ class Route:
         lost, self._link = self._link, None
         self._cancel_attempts()
         self._standbys.close()
+        self._keys.stop()
         if lost and lost.address in self._addresses:
             self._addresses.remove(lost.address)
             self._addresses.append(lost.address)
@@ -234,8 +238,14 @@ class Route:
             link = await Link.open(address, self._settings, 5 * _GREETING_SECONDS)
         except (LinkError, ValueError):
             return
-        leads = link.welcome.cluster_id == self._cluster_id and link.leader[0] == link.welcome.node
-        if leads and not link.closed and asyncio.current_task() in self._attempts:
+        if link.leader[0] == link.welcome.node and asyncio.current_task() in self._attempts:
+            self._move_to(link)
+        else:
+            link.close()
+
+    def _move_to(self, link: Link) -> None:
+        """Lets this link replace the current one when no request is in flight, or closes it."""
+        if link.welcome.cluster_id == self._cluster_id and not link.closed and not self._leader_link:
             self._leader_link, link.on_close = link, self._leader_link_lost
             self._move_if_quiet()
         else:
@@ -247,4 +257,4 @@ class Route:
 
     def _move_if_quiet(self) -> None:
         if self._leader_link and self._dispatcher.is_quiet():
-            self.leave("the leader is elsewhere")
+            self.leave("the leader is elsewhere, or the access key has changed")

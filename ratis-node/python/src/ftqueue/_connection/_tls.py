@@ -24,6 +24,8 @@ class Tls:
         self.access_key = _read("the access key", access_key, "ftqkey_").strip() if access_key else ""
         if access_key and not ACCESS_KEY.fullmatch(self.access_key):
             raise ValueError("the access key is not valid: a key begins with ftqkey_ and has 80 characters")
+        #: The file that may get another key; empty for a key given as text or through a pipe.
+        self.key_file = os.path.abspath(access_key) if os.path.isfile(access_key) else ""
         if not (certificate or (access_key and authority)):
             raise ValueError("TLS needs a certificate, or an access key and the certificate of the cluster's CA as authority")
         if os.path.isdir(certificate):
@@ -40,6 +42,13 @@ class Tls:
         with suppress(ValueError):
             self._load()
         return self._context
+
+    def current_key(self) -> str:
+        """Reads the key file again, and returns `access_key`. The previous key stays while the file is missing or holds none."""
+        with suppress(ValueError):
+            if self.key_file and ACCESS_KEY.fullmatch(key := _read("the access key", self.key_file, "ftqkey_").strip()):
+                self.access_key = key
+        return self.access_key
 
     def expiry(self) -> float:
         """Returns when the certificate for a new connection expires, in seconds since 1970; infinity with an access key."""

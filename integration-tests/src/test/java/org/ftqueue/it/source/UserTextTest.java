@@ -53,7 +53,7 @@ class UserTextTest {
             "text/",
             // ASCII only: they drop byte-order marks and the zeros of UTF-16
             "tls/PemSource",
-            "shell/environment/Credentials",
+            "tls/KeyFile",
             // files and pipes that only programs write
             "edge/http/ConsoleToken",
             "edge/sqs/JsonEncoding",

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.tls.AccessKey;
+import org.ftqueue.tls.KeyFile;
 import org.ftqueue.tls.PemSource;
 import org.ftqueue.tls.Secrets;
 import org.ftqueue.tls.Tls;
@@ -99,13 +100,15 @@ final class ClusterDiscovery {
             return Optional.empty();
         }
         TlsFiles files = new TlsFiles(first.get(), source(PRIVATE_KEY), authority);
-        Tls tls = key.isPresent() ? Tls.ofClient(files, accessKey(key.get())) : Tls.ofClient(files);
+        Tls tls = key.isPresent() ? withKey(files, key.get()) : Tls.ofClient(files);
         Optional<String> name = credential(CLUSTER_NAME);
         return Optional.of(name.isPresent() ? tls.inCluster(name.get()) : tls);
     }
 
-    private AccessKey accessKey(String keyOrFile) throws IOException {
-        return AccessKey.parse(Files.exists(path(keyOrFile)) ? ClusterDirectory.read(path(keyOrFile)) : keyOrFile);
+    private Tls withKey(TlsFiles files, String keyOrFile) throws IOException {
+        return Files.exists(path(keyOrFile))
+                ? Tls.ofKeyFile(files, KeyFile.read(path(keyOrFile)))
+                : Tls.ofClient(files, AccessKey.parse(keyOrFile));
     }
 
     private Optional<PemSource> source(String name) {

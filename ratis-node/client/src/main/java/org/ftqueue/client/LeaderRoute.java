@@ -44,6 +44,7 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
     private final KnownNodes nodes;
 
     private final Standbys standbys;
+    private final KeyWatch keys;
     private NodeLink link;
     private NodeId node;
 
@@ -86,6 +87,7 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
         this.listener = listener;
         this.nodes = new KnownNodes(options, thread, this);
         this.standbys = new Standbys(thread, options.name());
+        this.keys = new KeyWatch(options, thread, this::reconnect);
         this.cluster = new ClusterCheck(options.nodes());
     }
 
@@ -266,6 +268,7 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
 
     private void welcomed(NodeFrame.Welcome welcome) {
         node = welcome.node();
+        keys.watch(link);
         Optional<UUID> before = cluster.id();
         cluster.refusal(link.address(), welcome, nodes.all()).ifPresent(link::drop);
         if (!cluster.id().equals(before)) {
@@ -358,6 +361,14 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
         }
     }
 
+    /** Replaces the link by a new one to the same node, as soon as no request is in flight. */
+    private void reconnect() {
+        if (isReady()) {
+            moveTo = link.address();
+            moveIfQuiet();
+        }
+    }
+
     private boolean moveIfQuiet() {
         boolean moves = moveTo != null && listener.quiet();
         if (moves) {
@@ -371,6 +382,7 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
         NodeAddress address = link.address();
         boolean failed = moveTo == null && !replacing;
         standbys.close();
+        keys.stop();
         if (failed) {
             nodes.failed(address);
         }

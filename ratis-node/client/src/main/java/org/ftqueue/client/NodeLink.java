@@ -55,6 +55,7 @@ final class NodeLink implements Connection.Handler {
     private final FrameAssembler assembler = new FrameAssembler();
     private final WireWriter out = new WireWriter(0);
     private Connection connection;
+    private Optional<AccessKey> key = Optional.empty();
     private int version = FrameCodec.VERSION;
 
     /** Spoken with a node that is to relay, which may be of another release. */
@@ -133,6 +134,11 @@ final class NodeLink implements Connection.Handler {
 
     NodeAddress address() {
         return address;
+    }
+
+    /** Returns the access key of the hello; empty before it, and for a client without a key. */
+    Optional<AccessKey> key() {
+        return key;
     }
 
     /** Collects a frame; {@link #flush} sends what was collected. */
@@ -223,10 +229,11 @@ final class NodeLink implements Connection.Handler {
         whyDown = "the connection to " + address + " broke";
         // With a key there is TLS, and the node has proved that it is one. The first version of the protocol knows
         // none.
-        String key = spoken() == FrameCodec.FIRST_VERSION
+        key = address.tls().flatMap(Tls::key);
+        String shown = spoken() == FrameCodec.FIRST_VERSION
                 ? ""
-                : address.tls().flatMap(Tls::key).map(AccessKey::text).orElse("");
-        send(new ClientFrame.Hello(spoken(), false, address.clusterId(), name, key));
+                : key.map(AccessKey::text).orElse("");
+        send(new ClientFrame.Hello(spoken(), false, address.clusterId(), name, shown));
         flush();
     }
 

@@ -44,7 +44,10 @@ public final class Tls {
     /** What a node's file has to say; a client's says what it likes. */
     private final Optional<CertificateName> node;
 
+    /** The key at the start. */
     private final Optional<AccessKey> key;
+
+    private final Optional<KeyFile> keyFile;
 
     /** The name of the cluster that a client was told to expect. */
     private final Optional<String> cluster;
@@ -70,6 +73,7 @@ public final class Tls {
             TlsFiles named,
             Optional<CertificateName> node,
             Optional<AccessKey> key,
+            Optional<KeyFile> keyFile,
             Optional<String> cluster,
             boolean optional,
             Consumer<String> log,
@@ -78,6 +82,7 @@ public final class Tls {
         this.files = named.resolved();
         this.node = node;
         this.key = key;
+        this.keyFile = keyFile;
         this.cluster = cluster;
         this.optional = optional;
         this.reports = new RareLines(log);
@@ -108,7 +113,15 @@ public final class Tls {
             Consumer<String> warnings)
             throws IOException {
         CertificateName name = new CertificateName(cluster, CertificateName.Role.NODE, id);
-        Tls tls = new Tls(files, Optional.of(name), Optional.empty(), Optional.empty(), optional, log, warnings);
+        Tls tls = new Tls(
+                files,
+                Optional.of(name),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                optional,
+                log,
+                warnings);
         Optional<Path> keyFile = tls.files.keySource().path();
         if (keyFile.isPresent()) {
             IdentityFile.warning(keyFile.get()).ifPresent(warnings);
@@ -124,7 +137,7 @@ public final class Tls {
 
     /** @throws IOException if the files are no identity, with one line that says why */
     public static Tls ofClient(TlsFiles files) throws IOException {
-        return client(files, Optional.empty(), Optional.empty());
+        return client(files, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /**
@@ -140,7 +153,12 @@ public final class Tls {
 
     /** As above; only the trusted CAs of the files are used. */
     public static Tls ofClient(TlsFiles files, AccessKey key) throws IOException {
-        return client(files, Optional.of(key), Optional.empty());
+        return client(files, Optional.of(key), Optional.empty(), Optional.empty());
+    }
+
+    /** As above, with the key of a file. A running client changes to a new key in that file within seconds. */
+    public static Tls ofKeyFile(TlsFiles files, KeyFile key) throws IOException {
+        return client(files, Optional.of(key.current()), Optional.of(key), Optional.empty());
     }
 
     /**
@@ -152,11 +170,13 @@ public final class Tls {
         if (isNode()) {
             throw new IllegalStateException("a node belongs to the cluster in its certificate");
         }
-        return client(files, key, Optional.of(name));
+        return client(files, key, keyFile, Optional.of(name));
     }
 
-    private static Tls client(TlsFiles files, Optional<AccessKey> key, Optional<String> cluster) throws IOException {
-        return new Tls(files, Optional.empty(), key, cluster, false, line -> {}, line -> {});
+    private static Tls client(
+            TlsFiles files, Optional<AccessKey> key, Optional<KeyFile> keyFile, Optional<String> cluster)
+            throws IOException {
+        return new Tls(files, Optional.empty(), key, keyFile, cluster, false, line -> {}, line -> {});
     }
 
     private IdentityFile read() throws IOException {
@@ -182,6 +202,7 @@ public final class Tls {
                 && files.equals(that.files)
                 && node.equals(that.node)
                 && key.equals(that.key)
+                && keyFile.equals(that.keyFile)
                 && cluster.equals(that.cluster)
                 && optional == that.optional;
     }
@@ -199,7 +220,12 @@ public final class Tls {
 
     /** Who a client is that has no certificate: to be shown to nodes only, so over connections of this. */
     public Optional<AccessKey> key() {
-        return key;
+        return keyFile.map(KeyFile::current).or(() -> key);
+    }
+
+    /** Returns the file that {@link #key} reads at each call; empty if the key is fixed, or there is none. */
+    public Optional<KeyFile> keyFile() {
+        return keyFile;
     }
 
     /** Whether it is the identity of this node, rather than of a client. */
@@ -428,14 +454,15 @@ public final class Tls {
             throw new CertificateException(found + "not for '" + cluster.get()
                     + "'; check the address, or name the cluster with --cluster-name");
         }
-        if (cluster.isEmpty() && key.isPresent() && !key.get().mayBeFor(name.cluster())) {
-            throw new CertificateException(found + "and " + key.get()
+        Optional<AccessKey> shown = key();
+        if (cluster.isEmpty() && shown.isPresent() && !shown.get().mayBeFor(name.cluster())) {
+            throw new CertificateException(found + "and " + shown.get()
                     + " was made for another one; check the address, or name the cluster with --cluster-name");
         }
         String first = firstCluster.updateAndGet(known -> known == null ? name.cluster() : known);
-        if (key.isPresent() && !first.equals(name.cluster())) {
+        if (shown.isPresent() && !first.equals(name.cluster())) {
             throw new CertificateException(
-                    found + "and " + key.get() + " is in use with '" + CertificateName.shown(first) + "'");
+                    found + "and " + shown.get() + " is in use with '" + CertificateName.shown(first) + "'");
         }
     }
 }

@@ -18,6 +18,7 @@ import org.ftqueue.config.TlsConfig;
 import org.ftqueue.offline.StoredClusterId;
 import org.ftqueue.text.ShellWord;
 import org.ftqueue.tls.AccessKey;
+import org.ftqueue.tls.KeyFile;
 import org.ftqueue.tls.PemSource;
 import org.ftqueue.tls.Tls;
 import org.ftqueue.tls.TlsFiles;
@@ -205,11 +206,11 @@ public record ClusterChoice(
                         .tls()
                         .map(Tls::files)
                         .map(own -> authority.map(own::withAuthority).orElse(own)));
-        Optional<AccessKey> key = options.key().map(Credentials::read);
+        Optional<Key> key = options.key().map(ClusterChoice::keyIn);
         if (key.isEmpty() && !options.hasPrivateKey()) {
             key = variable(KEY_VARIABLE, environment)
                     .map(text -> key(text, environment))
-                    .or(() -> kept.key().map(Credentials::read));
+                    .or(() -> kept.key().map(ClusterChoice::keyIn));
         }
         Optional<String> name = options.clusterName()
                 .or(() -> variable(CLUSTER_NAME_VARIABLE, environment))
@@ -219,8 +220,8 @@ public record ClusterChoice(
                             () -> authority.map(ca -> TlsFiles.of(ca).withAuthority(ca)))
                     .orElseThrow(() -> Failure.configuration("an access key needs TLS to verify the nodes; name"
                             + " their CA certificate with --authority FILE or --certificate FILE"));
-            AccessKey shown = key.get();
-            return as(() -> Tls.ofClient(trusted, shown), name.or(() -> config.map(ClusterConfig::name)));
+            Key shown = key.get();
+            return as(() -> shown.trusting(trusted), name.or(() -> config.map(ClusterConfig::name)));
         }
         if (files.isEmpty() && (privateKey.isPresent() || authority.isPresent())) {
             throw Failure.configuration(
@@ -243,7 +244,7 @@ public record ClusterChoice(
                 .filter(text -> !text.isBlank() && config.isEmpty());
     }
 
-    private static AccessKey key(String text, Environment environment) {
+    private static Key key(String text, Environment environment) {
         Path file = text.replace("\uFEFF", "").strip().startsWith(AccessKey.PREFIX)
                 ? null
                 : HomePath.of(text, environment.variables());
@@ -252,7 +253,21 @@ public record ClusterChoice(
             throw Failure.configuration(KEY_VARIABLE + " is neither an access key, which begins with "
                     + AccessKey.PREFIX + ", nor a file that has one");
         }
-        return file == null ? Credentials.parse(text, KEY_VARIABLE) : Credentials.read(file);
+        if (file != null) {
+            return keyIn(file);
+        }
+        AccessKey key = Credentials.parse(text, KEY_VARIABLE);
+        return authority -> Tls.ofClient(authority, key);
+    }
+
+    private static Key keyIn(Path file) {
+        KeyFile key = Credentials.read(file);
+        return authority -> Tls.ofKeyFile(authority, key);
+    }
+
+    /** An access key, as text or in a file. */
+    private interface Key {
+        Tls trusting(TlsFiles authority) throws IOException;
     }
 
     private interface Identity {

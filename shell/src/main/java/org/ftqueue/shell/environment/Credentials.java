@@ -1,13 +1,10 @@
 package org.ftqueue.shell.environment;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.ftqueue.tls.AccessKey;
+import org.ftqueue.tls.KeyFile;
 import org.ftqueue.tls.PemContent;
 import org.ftqueue.tls.TlsFiles;
 
@@ -27,11 +24,6 @@ public record Credentials(
         Optional<Path> authority,
         Optional<String> clusterName) {
     public static final Credentials NONE = new Credentials(Optional.empty(), Optional.empty());
-
-    /** What a byte-order mark and UTF-16 add to ASCII text. */
-    private static final Pattern ENCODING = Pattern.compile("^(\\xEF\\xBB\\xBF|\\xFF\\xFE|\\xFE\\xFF)|\\x00");
-
-    private static final int LONGEST_KEY_FILE = 1_000;
 
     /** With a certificate that has everything, or an access key. */
     public Credentials(Optional<Path> certificate, Optional<Path> key) {
@@ -78,14 +70,15 @@ public record Credentials(
     }
 
     /** @throws Failure if there is none in the file */
-    static AccessKey read(Path file) {
+    static KeyFile read(Path file) {
         if (file.toString().startsWith(AccessKey.PREFIX)) {
             throw Failure.usage("--access-key takes the file with a key: other users can read a command line;"
                     + " FTQ_ACCESS_KEY takes the key itself");
         }
-        try (InputStream in = Files.newInputStream(file)) {
-            String text = new String(in.readNBytes(LONGEST_KEY_FILE), StandardCharsets.ISO_8859_1);
-            return parse(ENCODING.matcher(text).replaceAll(""), file.toString());
+        try {
+            return KeyFile.read(file);
+        } catch (IllegalArgumentException e) {
+            throw Failure.configuration(file + ": " + e.getMessage());
         } catch (IOException e) {
             throw Failure.configuration("cannot read the key: " + Failures.fileLine(e));
         }

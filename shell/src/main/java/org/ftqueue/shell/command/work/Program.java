@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
@@ -29,10 +30,10 @@ final class Program implements AutoCloseable {
     private static final AtomicLong RUNS = new AtomicLong();
 
     private final List<String> command;
-    private final Map<String, String> secrets;
+    private final Supplier<Map<String, String>> secrets;
     private final Watchdog watchdog;
 
-    private Program(List<String> command, Map<String, String> secrets, Watchdog watchdog) {
+    private Program(List<String> command, Supplier<Map<String, String>> secrets, Watchdog watchdog) {
         this.command = command;
         this.secrets = secrets;
         this.watchdog = watchdog;
@@ -42,7 +43,8 @@ final class Program implements AutoCloseable {
      * @param secrets variables that each run gets; it inherits none of them otherwise
      * @throws Failure if there is no such program
      */
-    static Program of(List<String> words, Map<String, String> secrets, Environment environment) throws IOException {
+    static Program of(List<String> words, Supplier<Map<String, String>> secrets, Environment environment)
+            throws IOException {
         String name = words.get(0);
         if (!isThere(name, environment)) {
             throw Failure.configuration(
@@ -69,7 +71,7 @@ final class Program implements AutoCloseable {
 
     /** The values of the secret variables that each run gets. */
     Collection<String> secrets() {
-        return secrets.values();
+        return secrets.get().values();
     }
 
     /** Opens the socket for one run. */
@@ -85,7 +87,7 @@ final class Program implements AutoCloseable {
             Files.write(file, input);
             ProcessBuilder builder = ChildProcesses.builder(command).redirectInput(file.toFile());
             String mark = MARKS + RUNS.incrementAndGet();
-            builder.environment().putAll(secrets);
+            builder.environment().putAll(secrets.get());
             builder.environment().keySet().removeIf(ItemVariables::isOfAnItem);
             if (variables.containsKey("TRACEPARENT")) {
                 // The worker's own belongs to another trace.

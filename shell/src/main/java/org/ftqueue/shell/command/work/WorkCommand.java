@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
@@ -249,19 +250,17 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
     }
 
     /** With the access key that is in use, also if it came from a file. */
-    private Map<String, String> secrets(Invocation shell) {
+    private Supplier<Map<String, String>> secrets(Invocation shell) {
         if (!passSecrets) {
-            return Map.of();
+            return Map::of;
         }
-        Map<String, String> secrets =
-                new HashMap<>(ChildProcesses.secrets(shell.environment().variables()));
-        shell.cluster()
-                .nodes()
-                .get(0)
-                .tls()
-                .flatMap(Tls::key)
-                .ifPresent(key -> secrets.put(ClusterChoice.KEY_VARIABLE, key.text()));
-        return secrets;
+        Optional<Tls> tls = shell.cluster().nodes().get(0).tls();
+        return () -> {
+            Map<String, String> secrets =
+                    new HashMap<>(ChildProcesses.secrets(shell.environment().variables()));
+            tls.flatMap(Tls::key).ifPresent(key -> secrets.put(ClusterChoice.KEY_VARIABLE, key.text()));
+            return secrets;
+        };
     }
 
     private WorkOptions options(List<String> labels) {

@@ -53,7 +53,7 @@ class ProgramTest {
     private Program program(String script) throws IOException {
         return Program.of(
                 List.of("sh", "-c", script, directory.toString()),
-                Map.of(),
+                Map::of,
                 new TestEnvironment(directory)
                         .variable("PATH", System.getenv("PATH"))
                         .build());
