@@ -35,7 +35,7 @@ class ShellArchitectureTest {
             Map.entry("invocation", List.of("environment", "render", "local")),
             Map.entry("jobfile", List.of("environment", "render", "invocation")),
             Map.entry("bench.multicast", List.of("local")),
-            commands("access"),
+            commands("access", "command.cert"),
             commands("backup"),
             commands("batch", "command.queue"),
             commands("bench", "bench.multicast", "command.sequencer"),

@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +17,7 @@ import org.ftqueue.api.Identity;
 import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.client.Replies;
 import org.ftqueue.config.HomePath;
+import org.ftqueue.shell.command.cert.IssuedCertificates;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -26,6 +29,7 @@ import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Table;
 import org.ftqueue.tls.CertificateName;
 import org.ftqueue.tls.PemContent;
+import org.ftqueue.tls.Tls;
 import org.ftqueue.tls.TlsFiles;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -46,7 +50,7 @@ final class CertificateRevocation {
             name = "revoke-certificate",
             description = {
                 "Revoke the certificate of a client or node. Its open connections are closed.",
-                "Other certificates with the same name stay valid.",
+                "Other certificates with the same name stay valid; it names those in the CA's issued.txt.",
                 "Refused if a member uses it and the other members have no quorum, unless --force is given."
             },
             footer = {
@@ -73,24 +77,37 @@ final class CertificateRevocation {
             RevokedCertificate named = named(shell, certificate);
             String text = note == null ? named.note() : note;
             RevokedCertificate revoked = Invocation.checked(() -> new RevokedCertificate(named.serialNumber(), text));
-            if (!force) {
-                requireQuorumWithout(shell, revoked.serialNumber());
+            Set<String> refused = new HashSet<>(Set.of(revoked.serialNumber()));
+            Optional<Tls> tls = shell.cluster().nodes().get(0).tls();
+            if (tls.isPresent()) {
+                // This read comes first: it is refused unless the caller is an admin and the level is high enough.
+                list(new Operations(shell).read(new AccessCommand.Query.RevokedCertificates()))
+                        .forEach(earlier -> refused.add(earlier.serialNumber()));
+                if (!force) {
+                    requireQuorumWithout(shell, revoked.serialNumber(), refused);
+                }
             }
-            return AccessCommands.change(
+            ExitCode code = AccessCommands.change(
                     shell,
                     new AccessCommand.RevokeCertificate(revoked),
                     Field.notPlain("serialNumber", revoked.serialNumber()));
+            IssuedCertificates.find(placesOfTheList(shell, tls), named.serialNumber())
+                    .remarksOn(named, refused, Instant.now())
+                    .forEach(shell.output()::remark);
+            return code;
+        }
+
+        /** Returns the directory of the named file, the usual one of a CA, and that of the caller's certificate. */
+        private List<Path> placesOfTheList(Invocation shell, Optional<Tls> tls) {
+            Path file = HomePath.of(certificate, shell.environment().variables());
+            List<Path> places = new ArrayList<>(List.of(Path.of("certs")));
+            places.add(Files.exists(file) ? 0 : 1, file.resolveSibling(""));
+            tls.flatMap(own -> own.files().certificate().path()).ifPresent(own -> places.add(own.resolveSibling("")));
+            return places;
         }
 
         /** A cluster without a quorum cannot reinstate the certificate. A single node has no peer that would refuse it. */
-        private static void requireQuorumWithout(Invocation shell, String serialNumber) {
-            if (shell.cluster().nodes().get(0).tls().isEmpty()) {
-                return;
-            }
-            // This read comes first: it is refused unless the caller is an admin and the level is high enough.
-            Set<String> revoked = new HashSet<>(Set.of(serialNumber));
-            list(new Operations(shell).read(new AccessCommand.Query.RevokedCertificates()))
-                    .forEach(earlier -> revoked.add(earlier.serialNumber()));
+        private static void requireQuorumWithout(Invocation shell, String serialNumber, Set<String> revoked) {
             List<ClusterView.Member> members = ClusterView.of(
                             shell.cluster(), Collections.min(List.of(shell.deadline(), HANDSHAKE_TIMEOUT)))
                     .members();

@@ -5,11 +5,13 @@ import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.ftqueue.certificate.CertificateAuthority;
 import org.ftqueue.certificate.CertifiedKey;
@@ -19,8 +21,10 @@ import org.ftqueue.certificate.Purpose;
 import org.ftqueue.certificate.Validity;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.render.ErrorLines;
 import org.ftqueue.tls.CertificateName;
 import org.ftqueue.tls.IdentityFile;
 import picocli.CommandLine.Command;
@@ -32,6 +36,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Renew certificates: same names, a new key and a new validity period.",
             "Each file is replaced atomically, and the nodes and clients that use it reload it automatically.",
+            "A replaced certificate stays valid; issued.txt beside the CA keeps its serial number.",
             "The CA keeps its key, so the certificates that it issued stay valid.",
             CertificateTable.PLAIN
         },
@@ -81,11 +86,33 @@ final class CertRenew extends ShellCommand {
             Validity validity = Issuing.within(authority, lifetime.orElse(Issuing.DAYS), shell);
             for (Map.Entry<Path, IdentityFile> one : others.entrySet()) {
                 CertifiedKey issued = authority.issue(profile(one.getValue().certificate()), validity);
+                X509Certificate old = one.getValue().certificate();
+                list(directory, issued.certificate(), old, shell);
                 CertificateDirectory.replace(
                         one.getKey(), trustingAsBefore(issued, one.getValue()).pem());
+                if (!files.isEmpty()
+                        && shell.output().forPeople()
+                        && old.getNotAfter().toInstant().isAfter(Instant.now())) {
+                    // Not as a suggestion, which would get --dir: here that names the CA, not a cluster.
+                    new ErrorLines(shell.output().err()).remark(IssuedCertificates.remarkOnReplaced(old));
+                }
             }
         }
         return shell.print(CertificateTable.ofOwners(wanted));
+    }
+
+    /** A CA on a read-only medium must still renew the files of other directories. */
+    private static void list(
+            CertificateDirectory directory, X509Certificate issued, X509Certificate old, Invocation shell) {
+        try {
+            IssuedCertificates.add(directory.path(), issued, Optional.of(old));
+        } catch (IOException e) {
+            shell.output()
+                    .remark("ftq: warning: " + Failures.of(e).getMessage() + "; to revoke " + CertificateName.of(old)
+                            + " later, note the serial numbers "
+                            + old.getSerialNumber().toString(16) + " (old) and "
+                            + issued.getSerialNumber().toString(16) + " (new)");
+        }
     }
 
     private CertifiedKey renewed(IdentityFile authority) {

@@ -9,6 +9,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.ftqueue.certificate.CertificateAuthority;
 import org.ftqueue.certificate.CertifiedKey;
 import org.ftqueue.env.DurableFiles;
@@ -17,6 +18,8 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.text.ShellWord;
 import org.ftqueue.tls.IdentityFile;
+import org.ftqueue.tls.PemContent;
+import org.ftqueue.tls.PemSource;
 
 /** Where an authority keeps its key, and a file for each node and client that it certified. */
 record CertificateDirectory(Path path) {
@@ -41,8 +44,23 @@ record CertificateDirectory(Path path) {
         return path.resolve(name + SUFFIX);
     }
 
+    /** Writes the file of a new CA, node or client, and keeps the {@link IssuedCertificates}. */
     Path write(String name, CertifiedKey identity) throws IOException {
-        return write(name + SUFFIX, identity.pem());
+        FileAccess.createDirectory(path);
+        if (!name.equals(AUTHORITY)) {
+            IssuedCertificates.add(path, identity.certificate(), certificateIn(file(name)));
+        } else if (files().isEmpty()) {
+            IssuedCertificates.begin(path);
+        }
+        return replace(file(name), identity.pem());
+    }
+
+    private static Optional<X509Certificate> certificateIn(Path file) {
+        try {
+            return PemContent.read(PemSource.file(file)).certificates().stream().findFirst();
+        } catch (IOException missingOrDamaged) {
+            return Optional.empty();
+        }
     }
 
     /** All that are there, the authority's first. */

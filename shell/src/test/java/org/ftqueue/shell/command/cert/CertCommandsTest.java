@@ -6,12 +6,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Set;
+import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.certificate.CertificateAuthority;
 import org.ftqueue.certificate.Validity;
 import org.ftqueue.shell.environment.TestEnvironment;
@@ -181,5 +184,63 @@ class CertCommandsTest {
         for (String format : List.of("table", "plain", "json", "csv")) {
             assertThat(ftq("cert", "show", "-o", format)).doesNotContain(key.substring(50), "PRIVATE");
         }
+    }
+
+    private static List<String> remarks(Path place, String serialNumber, String... revoked) {
+        return IssuedCertificates.find(List.of(place), serialNumber)
+                .remarksOn(
+                        new RevokedCertificate(serialNumber, ""),
+                        Set.of(revoked),
+                        Instant.parse("2026-06-01T00:00:00Z"));
+    }
+
+    private String serialNumber(String name) throws IOException {
+        return read(name).certificate().getSerialNumber().toString(16);
+    }
+
+    @Test
+    void theListOfTheFixtureNamesOnlyValidCertificatesOfTheSameOwner() {
+        Path fixture = Path.of("src/test/resources/certs");
+        assertThat(remarks(fixture, "a3", "a2"))
+                .containsExactly(
+                        "an earlier certificate of client ann is valid until 2028-01-01T00:00:00Z; if it is lost, run: ftq access revoke-certificate a1");
+        assertThat(remarks(fixture, "a1", "a2"))
+                .singleElement()
+                .asString()
+                .startsWith("the newest")
+                .endsWith(" a3");
+        assertThat(remarks(fixture, "b1")).singleElement().asString().contains("may be incomplete");
+        assertThat(remarks(fixture, "c1")).singleElement().asString().contains("is not listed");
+    }
+
+    @Test
+    void anOverwrittenCertificateStaysListed() throws IOException {
+        ftq("cert", "client", "ann", "bob");
+        String first = serialNumber("ann");
+        assertThat(ftq("cert", "renew", certs.resolve("ann.pem").toString(), "-o", "table"))
+                .contains("revoke-certificate " + first);
+        String second = serialNumber("ann");
+        ftq("cert", "client", "ann", "--force");
+        assertThat(remarks(certs, serialNumber("ann")))
+                .map(line -> line.substring(line.lastIndexOf(' ') + 1))
+                .containsExactly(first, second);
+
+        Files.writeString(certs.resolve(IssuedCertificates.FILE), "issued\t12", StandardOpenOption.APPEND);
+        assertThat(remarks(certs, serialNumber("bob")))
+                .singleElement()
+                .asString()
+                .contains("may be incomplete");
+    }
+
+    @Test
+    void theListOfAnOlderAuthoritySaysThatItMayBeIncomplete() throws IOException {
+        ftq("cert", "client", "ann");
+        String first = serialNumber("ann");
+        Files.delete(certs.resolve(IssuedCertificates.FILE));
+        ftq("cert", "renew");
+        assertThat(remarks(certs, serialNumber("ann")))
+                .hasSize(2)
+                .anyMatch(line -> line.endsWith(first))
+                .anyMatch(line -> line.contains("may be incomplete"));
     }
 }
