@@ -138,7 +138,7 @@ class Schedules:
         if current and not rounds and not first:
             return
         if stored and not digests and not periodic.is_like(stored):
-            raise _name_in_use(name)
+            raise _name_in_use(name, "choose another, or remove that one")
         contested = rounds < ABANDONED_AFTER_ROUNDS and not self._overrule
         if stored and contested and (own in digests[1:] or stored.label != periodic.queue):
             self._tell_wait(periodic, stored)
@@ -176,10 +176,11 @@ class Schedules:
                 raise
             elif error.reason is Reason.SCHEDULE_EXISTS and all(each.name != name for each in self._client.schedules()):
                 # No other worker was faster: the schedule is one of a queue that this worker may not read.
-                raise _name_in_use(name) from None
+                remedy = "it belongs to another team, and all teams share these names; give yours a prefix with name="
+                raise _name_in_use(name, remedy) from None
             return False
         return True
 
 
-def _name_in_use(name: str) -> ValueError:
-    return ValueError(f"periodic task {name!r}: a schedule for another job has this name; choose another, or remove that one")
+def _name_in_use(name: str, remedy: str) -> ValueError:
+    return ValueError(f"periodic task {name!r}: a schedule for another job has this name; {remedy}")

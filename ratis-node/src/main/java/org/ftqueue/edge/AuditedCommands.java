@@ -19,7 +19,7 @@ import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.QueueOps;
 
-/** The commands that leave a line in the audit log: those that change rights or settings, or repair, delete or stop items. */
+/** The commands that leave a line in the audit log: those that change rights or settings, or repair, move, delete or stop items. */
 final class AuditedCommands {
     /** By {@link OperationName}. None of them can be a step of a transaction. */
     static final Set<String> OF_QUEUES = Set.of(
@@ -38,6 +38,10 @@ final class AuditedCommands {
             "delete",
             "cancel",
             "retry",
+            "move",
+            "move-group",
+            "sqs-start-move",
+            "sqs-cancel-move",
             "repair",
             "configure",
             "set-options",
@@ -68,9 +72,10 @@ final class AuditedCommands {
         }
     }
 
-    /** The purge of a group has many steps, and one line. The only payload of a group's command is its name. */
+    /** The purge or move of a group has many steps, and one line. The only payload of a group's command is its name. */
     private static Optional<String> text(QueueCommand command) {
-        return command instanceof PurgeGroup purge && purge.end() != GroupStep.FIRST
+        return (command instanceof PurgeGroup purge && purge.end() != GroupStep.FIRST)
+                        || (command instanceof GroupCommand.MoveGroup move && move.end() != GroupStep.FIRST)
                 ? Optional.empty()
                 : Optional.of(QueueOps.describe(
                         command,

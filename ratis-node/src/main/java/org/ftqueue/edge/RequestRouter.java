@@ -114,7 +114,10 @@ public final class RequestRouter {
             String operation = OperationName.of(envelope);
             metrics.answered(operation, outcome, clock.monotonicNanos() - arrivedNanos);
             audit(origin, operation, envelope, outcome);
-            client.accept(outcome);
+            client.accept(
+                    outcome instanceof Outcome.Rejected refusal && accessControlled.getAsBoolean()
+                            ? SharedNames.explained(refusal)
+                            : outcome);
         }
     }
 

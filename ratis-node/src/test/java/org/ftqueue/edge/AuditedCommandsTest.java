@@ -49,7 +49,7 @@ class AuditedCommandsTest {
                 .isSubsetOf(names)
                 .containsAll(names.stream()
                         .filter(Pattern.compile(
-                                        "purge|destroy|pause|resume|clear|set-|configure|^delete|^cancel|repair")
+                                        "purge|destroy|pause|resume|clear|set-|configure|^delete|^cancel|repair|move")
                                 .asPredicate())
                         .toList());
     }

@@ -31,6 +31,7 @@ public final class RejectionHints {
             ", which holds its next items; if no copy is left anywhere, 'ftq queue skip-lost' deletes them";
     private static final String CANCELLED = " is over: the item was cancelled";
     private static final String MOVED = " was moved to another queue; ask for its status there";
+    private static final String OTHER_BATCH = "' exists with another follow-up,";
     private static final String LOCKED_OUT = "' would be locked out; make it admin first: ftq access grant ";
 
     private static final Pattern FULL = Pattern.compile(
@@ -43,6 +44,8 @@ public final class RejectionHints {
     private static final Pattern GRANT = Pattern.compile("(?s)^'(.+)" + LOCKED_OUT + "'\\1' admin$");
     private static final Pattern MOVED_ITEM = Pattern.compile("^item \\S+" + MOVED + "$");
     private static final Pattern STEP = Pattern.compile("^operation ([1-9]\\d{0,3}) of \\d+: ");
+    private static final Pattern HIDDEN_QUEUE =
+            Pattern.compile("' on the (?:follow-up's )?queue of (schedule|batch) '");
     private static final Pattern OPCODE = Pattern.compile("^opcode (\\d{1,3}) is no ");
 
     private RejectionHints() {}
@@ -115,6 +118,17 @@ public final class RejectionHints {
                 refusal.position(),
                 refusal.reason(),
                 STEP.matcher(refusal.hint()).replaceFirst(""));
+    }
+
+    /** Returns {@code schedule} or {@code batch} if the rejection is about one that exists and may be another client's; otherwise empty. */
+    public static Optional<String> contestedName(Outcome.Rejected refusal) {
+        return switch (refusal.reason()) {
+            case SCHEDULE_EXISTS -> Optional.of("schedule");
+            case BATCH_CONFLICT -> refusal.hint().contains(OTHER_BATCH) ? Optional.of("batch") : Optional.empty();
+            case ACCESS_DENIED ->
+                HIDDEN_QUEUE.matcher(refusal.hint()).results().findFirst().map(found -> found.group(1));
+            default -> Optional.empty();
+        };
     }
 
     /** Returns the detail of a rejection; empty if it has none. */

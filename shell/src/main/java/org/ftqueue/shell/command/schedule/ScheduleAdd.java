@@ -109,9 +109,9 @@ final class ScheduleAdd extends ShellCommand implements DashedWords {
             done = operations.change(add);
         } catch (Failure failure) {
             throw failure.isRejected(Reason.SCHEDULE_EXISTS)
-                    ? failure.because("schedule '" + name
-                            + "' exists with other times or options, another queue or another item; add"
-                            + " --replace, or choose another name (" + Reason.SCHEDULE_EXISTS + ")")
+                    ? failure.because(String.valueOf(failure.getMessage())
+                            .replace("other times,", "other times or options,")
+                            .replace("replace it,", "add --replace,"))
                     : failure;
         }
         if (timetable instanceof Timetable.Cron stored
