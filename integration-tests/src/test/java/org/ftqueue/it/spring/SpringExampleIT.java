@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,7 @@ import org.ftqueue.it.process.Postgres;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
+import org.ftqueue.outbox.Outbox;
 import org.ftqueue.tls.AccessKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -62,7 +64,7 @@ class SpringExampleIT {
         List<Path> jars = build();
         TestCluster cluster = SCENARIO.cluster();
         Postgres postgres = SCENARIO.opening(new Postgres());
-        String key = keyWithTheRightsOfThePage();
+        String key = keyWithTheRightsOfThePage(postgres);
         aWrongKeyIsExplained(jars.get(0), key);
         List<String> properties = properties(key, "--spring.datasource.url=" + postgres.url());
 
@@ -195,7 +197,9 @@ class SpringExampleIT {
         return Files.writeString(directory.resolve("ca.crt"), pem.substring(pem.lastIndexOf("-----BEGIN CERTIFICATE")));
     }
 
-    private String keyWithTheRightsOfThePage() throws IOException {
+    private String keyWithTheRightsOfThePage(Postgres postgres) throws IOException, SQLException {
+        Outbox.createTables(postgres.dataSource());
+        String checkpoint = Outbox.checkpointQueue(postgres.dataSource()).toString();
         InProcessFtq admin = new InProcessFtq(UserEnvironment.at(directory)
                 .with("FTQ_CONNECT", NodeAddress.join(SCENARIO.cluster().addresses()))
                 .with("FTQ_CERTIFICATE", certificate().toString()));
@@ -204,8 +208,9 @@ class SpringExampleIT {
         PageBlocks.of("reference/spring.md", "text").stream()
                 .flatMap(String::lines)
                 .filter(line -> line.startsWith("$ ftq access "))
-                .forEach(line ->
-                        admin.done(line.replace("$ ftq ", "").replace("'", "").split(" ")));
+                .forEach(line -> admin.done(line.replace("$ ftq ", "")
+                        .replace("\"$(ftq outbox checkpoint-queue)\"", checkpoint)
+                        .split(" ")));
         return admin.done("access", "key", "shop").strip();
     }
 

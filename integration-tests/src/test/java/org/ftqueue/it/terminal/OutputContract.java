@@ -122,6 +122,7 @@ final class OutputContract {
             Map.entry("sqs gateway", "SqsGatewayCommandIT"),
             Map.entry("outbox relay", "OutboxCommandIT"),
             Map.entry("outbox create-tables", "OutboxCommandIT"),
+            Map.entry("outbox checkpoint-queue", "SharedByTeamsIT"),
             Map.entry("outbox schema", "OutboxCommandIT"),
             Map.entry("sequencer leave", "SequencerGrowthIT"),
             Map.entry("causal demo", "CausalIT"),

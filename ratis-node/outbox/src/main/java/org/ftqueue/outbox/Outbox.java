@@ -45,6 +45,20 @@ public final class Outbox {
     }
 
     /**
+     * Returns the label of the queue with this database's checkpoint, on which its relays need rights. Chooses the label if no relay has.
+     *
+     * @throws SQLException also if the database was copied or renamed, and still has the label of the original
+     */
+    public static Label checkpointQueue(DataSource database) throws SQLException {
+        OutboxTable.Identity identity = new OutboxTable(database).identity();
+        if (identity.copied()) {
+            throw new SQLException(
+                    "the database still has the checkpoint of its original; in a copy, empty ftq_outbox and ftq_outbox_identity; after a rename, start a relay first");
+        }
+        return identity.checkpointQueue();
+    }
+
+    /**
      * Returns the SQL of {@link #createTables} and {@link #addReadableColumns}, for a migration tool. It can run more than once.
      *
      * @param database {@code postgresql}, {@code mysql}, {@code mariadb} or {@code h2}; or {@code sqlite}, which has only the table of {@link Once}

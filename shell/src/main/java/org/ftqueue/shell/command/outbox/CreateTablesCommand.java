@@ -65,7 +65,7 @@ final class CreateTablesCommand extends ShellCommand {
     }
 
     /** By the class of the SQLSTATE. */
-    private static ExitCode exitCode(SQLException failure) {
+    static ExitCode exitCode(SQLException failure) {
         String state = String.valueOf(failure.getSQLState());
         if (state.startsWith("08")) {
             return ExitCode.UNAVAILABLE;

@@ -6,5 +6,5 @@ import picocli.CommandLine.Command;
 
 /** {@code ftq outbox}: for applications that push with an INSERT. */
 @Command(name = "outbox", description = "Push jobs that commit with a database transaction.")
-@Subcommands({RelayCommand.class, CreateTablesCommand.class, SchemaCommand.class})
+@Subcommands({RelayCommand.class, CreateTablesCommand.class, SchemaCommand.class, CheckpointQueueCommand.class})
 public final class OutboxCommands extends CommandGroup {}
