@@ -3,6 +3,6 @@ scope: ["shop.*"]
 queues:
   shop.mail: {maxDeliveries: 5, rate: 100/s, keepDone: 24h}
 schedules:
-  nightly: {cron: "0 3 * * *", zone: Europe/Berlin, queue: shop.mail, item: digest}
+  shop.nightly: {cron: "0 3 * * *", zone: Europe/Berlin, queue: shop.mail, item: digest}
 grants:
-  billing: {"shop.*": [push]}
+  billing: {shop.mail: [push]}

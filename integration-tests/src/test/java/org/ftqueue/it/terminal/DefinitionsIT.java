@@ -171,7 +171,11 @@ class DefinitionsIT {
         refused(ftq, "apply --prune --yes", yaml.replace("scope", "#"), 2, "--prune needs a scope");
         done("queue set shop.mail --max-leased 3");
         assertThat(done("apply --yes", yaml))
-                .contains("keeps 'maxLeased: 3'", "'daily' is not in the file", "keeps take on 'shop.*'");
+                .contains(
+                        "keeps 'maxLeased: 3'",
+                        "'shop.daily' is not in the file",
+                        "keeps take on 'shop.mail'",
+                        "will both push");
         assertThat(prune(yaml)).contains("Plan: 0 to add, 2 to change, 1 to remove.");
         assertThat(done("diff --exit-code", yaml)).isEqualTo("No changes.\n");
     }
@@ -375,5 +379,36 @@ class DefinitionsIT {
             assertThat(ended.out()).contains("- schedule former", "- grant former");
             assertThat(run(shell, "diff", yaml).out()).startsWith("No changes.");
         }
+    }
+
+    @Test
+    void aPlanWarnsOfHarmAndIsAppliedAllTheSame() throws IOException {
+        String old = "scope: harm.*\nqueues: {harm.old: {}}\ngrants: {harmed: {harm.old: take}}\n";
+        String schedule = "schedules: {harm: {every: 366d, queue: harm.old, item: x}}";
+        String renamed = old.replace(".old", ".new");
+        assertThat(prune(old + schedule)).doesNotContain("Warning");
+        done("queue push harm.old a b --delay 1h");
+
+        assertThat(done("apply --yes", renamed))
+                .contains("with its jobs (2 unfinished, 0 dead)")
+                .doesNotContain("Warning");
+        assertThat(done("diff", renamed.replace("new: take", "*: take"))).doesNotContain("revokes");
+        assertThat(prune(renamed))
+                .contains(
+                        "Warning: --prune removes schedule 'harm' of queue 'harm.old', which the file does not list",
+                        "Warning: --prune revokes a right of client 'harmed' on queue 'harm.old', which the file does not list",
+                        "Warning: --prune revokes take of client 'harmed' while jobs wait in queue 'harm.old' (2)",
+                        "Applied 2 changes.");
+
+        done("queue pause harm.new");
+        assertThat(done("diff", renamed)).doesNotContain("Warning");
+        for (String changed : List.of(
+                renamed.replace("{}", "{rate: 1/s}"),
+                renamed.replace("take", "[take, push]"),
+                renamed + schedule.replace(".old", ".new"))) {
+            assertThat(done("diff", changed)).containsOnlyOnce("Warning: queue 'harm.new' is paused");
+        }
+        assertThat(done("diff", "queues: {'${ENV}': {}, x-usual: {}}"))
+                .contains("'${ENV}' is used as written", "belongs at the top level");
     }
 }

@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.machine;
 
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * Wildcard patterns over whole texts: {@code *} is any run of characters, {@code ?} any one, a backslash quotes the
@@ -9,6 +10,7 @@ import java.util.Arrays;
 public final class Glob {
     private static final int STAR = -1;
     private static final int ANY = -2;
+    private static final int END = -3;
 
     /** Code points, STAR or ANY. */
     private final int[] pattern;
@@ -44,6 +46,38 @@ public final class Glob {
     /** Returns true only if this pattern matches every text that the other matches. Only a star stands for a star of the other. */
     public boolean covers(Glob other) {
         return matches(other.pattern);
+    }
+
+    /** Returns whether some text matches both patterns. */
+    public boolean overlaps(Glob other) {
+        // The positions in the other pattern at which a text can be while it is at position i of this one.
+        BitSet reached = new BitSet();
+        reached.set(0);
+        for (int i = 0; !reached.isEmpty(); i++) {
+            int own = at(i);
+            BitSet next = new BitSet();
+            for (int j = reached.nextSetBit(0); j >= 0; j = reached.nextSetBit(j + 1)) {
+                int theirs = other.at(j);
+                if (own == END && theirs == END) {
+                    return true;
+                } else if (own == STAR || theirs == STAR) {
+                    if (theirs != END) {
+                        reached.set(j + 1);
+                    }
+                    if (own != END) {
+                        next.set(j);
+                    }
+                } else if (own != END && theirs != END && (own == theirs || own == ANY || theirs == ANY)) {
+                    next.set(j + 1);
+                }
+            }
+            reached = next;
+        }
+        return false;
+    }
+
+    private int at(int index) {
+        return index < pattern.length ? pattern[index] : END;
     }
 
     private boolean matches(int[] points) {

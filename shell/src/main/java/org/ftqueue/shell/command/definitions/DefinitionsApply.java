@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  ftq definitions apply queues.yaml",
-            "  ftq definitions apply queues.yaml --prune --yes"
+            "  ftq definitions apply queues.yaml --prune      after the rollout"
         })
 final class DefinitionsApply extends ShellCommand {
     @Parameters(paramLabel = "FILE", description = "File of definitions, in YAML or JSON.")
@@ -102,15 +102,20 @@ final class DefinitionsApply extends ShellCommand {
         PartialWork work = new PartialWork(shell);
         Operations operations = work.operations();
         AtomicInteger done = new AtomicInteger();
-        work.run(
-                failure -> PartialWork.repeatable(failure, done + " of " + requests.size() + " requests were applied"),
-                () -> {
-                    for (Plan.Request request : requests) {
-                        send(request, operations);
-                        done.incrementAndGet();
-                    }
-                    return done;
-                });
+        work.run(failure -> stopped(failure, done + " of " + requests.size() + " requests were applied"), () -> {
+            for (Plan.Request request : requests) {
+                send(request, operations);
+                done.incrementAndGet();
+            }
+            return done;
+        });
+    }
+
+    /** No plan can foresee that a name is taken by a schedule which the caller may not see. */
+    private static Failure stopped(Failure failure, String done) {
+        return failure.isRejected(Reason.SCHEDULE_EXISTS)
+                ? failure.withoutRequest().at(done + "; rename the schedule in the file, and apply it again")
+                : PartialWork.repeatable(failure, done);
     }
 
     private static void send(Plan.Request request, Operations operations) {

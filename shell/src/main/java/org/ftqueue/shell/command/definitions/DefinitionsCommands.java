@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
             "To begin:",
             "  ftq definitions export 'shop.*' > queues.yaml",
             "  ftq definitions diff queues.yaml",
-            "  ftq definitions apply queues.yaml --prune"
+            "  ftq definitions apply queues.yaml"
         })
 @Subcommands({DefinitionsExport.class, DefinitionsCheck.class, DefinitionsDiff.class, DefinitionsApply.class})
 public final class DefinitionsCommands extends CommandGroup {}

@@ -51,6 +51,7 @@ record GrantPlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
         if (file.scope().isGiven()) {
             holders.addAll(current.keySet());
         }
+        List<AccessGrant> all = grantsAfter();
         for (Holder holder : holders) {
             Rights now = current.getOrDefault(holder, Rights.NONE);
             Rights wanted = file.grants().getOrDefault(holder, Rights.NONE);
@@ -60,12 +61,12 @@ record GrantPlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
                         .add("client '" + holder.client() + "' keeps " + extra + " on '" + holder.pattern()
                                 + "', which is not in the file; --prune revokes it");
             }
-            change(holder, now, plan.prunes() ? wanted : wanted.plus(now));
+            change(holder, now, plan.prunes() ? wanted : wanted.plus(now), all);
         }
         warnOfUnmatched(current.keySet());
         checkCount();
         if (!revoked().isEmpty()) {
-            protectCreators(schedules, grantsAfter());
+            protectCreators(schedules, all);
         }
     }
 
@@ -87,7 +88,7 @@ record GrantPlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
         return revoked;
     }
 
-    private void change(Holder holder, Rights now, Rights after) {
+    private void change(Holder holder, Rights now, Rights after, List<AccessGrant> allAfter) {
         if (now.equals(after)) {
             return;
         }
@@ -95,6 +96,7 @@ record GrantPlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
                 now.isEmpty() ? Change.Action.ADD : after.isEmpty() ? Change.Action.REMOVE : Change.Action.CHANGE;
         Change change = Change.of(action, "grant", holder.client(), written(holder, now), written(holder, after));
         plan.changes().add(change);
+        new HarmWarnings(file, cluster, plan).changesGrant(holder, now.minus(after), allAfter);
         if (!after.minus(now).isEmpty()) {
             plan.send(
                     Plan.Phase.GRANT,

@@ -20,7 +20,7 @@ import org.ftqueue.shell.invocation.Operations;
  *
  * @param prunes   whether settings, schedules and rights that the file omits are removed
  * @param notes    what stays although the file omits it
- * @param warnings what the changes leave behind
+ * @param warnings what the changes leave behind or may harm
  * @param losses   effects that need {@code --force}
  * @param refusals reasons why the file cannot be applied
  */
@@ -57,6 +57,7 @@ record Plan(
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new ArrayList<>());
+        plan.warnings.addAll(file.warnings());
         if (prunes && !cluster.callerReadsAll(file.scope())) {
             plan.refusals.add(
                     "--prune needs the right 'read' on the whole scope; ask an admin for it, or narrow the scope");

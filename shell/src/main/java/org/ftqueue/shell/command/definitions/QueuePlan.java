@@ -39,10 +39,15 @@ record QueuePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
                     && !file.queues().containsKey(label)
                     && !defaults.isImplied(label, SettingValues.of(queue))) {
                 plan.notes()
-                        .add("queue '" + label
-                                + "' is not in the file, and stays; only 'ftq queue destroy' removes a queue");
+                        .add("queue '" + label + "' is not in the file, and stays" + contents(queue)
+                                + "; only 'ftq queue destroy' removes a queue");
             }
         });
+    }
+
+    private static String contents(QueueDetails queue) {
+        long jobs = HarmWarnings.jobsIn(queue);
+        return jobs + queue.dead() == 0 ? "" : " with its jobs (" + jobs + " unfinished, " + queue.dead() + " dead)";
     }
 
     private void checkCount(int added) {
@@ -60,6 +65,10 @@ record QueuePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
             plan.warnings()
                     .add("this creates one queue named '" + label
                             + "'; a key under queues is no pattern, so list each queue");
+        } else if (label.toString().startsWith("x-")) {
+            plan.warnings()
+                    .add("this creates a queue named '" + label
+                            + "'; a key for anchors belongs at the top level of the file");
         }
         SettingValues differing = wanted.differingFrom(QueueDefaults.OF_NEW_QUEUE);
         Change change = Change.of(Change.Action.ADD, "queue", label.toString(), Map.of(), QueueKeys.written(differing));
@@ -102,6 +111,7 @@ record QueuePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
                     label,
                     differing,
                     queue.options());
+            new HarmWarnings(file, cluster, plan).changes(label);
             checkEffects(label, new SettingEffects(queue, command), used);
         }
     }

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -16,6 +17,7 @@ import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.shell.command.definitions.file.Definitions;
 import org.ftqueue.shell.command.definitions.file.ScheduleKeys;
 import org.ftqueue.shell.command.definitions.file.Written;
+import org.ftqueue.text.ShellWord;
 
 /** Plans the schedules of a file. The cluster marks those that a file has declared, and only those are ever removed. */
 record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
@@ -64,6 +66,11 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
                 plan.notes()
                         .add("schedule '" + omitted.name() + "' is not in the file, and keeps running"
                                 + (other.fromFile() ? "; --prune removes it" : ", since no file has declared it"));
+                successorOf(omitted)
+                        .ifPresent(next -> plan.warnings()
+                                .add("schedules '" + next.name() + "' and '" + omitted.name()
+                                        + "' will both push; if the first replaces the second, run: ftq schedule remove "
+                                        + ShellWord.operands(omitted.name())));
             }
         }
         if (!file.scope().isGiven()) {
@@ -119,8 +126,9 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
         String schedule = "schedule '" + old.name() + "'";
         if (!file.scope().allows(old.queue())) {
             plan.refusals()
-                    .add(schedule + " exists for queue '" + old.queue()
-                            + "', which is outside the scope; choose another name");
+                    .add(
+                            schedule + " exists for queue '" + old.queue()
+                                    + "', which is outside the scope, and all teams share these names; choose another name, or remove that schedule if it is yours, since it keeps running");
         } else if (Definitions.isPeriodicTask(old)) {
             plan.refusals()
                     .add(
@@ -147,6 +155,7 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
 
     private void send(Change change, ScheduleDefinition wanted) {
         plan.changes().add(change);
+        new HarmWarnings(file, cluster, plan).changes(wanted.queue());
         plan.require(cluster, Right.MANAGE, wanted.queue());
         plan.require(cluster, Right.PUSH, wanted.queue());
         plan.send(
@@ -159,15 +168,20 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
         Change change =
                 Change.of(Change.Action.REMOVE, "schedule", schedule.name(), ScheduleKeys.written(schedule), Map.of());
         plan.changes().add(change);
+        new HarmWarnings(file, cluster, plan).removes(schedule);
         plan.require(cluster, Right.MANAGE, schedule.queue());
         plan.send(phase, change, new QueueCommand.RemoveSchedule(schedule.name()));
-        file.schedules().values().stream()
-                .filter(other -> isNewNameOf(schedule, other))
-                .findFirst()
+        successorOf(schedule)
                 .ifPresent(other -> plan.warnings()
                         .add("schedule '" + other.name() + "' replaces '" + schedule.name()
                                 + "'; a due time during the apply can be "
                                 + (phase == Plan.Phase.FREE_SCHEDULE ? "skipped" : "pushed twice")));
+    }
+
+    private Optional<ScheduleDefinition> successorOf(ScheduleDefinition old) {
+        return file.schedules().values().stream()
+                .filter(other -> isNewNameOf(old, other))
+                .findFirst();
     }
 
     private boolean isNewNameOf(ScheduleDefinition old, ScheduleDefinition other) {

@@ -42,7 +42,7 @@ public final class DefinitionsReader {
 
     private DefinitionsReader(String file, YamlValue root) {
         mistakes = new Mistakes(file);
-        top = mistakes.fields(new Pair(root.line(), "the file", root), KEYS, "queues: {jobs: {}}");
+        top = mistakes.fields(new Pair(root.line(), "the file", withoutExtensions(root)), KEYS, "queues: {jobs: {}}");
         scope = scope(top.get("scope"), mistakes);
     }
 
@@ -53,10 +53,21 @@ public final class DefinitionsReader {
 
     static Definitions parse(String file, String yaml) {
         return new DefinitionsReader(file, YamlTree.read(file, yaml).orElse(new YamlValue.Mapping(1, List.of())))
-                .definitions();
+                .definitions(file);
     }
 
-    private Definitions definitions() {
+    /** Keys that begin with {@code x-} hold anchors, which are resolved by now. */
+    private static YamlValue withoutExtensions(YamlValue root) {
+        return root instanceof YamlValue.Mapping all
+                ? new YamlValue.Mapping(
+                        all.line(),
+                        all.pairs().stream()
+                                .filter(pair -> !pair.key().startsWith("x-"))
+                                .toList())
+                : root;
+    }
+
+    private Definitions definitions(String file) {
         if (top.isEmpty() && mistakes.count() == 0) {
             mistakes.add(1, "the file is empty; it needs scope, queues, schedules or grants, and " + EXAMPLE);
         }
@@ -70,7 +81,8 @@ public final class DefinitionsReader {
         requireAtMost("schedules", schedules.size(), ScheduleDefinition.MAX_SCHEDULES);
         requireAtMost("grants", grants.size(), AccessRules.MAX_GRANTS);
         mistakes.throwIfAny();
-        return new Definitions(scope, queues, schedules, grants, top.containsKey("grants"));
+        return new Definitions(
+                scope, queues, schedules, grants, top.containsKey("grants"), Placeholders.in(file, top.values()));
     }
 
     private void requireAtMost(String key, int count, int most) {

@@ -66,7 +66,11 @@ final class Mistakes {
 
     /** Returns the pairs of a mapping with any keys; none if it is absent or has no value. {@code example} shows one pair. */
     Collection<Pair> pairs(@Nullable Pair parent, String example) {
-        if (parent == null || parent.value().isNull()) {
+        // PHP and Lua write an empty map as [].
+        if (parent == null
+                || parent.value().isNull()
+                || (parent.value() instanceof YamlValue.Sequence list
+                        && list.values().isEmpty())) {
             return List.of();
         }
         if (!(parent.value() instanceof YamlValue.Mapping mapping)) {

@@ -1,11 +1,14 @@
 package org.ftqueue.shell.command.definitions.file;
 
+import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.config.YamlValue;
@@ -20,6 +23,10 @@ import org.ftqueue.wire.queue.SettingValues;
 public final class QueueKeys {
     /** The rows by their keys, in the order in which they are printed. */
     public static final Map<String, OptionRow> ROWS = rows();
+
+    /** Has a fraction only with an exponent, since 10.000 may mean ten thousand. */
+    private static final Pattern NUMBER =
+            Pattern.compile("[0-9][0-9_]{0,30}+(?:(?:\\.[0-9]{1,20}+)?[eE][-+]?[0-9]{1,2}+)?+(?![0-9.,])");
 
     private QueueKeys() {}
 
@@ -58,7 +65,8 @@ public final class QueueKeys {
             throw new IllegalArgumentException("this would be a queue named '" + given.text()
                     + "'; to retry forever, write 'maxDeliveries: none'; for such a queue, put its label in quotes");
         }
-        Object value = RowOptions.parseSetting(row, given.text());
+        Object value = RowOptions.parseSetting(
+                row, row.kind() == OptionRow.Kind.LABEL ? given.text() : inDigits(given.text()));
         if (row.kind() != OptionRow.Kind.MILLIS
                 && given.text().contains("0")
                 && SettingValues.NONE.with(row, value).text(row).equals("none")) {
@@ -68,6 +76,17 @@ public final class QueueKeys {
         // The command checks the bounds.
         var unused = SettingTable.change(QueueRef.of(1), Optional.empty(), SettingValues.NONE.with(row, value));
         return value;
+    }
+
+    /** Rewrites a leading number such as {@code 10_000}, or {@code 1e+06} as Go and Helm print a million. */
+    private static String inDigits(String text) {
+        Matcher number = NUMBER.matcher(text);
+        return number.lookingAt()
+                ? new BigDecimal(number.group().replace("_", ""))
+                                .stripTrailingZeros()
+                                .toPlainString()
+                        + text.substring(number.end())
+                : text;
     }
 
     private static boolean isVisibility(OptionRow row) {

@@ -2,7 +2,9 @@ package org.ftqueue.shell.command.definitions.file;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Label;
 import org.ftqueue.statemachine.machine.Glob;
@@ -47,5 +49,14 @@ public final class Scope {
     public boolean allowsPattern(String pattern) {
         Glob other = new Glob(pattern);
         return !isGiven() || globs.stream().anyMatch(glob -> glob.covers(other));
+    }
+
+    /** Returns a pattern of this scope that matches some label which the given pattern also matches; empty if there is none. */
+    Optional<String> overlapWith(String pattern) {
+        Glob other = new Glob(pattern);
+        return IntStream.range(0, globs.size())
+                .filter(i -> globs.get(i).overlaps(other))
+                .mapToObj(patterns::get)
+                .findFirst();
     }
 }

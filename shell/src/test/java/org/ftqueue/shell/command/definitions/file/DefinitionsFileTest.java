@@ -250,4 +250,73 @@ class DefinitionsFileTest {
         }
         return at.pairs().stream().map(YamlValue.Pair::key).toList();
     }
+
+    @Test
+    void filesOfTemplatesAndOtherLanguagesAreRead() {
+        Definitions read = parse("""
+    x-usual: &usual {maxItems: 1e+06, maxLeased: 10_000}
+    queues: {a: {<<: *usual, maxBytes: 1.5e+09, rate: 1_000/s, deadLetters: 1e3}, b: []}
+    schedules: []
+    grants: []
+    """);
+        assertThat(read.queues())
+                .isEqualTo(parse(
+                                "queues: {a: {maxItems: 1000000, maxLeased: 10000, maxBytes: 1500000000, rate: 1000/s, deadLetters: '1e3'}, b: {}}")
+                        .queues());
+        assertThat(DefinitionsWriter.yaml(read)).contains("1e3", "grants: {}");
+        assertThat(read.warnings()).isEmpty();
+        for (String wrong : List.of("10.000", "1e-1", "1e99", "1e999999999", "0e0")) {
+            assertThatThrownBy(() -> parse("queues: {a: {maxItems: " + wrong + "}}"))
+                    .as(wrong)
+                    .isInstanceOf(ConfigException.class);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    scope: shop.*          | scope: shop.billing.*  | 7 | 'shop.*' and 'shop.billing.*' overlap
+    scope: shop.*          | scope: '*.mail'        | 7 | overlap
+    scope: shop.*          | queues: {shop.a: {}}   | 7 | queue 'shop.a' belongs to both
+    queues: {a: {}}        | queues: {a: {}}        | 7 | queue 'a' belongs to both
+    grants: {c: {a: push}} | scope: a¶grants: {}    | 7 | client 'c' on 'a' belongs to both
+    queues: {a: {}}¶S a}}  | queues: {b: {}}¶S b}}  | 7 | both have a schedule 's'
+    scope: a               | queue: {}              | 7 | two.yaml:1: unknown key
+    scope: shop.*          | queues:¶ ${ENV}.mail:  | 0 | two.yaml:2: '${ENV}' is used as written
+    scope: [<no value>.*]  | scope: shop.*          | 0 | one.yaml:1: '<no value>' is used as written
+    """)
+    void aCheckOfTwoFilesHasOneLine(String one, String two, int code, String line) throws IOException {
+        TestEnvironment world = new TestEnvironment(directory);
+        assertThat(world.run("definitions", "check", saved("one.yaml", one), saved("two.yaml", two)))
+                .isEqualTo(code);
+        assertThat(world.err()).contains(line).hasLineCount(1);
+    }
+
+    private String saved(String name, String text) throws IOException {
+        return Files.writeString(
+                        directory.resolve(name),
+                        text.replace("¶S", "¶schedules: {s: {every: 1h, item: x, queue:")
+                                .replace('¶', '\n'))
+                .toString();
+    }
+
+    @Test
+    void twoPatternsOverlapExactlyIfALabelMatchesBoth() {
+        List<Label> labels = texts("ab", 6).map(Label::of).toList();
+        List<Scope> scopes =
+                texts("ab*?", 3).map(pattern -> new Scope(List.of(pattern))).toList();
+        for (Scope one : scopes) {
+            for (Scope other : scopes) {
+                assertThat(one.overlapWith(other.patterns().get(0)).isPresent())
+                        .as("%s and %s", one.patterns(), other.patterns())
+                        .isEqualTo(labels.stream().anyMatch(label -> one.allows(label) && other.allows(label)));
+            }
+        }
+    }
+
+    private static Stream<String> texts(String letters, int longest) {
+        return longest == 0
+                ? Stream.empty()
+                : Stream.concat(Stream.of(""), texts(letters, longest - 1))
+                        .flatMap(start -> letters.chars().mapToObj(letter -> start + (char) letter));
+    }
 }
