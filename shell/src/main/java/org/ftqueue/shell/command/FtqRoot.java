@@ -63,7 +63,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "  ftq queue push jobs hello 'two words'",
             "  ftq queue pop jobs --wait 10s",
             "  ftq work jobs -- ./job.sh       run a program for each item, with retries",
-            "  ftq -e 'qCreate 7; qPush 1 42; qPop 1'",
+            "  ftq -e 'queue push jobs again; queue size jobs'",
             "",
             "In the shell: Tab completes commands, labels and nodes. Ctrl-C cancels a",
             "  command; a second Ctrl-C stops waiting for it. An open quote or a trailing",

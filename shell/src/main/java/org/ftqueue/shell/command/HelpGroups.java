@@ -18,33 +18,19 @@ final class HelpGroups {
 
     private static final List<Group> GROUPS = List.of(
             new Group(
-                    "Use queues",
-                    List.of(
-                            "queue",
-                            "work",
-                            "schedule",
-                            "batch",
-                            "group",
-                            "definitions",
-                            "sqs",
-                            "outbox",
-                            "qCreate",
-                            "qDestroy",
-                            "qId",
-                            "qPush",
-                            "qPop",
-                            "qTop",
-                            "qSize")),
-            new Group("Chat", List.of("chat")),
-            new Group("Explore causal consistency", List.of("causal")),
-            new Group(
-                    "Monitor and manage a cluster",
-                    List.of("use", "status", "top", "console", "watch", "cluster", "doctor", "support-dump")),
-            new Group("Run nodes", List.of("local", "node", "log", "sequencer", "config")),
+                    "Everyday commands",
+                    List.of("queue", "work", "schedule", "status", "top", "console", "use", "local")),
+            new Group("Use queues", List.of("batch", "group", "definitions", "sqs", "outbox")),
+            new Group("Monitor and manage a cluster", List.of("watch", "cluster", "doctor", "support-dump")),
+            new Group("Run nodes", List.of("node", "log", "config")),
             new Group("Secure a cluster", List.of("cert", "access", "session")),
             new Group("Back up and restore", List.of("backup", "recover")),
-            new Group("Demos and benchmarks", List.of("demo", "bench", "clocks")),
+            new Group("Demos and benchmarks", List.of("demo", "bench")),
             new Group("Write scripts", List.of("source", "sleep", "echo", "timing")),
+            new Group(
+                    "Classic operations, by queue id",
+                    List.of("qCreate", "qDestroy", "qId", "qPush", "qPop", "qTop", "qSize")),
+            new Group("Labs", List.of("chat", "sequencer", "causal", "clocks")),
             new Group("Other commands", List.of("completion", "version", "help")));
 
     private HelpGroups() {}

@@ -97,6 +97,8 @@ public record Invocation(
                 environment.err(),
                 options.format(environment.terminal()),
                 environment.screen().columns(),
+                environment.terminal().output()
+                        || environment.screen().columns().isPresent(),
                 options.suggestions());
     }
 

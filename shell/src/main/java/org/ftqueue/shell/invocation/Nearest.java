@@ -114,6 +114,7 @@ public final class Nearest {
                 .toList();
         String option = word.split("=", 2)[0];
         return Optional.ofNullable(OTHER_COMMANDS.get(command.getCommandSpec().qualifiedName() + " " + option))
+                .or(() -> UsualOptions.hint(option, names))
                 .or(() -> question(nearest(option, names)));
     }
 

@@ -25,12 +25,12 @@ public enum Format {
     }
 
     /** @param columns of the terminal that a table must fit; empty if lines may have any length */
-    public void render(Result result, OptionalInt columns, PrintStream out) {
+    public void render(Result result, OptionalInt columns, boolean terminal, PrintStream out) {
         switch (this) {
             case TABLE -> TableRenderer.render(result, columns, out);
-            case PLAIN -> PlainRenderer.render(result, columns.isPresent(), out);
-            case JSON -> JsonRenderer.render(result, out);
-            case CSV -> CsvRenderer.render(result, columns.isPresent(), out);
+            case PLAIN -> PlainRenderer.render(result, terminal, out);
+            case JSON -> JsonRenderer.render(result, terminal, out);
+            case CSV -> CsvRenderer.render(result, terminal, out);
         }
     }
 

@@ -23,9 +23,9 @@ final class JsonRenderer {
 
     private JsonRenderer() {}
 
-    static void render(Result result, PrintStream out) {
+    static void render(Result result, boolean terminal, PrintStream out) {
         // Not as a text first: a whole mailbox is a quarter of the heap already.
-        try (JsonGenerator json = generator(out)) {
+        try (JsonGenerator json = generator(terminal, out)) {
             json.writeStartObject();
             if (result.shape() instanceof Result.Shape.One) {
                 fields(result.columns(), result.rows().get(0), json);
@@ -50,8 +50,9 @@ final class JsonRenderer {
         out.print('\n');
     }
 
-    static JsonGenerator generator(PrintStream out) throws IOException {
-        return FACTORY.createGenerator(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+    static JsonGenerator generator(boolean terminal, PrintStream out) throws IOException {
+        Writer text = new OutputStreamWriter(out, StandardCharsets.UTF_8);
+        return FACTORY.createGenerator(terminal ? new VisibleWriter(text) : text);
     }
 
     /** Returns one value as JSON. */

@@ -50,7 +50,7 @@ public final class RowPages {
 
     private void writeJson(Result page, boolean last) throws IOException {
         if (json == null) {
-            json = JsonRenderer.generator(output.out());
+            json = JsonRenderer.generator(output.terminal(), output.out());
             json.writeStartObject();
             json.writeArrayFieldStart(((Result.Shape.Rows) page.shape()).name());
         }

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class HelpTest {
@@ -114,5 +116,35 @@ class HelpTest {
     void theListOfAGroupHasWholeSentences() {
         String backup = TREE.getSubcommands().get("backup").getUsageMessage().replaceAll("\\s+", " ");
         assertThat(backup).contains("every change that was acknowledged before this command started");
+    }
+
+    @Test
+    void theEverydayCommandsComeFirst() {
+        assertThat(TREE.getUsageMessage())
+                .containsSubsequence("Everyday commands", "   queue ", "   status ", "   chat ", "Options, before");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    work jobs --concurrency 4 -- cat | did you mean '--parallel'?
+    work jobs --timeout=4s -- cat    | did you mean '--limit'?
+    work jobs --retries 4 -- cat     | ftq queue set LABEL --max-deliveries N
+    queue set jobs --max-attempts 3  | did you mean '--max-deliveries'?
+    queue set jobs --concurrency 3   | did you mean '--max-leased'?
+    queue pop jobs --timeout 3s      | did you mean '--wait'?
+    status --timeout 3s              | limits a request
+    """)
+    void aUsualNameOfAnOptionLeadsToOurs(String line, String hint) {
+        TestEnvironment world = new TestEnvironment(Path.of("unused"));
+        assertThat(world.run(line.split(" "))).isEqualTo(2);
+        assertThat(world.err()).contains(hint);
+    }
+
+    /** On a cluster in use, that id is somebody else's queue. */
+    @Test
+    void noExampleNamesAQueueByAFixedId() {
+        assertThat(all(TREE))
+                .allSatisfy(command -> assertThat(command.getUsageMessage())
+                        .doesNotContainPattern("q(Destroy|Push|Pop|Top|Size) \\d|ftq queue .*--id \\d"));
     }
 }

@@ -44,7 +44,7 @@ public final class ClassicCommands {
     @Command(
             name = "qDestroy",
             description = "Delete a queue, and print the number of items deleted with it.",
-            footer = {"", "Examples:", "  ftq qDestroy 1"})
+            footer = {"", "Examples:", "  ftq qDestroy \"$(ftq qId 7)\""})
     public static final class Destroy extends ShellCommand implements DashedWords {
         @Parameters(paramLabel = "ID", description = "Id of the queue.")
         private int id;
@@ -76,7 +76,7 @@ public final class ClassicCommands {
     @Command(
             name = "qPush",
             description = "Add an int at the tail of a queue.",
-            footer = {"", "Examples:", "  ftq qPush 1 42", "  ftq qPush 1 -42"})
+            footer = {"", "Examples:", "  ftq qPush \"$(ftq qId 7)\" 42", "  ftq qPush \"$(ftq qId 7)\" -42"})
     public static final class Push extends ShellCommand implements DashedWords {
         @Parameters(index = "0", paramLabel = "ID", description = "Id of the queue.")
         private int id;
@@ -96,7 +96,7 @@ public final class ClassicCommands {
     @Command(
             name = "qPop",
             description = "Remove the head of a queue and print it.",
-            footer = {"", "Examples:", "  ftq qPop 1"})
+            footer = {"", "Examples:", "  ftq qPop \"$(ftq qId 7)\""})
     public static final class Pop extends ShellCommand implements DashedWords {
         @Parameters(paramLabel = "ID", description = "Id of the queue.")
         private int id;
@@ -114,7 +114,7 @@ public final class ClassicCommands {
     @Command(
             name = "qTop",
             description = "Print the head of a queue without removing it.",
-            footer = {"", "Examples:", "  ftq qTop 1"})
+            footer = {"", "Examples:", "  ftq qTop \"$(ftq qId 7)\""})
     public static final class Top extends ShellCommand implements DashedWords {
         @Parameters(paramLabel = "ID", description = "Id of the queue.")
         private int id;
@@ -132,7 +132,7 @@ public final class ClassicCommands {
     @Command(
             name = "qSize",
             description = "Print the number of items in a queue.",
-            footer = {"", "Examples:", "  ftq qSize 1"})
+            footer = {"", "Examples:", "  ftq qSize \"$(ftq qId 7)\""})
     public static final class Size extends ShellCommand implements DashedWords {
         @Parameters(paramLabel = "ID", description = "Id of the queue.")
         private int id;

@@ -150,7 +150,7 @@ public final class QueueCommands extends CommandGroup {
     @Command(
             name = "top",
             description = "Print the head of a queue without removing it (peek); exit code 3 if no item is ready.",
-            footer = {"", "Examples:", "  ftq queue top jobs", "  ftq queue top --id 1 --stale"})
+            footer = {"", "Examples:", "  ftq queue top jobs", "  ftq queue top jobs --stale"})
     static final class Top extends ShellCommand implements DashedWords {
         @Mixin
         private QueueArgument argument;
@@ -171,7 +171,7 @@ public final class QueueCommands extends CommandGroup {
     @Command(
             name = "size",
             description = "Print how many items of a queue are ready. Leased and delayed items are not counted.",
-            footer = {"", "Examples:", "  ftq queue size jobs", "  ftq queue size --id 1 --stale"})
+            footer = {"", "Examples:", "  ftq queue size jobs", "  ftq queue size jobs --stale"})
     static final class Size extends ShellCommand implements DashedWords {
         @Mixin
         private QueueArgument argument;

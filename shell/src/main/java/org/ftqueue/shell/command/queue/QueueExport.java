@@ -138,6 +138,6 @@ final class QueueExport extends ShellCommand implements DashedWords {
                                 + " exceeds 1 MiB with its result, so its body cannot be read whole; select others with --match or --group");
             }
         }
-        output.write(ExportLines.of(items));
+        output.writeJson(ExportLines.of(items));
     }
 }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "Forget a deduplication key, so that the next push with this key is stored.",
             "The items of the earlier push stay; 'ftq queue delete' removes them."
         },
-        footer = {"", "Examples:", "  ftq queue forget-key jobs invoice-7", "  ftq queue forget-key --id 1 invoice-7"})
+        footer = {"", "Examples:", "  ftq queue forget-key jobs invoice-7"})
 final class QueueForgetKey extends ShellCommand implements DashedWords {
     @Parameters(
             arity = "0..*",

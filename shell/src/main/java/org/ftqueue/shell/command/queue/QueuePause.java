@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
             "The queue still accepts pushes. Workers finish the items that they hold, and then wait.",
             "Delays and times to live keep running. For one tenant, use 'ftq group pause'."
         },
-        footer = {"", "Examples:", "  ftq queue pause jobs", "  ftq queue pause --id 1"})
+        footer = {"", "Examples:", "  ftq queue pause jobs"})
 final class QueuePause extends ShellCommand implements DashedWords {
     @Mixin
     private QueueArgument argument = new QueueArgument();

@@ -21,13 +21,7 @@ import picocli.CommandLine.Mixin;
             "With --group, it deletes the ready, delayed and leased items that one group of a fair queue has",
             "when the command starts, in short steps. Dead letters stay."
         },
-        footer = {
-            "",
-            "Examples:",
-            "  ftq queue purge jobs",
-            "  ftq queue purge --id 1 --yes",
-            "  ftq queue purge imports --group acme"
-        })
+        footer = {"", "Examples:", "  ftq queue purge jobs", "  ftq queue purge imports --group acme"})
 final class QueuePurge extends ShellCommand implements DashedWords {
 
     @Mixin

@@ -52,7 +52,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  ftq queue push jobs hello 'two words'",
-            "  ftq queue push --id 1 -- --looks-like-an-option",
+            "  ftq queue push jobs -- --looks-like-an-option",
             "  ftq queue push jobs --file items.txt      one item per line",
             "  seq 1000 | ftq queue push jobs --file -",
             "  ftq queue push jobs --file records.bin --raw",

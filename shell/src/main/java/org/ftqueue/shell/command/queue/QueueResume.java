@@ -17,13 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "resume",
         description = {"Resume the deliveries of a paused queue, or of all."},
-        footer = {
-            "",
-            "Examples:",
-            "  ftq queue resume jobs",
-            "  ftq queue resume --id 1",
-            "  ftq queue resume --all --except invoices"
-        })
+        footer = {"", "Examples:", "  ftq queue resume jobs", "  ftq queue resume --all --except invoices"})
 final class QueueResume extends ShellCommand implements DashedWords {
     @Mixin
     private QueueArgument argument = new QueueArgument();

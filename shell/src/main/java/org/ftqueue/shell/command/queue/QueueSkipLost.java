@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
             "Items of that chunk in other queues are deleted too.",
             "Prints how many items were deleted; 0 if the queue is not stalled."
         },
-        footer = {"", "Examples:", "  ftq queue skip-lost jobs", "  ftq queue skip-lost --id 1 --yes"})
+        footer = {"", "Examples:", "  ftq queue skip-lost jobs"})
 final class QueueSkipLost extends ShellCommand implements DashedWords {
     @Mixin
     private QueueArgument argument = new QueueArgument();

@@ -178,7 +178,7 @@ record SupportDump(Subject subject, Optional<LocalDirectory> local, boolean labe
     private static String rendered(Result result, Format format) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (PrintStream out = new PrintStream(bytes, false, StandardCharsets.UTF_8)) {
-            format.render(result, OptionalInt.empty(), out);
+            format.render(result, OptionalInt.empty(), false, out);
         }
         return bytes.toString(StandardCharsets.UTF_8);
     }

@@ -1,0 +1,59 @@
+package org.ftqueue.shell.invocation;
+
+import java.util.List;
+import java.util.Optional;
+
+/** The names that other queues and tools have for our options. Spelling alone would take {@code --max-attempts} for {@code --max-items}. */
+final class UsualOptions {
+    /**
+     * @param ours the first of these that a command has is meant
+     * @param otherwise the hint for a command that has none of them
+     */
+    private record Meaning(List<String> usual, List<String> ours, String otherwise) {}
+
+    private static final List<Meaning> MEANINGS = List.of(
+            new Meaning(
+                    List.of("--concurrency", "--max-concurrency", "--threads", "--workers", "--processes"),
+                    List.of("--parallel", "--max-leased", "--clients"),
+                    "for jobs at the same time, use 'ftq work --parallel N'"),
+            new Meaning(
+                    List.of(
+                            "--retries",
+                            "--max-retries",
+                            "--attempts",
+                            "--max-attempts",
+                            "--tries",
+                            "--max-deliveries"),
+                    List.of("--max-deliveries"),
+                    "the queue limits the attempts: 'ftq queue set LABEL --max-deliveries N'"),
+            new Meaning(
+                    List.of("--timeout", "--time-limit", "--job-timeout"),
+                    List.of("--limit", "--wait"),
+                    "'--deadline' limits a request, and 'ftq work --limit' a job"),
+            new Meaning(
+                    List.of("--retry-delay", "--retry-backoff"),
+                    List.of("--backoff", "--delay"),
+                    "the worker delays retries: 'ftq work --backoff'"),
+            new Meaning(
+                    List.of("--dlq", "--dead-letter-queue"),
+                    List.of("--dead-letters"),
+                    "use 'ftq queue set LABEL --dead-letters OTHER'"),
+            new Meaning(
+                    List.of("--rate-limit", "--throttle"), List.of("--rate"), "use 'ftq queue set LABEL --rate 100/s'"),
+            new Meaning(List.of("--countdown", "--delay-seconds"), List.of("--delay"), "use 'ftq queue push --delay'"),
+            new Meaning(List.of("--tenant"), List.of("--group"), "a tenant is a group; see 'ftq help group'"));
+
+    private UsualOptions() {}
+
+    /** Returns the hint for an option that is not among a command's options; empty if it is no usual name either. */
+    static Optional<String> hint(String typed, List<String> options) {
+        return MEANINGS.stream()
+                .filter(meaning -> meaning.usual().contains(typed))
+                .findFirst()
+                .map(meaning -> meaning.ours().stream()
+                        .filter(options::contains)
+                        .findFirst()
+                        .map(ours -> "did you mean '" + ours + "'?")
+                        .orElse(meaning.otherwise()));
+    }
+}
