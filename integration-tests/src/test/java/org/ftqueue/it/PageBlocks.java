@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What stands in fenced blocks on the pages of the manual, for tests that use it as readers do. */
 public final class PageBlocks {
@@ -24,5 +27,17 @@ public final class PageBlocks {
                 .results()
                 .map(block -> block.group(1))
                 .toList();
+    }
+
+    /** Returns the text of each page, by its path in the manual. */
+    public static Map<String, String> all() throws IOException {
+        Map<String, String> pages = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(PAGES)) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".md")).toList()) {
+                pages.put(PAGES.relativize(file).toString(), Files.readString(file));
+            }
+        }
+        return pages;
     }
 }

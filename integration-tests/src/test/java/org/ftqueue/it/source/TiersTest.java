@@ -36,6 +36,7 @@ class TiersTest {
             Map.entry("/SnapshotIT.java", "/BacklogIT.java"),
             Map.entry("/SpringBookingIT.java", "/DjangoBookingIT.java"),
             Map.entry("/SpringImportIT.java", "/DjangoImportIT.java"),
+            Map.entry("/TeamsPageIT.java", "/SharedByTeamsIT.java"),
             Map.entry("/TwoClustersThroughGrpcIT.java", "/TwoClustersIT.java"));
 
     @Test
