@@ -50,8 +50,10 @@ import org.junit.jupiter.api.io.TempDir;
 class SharedByTeamsIT {
     private static final List<String> THEIRS =
             List.of("shopping.mail", "receipts-eu", "invoices-eu", "celery-eu", "ftq.outbox.0123456789abcdef");
+    /** Leaves out the remedy in a quoted error message. */
     private static final Pattern IN_COMMAND = Pattern.compile(
-            "(?m)ftq access grant (?<client>\\S+) (?<rights>(?:read|push|take|manage)\\S*) '?(?<on>[^'`\n]+)");
+            "(?<!run: )ftq access grant (?<client>\\S+) (?<rights>(?:read|push|take|manage)\\S*) '?(?<on>[^'`\n]+)");
+
     private static final Pattern IN_FILE =
             Pattern.compile("(?m)^ {2}(?<client>\\S+): \\{\"?(?<on>[^\":]+)\"?: \\[(?<rights>[a-z, ]+)]}");
 
@@ -197,7 +199,7 @@ class SharedByTeamsIT {
                     "grant",
                     name,
                     grant.right(),
-                    grant.pattern().contains("checkpoint-queue") ? checkpoint : grant.pattern());
+                    grant.pattern().contains("checkpoint") ? checkpoint : grant.pattern());
         }
         QueueRef queue = QueueRef.of(client.create(Label.of(use.queue())).join());
         client.push(queue, List.of(Item.of("a"), Item.of("b"))).join();
