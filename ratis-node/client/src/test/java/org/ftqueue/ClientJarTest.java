@@ -20,6 +20,7 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.MemberProbe;
 import org.ftqueue.client.RelayAccess;
 import org.ftqueue.client.RemoteWork;
+import org.ftqueue.client.RemoteWorker;
 import org.ftqueue.client.StateReader;
 import org.ftqueue.client.Worker;
 import org.ftqueue.text.TextLines;
@@ -41,6 +42,7 @@ class ClientJarTest {
             StateReader.class,
             RelayAccess.class,
             RemoteWork.class,
+            RemoteWorker.class,
             QueueCodec.class,
             WorkCodec.class,
             SettingEffects.class,

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects the values of one record, from either format. Each method throws {@link IllegalArgumentException} for a mistake. */
 public final class JobBuilder {
     private static final int LONGEST_TIME = 100;
+    private static final Instant ZERO_TIME_OF_GO = Instant.parse("0001-01-01T00:00:00Z");
 
     private final Set<RecordField> given = EnumSet.noneOf(RecordField.class);
     private byte @Nullable [] body;
@@ -56,9 +57,9 @@ public final class JobBuilder {
                 case GROUP -> group = Optional.of(key(text));
                 case UNIQUE -> unique = Optional.of(key(text));
                 case ATTRIBUTES -> attributes = JsonValues.attributes(text);
-                case DUE_AT -> dueAt = Optional.of(time(text));
-                case DELAY -> delayMillis = delayOf(Excerpts.cut(text, LONGEST_TIME));
-                case TTL -> ttlMillis = millis(Durations.parsePositive(Excerpts.cut(text, LONGEST_TIME)));
+                case DUE_AT -> dueAt = time(text);
+                case DELAY -> delayMillis = delayMillis(text);
+                case TTL -> ttlMillis = ttlMillis(Excerpts.cut(text, LONGEST_TIME));
                 case STATE,
                         CHECKPOINTS,
                         ID,
@@ -79,9 +80,18 @@ public final class JobBuilder {
         }
     }
 
-    /** A deadline minus the present time can be negative. */
-    private static long delayOf(String text) {
-        return text.matches("-[0-9.]++(ms|s|m|h|d)") ? 0 : millis(Durations.parse(text));
+    /** Reads a delay. A deadline minus the present time can be negative, which gives 0. */
+    public static long delayMillis(String text) {
+        String cut = Excerpts.cut(text, LONGEST_TIME);
+        boolean negative = cut.startsWith("-")
+                && (cut.matches("-[0-9.]++([eE][-+]?[0-9]++|ms|s|m|h|d)?")
+                        || Durations.withUnit(cut.substring(1)).isPresent());
+        return negative ? 0 : millis(Durations.parse(cut));
+    }
+
+    /** Zero is no limit, but a time that is rounded to zero is a mistake. */
+    private static long ttlMillis(String text) {
+        return millis(text.matches("[^1-9]*+") ? Durations.parse(text) : Durations.parsePositive(text));
     }
 
     public void setFailedAt(String text) {
@@ -126,7 +136,9 @@ public final class JobBuilder {
     }
 
     private void setBody(byte[] bytes) {
-        if (body != null) {
+        if (body != null && bytes.length == 0) {
+            return;
+        } else if (body != null && body.length > 0) {
             throw new IllegalArgumentException("item and itemBase64 are given; use only one of them");
         } else if (bytes.length > Item.MAX_BYTES) {
             throw new ItemTooLarge(bytes.length);
@@ -165,14 +177,16 @@ public final class JobBuilder {
         return Label.ofUtf8(bytes);
     }
 
-    private static Instant time(String text) {
+    private static Optional<Instant> time(String text) {
         Instant time = TimeOfDay.parse(text);
-        if (time.isBefore(Instant.EPOCH)
+        if (time.equals(ZERO_TIME_OF_GO)) {
+            return Optional.empty();
+        } else if (time.isBefore(Instant.EPOCH)
                 || time.isAfter(
                         Instant.ofEpochMilli(Clock.system().timeOfDayMillis()).plusMillis(PushOptions.MAX_MILLIS))) {
             throw new IllegalArgumentException(Excerpts.quote(text) + " is before 1970, or more than 366 days ahead");
         }
-        return time;
+        return Optional.of(time);
     }
 
     private static long millis(Duration span) {

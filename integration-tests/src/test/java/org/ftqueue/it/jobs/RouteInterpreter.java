@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.ftqueue.api.QueueCommand;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
@@ -68,9 +67,9 @@ final class RouteInterpreter implements Interpreter {
         String end() {
             try (client;
                     worker) {
-                if (!graceful && worker.told().contains("unsettled")) {
-                    // Saves the wait for the lease of a request that may still run.
-                    client.settle(new QueueCommand.Release(worker.item().lease(), 0))
+                if (!graceful && worker.told().contains("stopped before the answer")) {
+                    // Saves the delay of a request that may still run.
+                    client.retry(worker.item().queue(), List.of(worker.item().id()))
                             .join();
                 }
                 return worker.told();

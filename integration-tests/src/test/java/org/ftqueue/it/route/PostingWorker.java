@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
@@ -23,12 +22,12 @@ import org.ftqueue.shell.command.work.route.RouteWorker;
 public final class PostingWorker implements RouteHost, WorkListener, AutoCloseable {
     private final RouteWorker route;
     private final CompletableFuture<Worker> worker = new CompletableFuture<>();
-    private final CountDownLatch stopped = new CountDownLatch(1);
     private final List<String> told = new CopyOnWriteArrayList<>();
     private volatile WorkItem newest;
 
     public PostingWorker(String url, WorkOptions options) {
-        route = new RouteWorker(RouteAddress.of(url, false, Map.of("FTQ_URL_SECRET", TestRoute.SECRET)), options, this);
+        route = new RouteWorker(
+                RouteAddress.of(url, false, List.of(), Map.of("FTQ_URL_SECRET", TestRoute.SECRET)), options, this);
     }
 
     /** Does not block. The future completes at the worker's end. */
@@ -47,7 +46,6 @@ public final class PostingWorker implements RouteHost, WorkListener, AutoCloseab
     /** Acts as SIGTERM does. */
     public void stop(Duration grace) {
         worker.join().stop(grace);
-        stopped.countDown();
     }
 
     /** Returns the item that was delivered last. */
@@ -74,15 +72,6 @@ public final class PostingWorker implements RouteHost, WorkListener, AutoCloseab
     @Override
     public boolean pushesJoinTheBatch() {
         return false;
-    }
-
-    @Override
-    public void awaitStop() {
-        try {
-            stopped.await();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     @Override

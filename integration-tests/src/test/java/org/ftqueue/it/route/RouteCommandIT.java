@@ -100,6 +100,19 @@ class RouteCommandIT extends RouteFixture {
     }
 
     @Test
+    void anAnswerMayHaveTheNamesAndZeroValuesOfGo() throws IOException {
+        serveEcho();
+        String record =
+                "{'Queue':'out','Item':'x','ItemBase64':'','Unique':false,'TTL':0,'DueAt':'0001-01-01T00:00:00Z'}";
+        push("{'Outcome':'done','Reason':'','After':0,'Push':[" + record + "," + record + "]}");
+
+        assertThat(work("--until-empty --header X-Forwarded-Proto:https")).isEqualTo(new Ended(0, "", ""));
+
+        assertThat(pushed()).hasSize(2);
+        assertThat(route.jobs().get(0).headers().get("X-Forwarded-Proto")).containsExactly("https");
+    }
+
+    @Test
     void theOptionsForOutputApplyToResultAndPushes() throws IOException {
         serveEcho();
         assertThat(ftq("batch open route-batch --then out last").code()).isZero();
@@ -139,6 +152,10 @@ class RouteCommandIT extends RouteFixture {
             503 | {'outcome':'retry','reason':'later','after':'2h'}       | DELAYED | later; again in 2h
             200 | {'outcome':'retry','after':600}                         | DELAYED | again in 10m
             200 | {'outcome':'retry','after':'soon'}                      | DELAYED | 'after' is ignored
+            200 | {'Outcome':'retry','After':false,'Reason':'later'}      | DELAYED | later; again in
+            200 | {'outcome':'retry','after':0}                           | READY   | leave it out for the backoff
+            200 | {'outcome':'retry','after':'-1m30s'}                    | READY   | leave it out for the backoff
+            200 | {'outcome':'done','push':[],'Push':[{}]}                | DELAYED | without an outcome
             500 | {'outcome':'done'}                                      | DELAYED | HTTP 500 Internal Server Error
             200 | {'outcome':'done'} and more                             | DELAYED | without an outcome
             200 | {'outcome':'done','result':[                            | DELAYED | without an outcome
@@ -225,6 +242,9 @@ class RouteCommandIT extends RouteFixture {
             --url http://ann:hunter2@127.0.0.1/       | no user or password
             --url http://127.0.0.1/ -- true           | not both
             --url http://127.0.0.1/ --reject-on 65    | goes with a program
+            --header A:b -- true                      | goes with --url
+            --url http://127.0.0.1/ --header hunter2  | a name and a value
+            --url http://127.0.0.1/ --header authorization:hunter2 | cannot set authorization
             --insecure -- true                        | goes with --url
             """)
     void aWrongCommandGetsItsRemedy(String options, String remedy) {

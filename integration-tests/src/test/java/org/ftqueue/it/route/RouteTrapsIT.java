@@ -13,8 +13,11 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.WorkOptions;
@@ -23,12 +26,17 @@ import org.ftqueue.harness.Waits;
 import org.ftqueue.it.route.TestRoute.Reply;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The ways in which jobs over HTTP are usually lost, doubled or killed. A counted failure makes a dead letter here, unless a test allows more. */
 class RouteTrapsIT extends RouteFixture {
     private static final WorkOptions OPTIONS =
             WorkOptions.of("jobs").withDelays(Duration.ZERO, Duration.ZERO).withLease(Duration.ofHours(1));
+    private static final WorkOptions LONG_LIMIT = OPTIONS.withLimit(Duration.ofHours(2));
+
+    /** On a busy machine a 502 can be slow, and its job then waits for the deadline. */
+    private static final WorkOptions SHORT_LIMIT = OPTIONS.withLimit(Duration.ofSeconds(5));
 
     private PostingWorker worker;
     private CompletableFuture<Void> ended;
@@ -40,6 +48,19 @@ class RouteTrapsIT extends RouteFixture {
             worker.close();
             ended.get(Waits.SECONDS, TimeUnit.SECONDS);
         });
+    }
+
+    private WorkerClock startInVirtualTime(WorkOptions options) {
+        WorkerClock clock = new WorkerClock();
+        start(options, closedAfter(clock.connect(ClientOptions.of(cluster.addresses()))));
+        return clock;
+    }
+
+    /** Waits until the lease covers the deadline of a worker with {@link #LONG_LIMIT}. */
+    private void awaitKept(ItemId id) {
+        Instant beyondTheLease = Instant.now().plus(Duration.ofMinutes(90));
+        await().until(() -> status(id).dueAt().filter(beyondTheLease::isBefore).isPresent());
+        assertThat(status(id).state()).isEqualTo(ItemState.LEASED);
     }
 
     private void awaitTold(String text) {
@@ -112,17 +133,23 @@ class RouteTrapsIT extends RouteFixture {
 
     @ParameterizedTest
     @ValueSource(ints = {429, 503})
-    void aBusyApplicationPausesTheWorker(int code) throws IOException {
-        serve(job -> new Reply(code, "", Map.of("Retry-After", "1800")));
+    void aBusyAnswerPausesOnlyItsQueue(int code) throws IOException {
+        serve(job ->
+                job.field("queue").equals("out") ? TestRoute.DONE : new Reply(code, "", Map.of("Retry-After", "1800")));
         ItemId first = push("a");
         ItemId second = push("b");
-        start(OPTIONS, client);
+        WorkerClock clock = startInVirtualTime(WorkOptions.of("jobs", "out").withUntilEmpty());
 
         awaitTold("failed: HTTP " + code);
+        client.push(QueueRef.of(Label.of("out")), List.of(Item.of("c"))).join();
+        await().until(() -> pushed().isEmpty());
 
         assertThat(status(first).deliveries()).isZero();
         assertThat(status(first).dueAt().orElseThrow()).isAfter(Instant.now().plus(Duration.ofMinutes(20)));
         assertThat(status(second).state()).isEqualTo(ItemState.READY);
+        assertThat(ended).isNotDone();
+        clock.pass(Duration.ofMinutes(1));
+        await().until(() -> route.jobs().size() == 3);
     }
 
     /** Status 0 is a closed connection, after which some clients repeat a POST. */
@@ -131,10 +158,8 @@ class RouteTrapsIT extends RouteFixture {
     void aJobThatAProxyHasCutOffIsNotPostedAgainWhileItMayRun(int code) throws IOException {
         serve(job -> new Reply(code, ""));
         ItemId id = push("a");
-        WorkerClock clock = new WorkerClock();
-        start(
-                OPTIONS.withLimit(Duration.ofMinutes(5)).withCount(1),
-                closedAfter(clock.connect(ClientOptions.of(cluster.addresses()))));
+        WorkerClock clock =
+                startInVirtualTime(OPTIONS.withLimit(Duration.ofMinutes(5)).withCount(1));
         awaitTold("may still run");
 
         clock.pass(Duration.ofSeconds(329));
@@ -147,19 +172,87 @@ class RouteTrapsIT extends RouteFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aShutdownLeavesTheLeaseOfARunningRequest(boolean cutOff) throws IOException {
-        serve(job -> cutOff ? new Reply(504, "") : new CompletableFuture<Reply>().get());
+    @CsvSource({"open, 0", "away, 0", "504, 1", "0, 1"})
+    void aShutdownDelaysAJobThatMayStillRunAndCountsAsWithoutIt(String end, int deliveries) throws IOException {
+        allowDeliveries(2);
+        serve(job -> switch (end) {
+            case "open" -> new CompletableFuture<Reply>().get();
+            case "away" -> {
+                route.intercept(TestRoute.NONE);
+                yield TestRoute.NONE;
+            }
+            default -> new Reply(Integer.parseInt(end), "");
+        });
         ItemId id = push("a");
-        start(OPTIONS.withLimit(Duration.ofHours(2)), client);
+        start(LONG_LIMIT, client);
         await().until(() -> route.jobs().size() == 1);
+        if (!end.equals("open")) {
+            awaitKept(id);
+        }
 
-        worker.stop(cutOff ? Duration.ofHours(1) : Duration.ZERO);
+        worker.stop(end.equals("open") ? Duration.ZERO : Duration.ofHours(1));
         ended.join();
 
         Instant deadline = Instant.parse(route.jobs().get(0).field("deadline"));
-        assertThat(status(id).state()).isEqualTo(ItemState.LEASED);
+        assertThat(status(id).state()).isEqualTo(ItemState.DELAYED);
+        assertThat(status(id).deliveries()).isEqualTo(deliveries);
         assertThat(status(id).dueAt().orElseThrow()).isBetween(deadline, deadline.plus(Duration.ofMinutes(2)));
+    }
+
+    @Test
+    void aBrokenConnectionFreesItsSlotAndATimeoutKeepsIt() throws IOException {
+        serve(job ->
+                job.field("item").equals("a") ? TestRoute.DONE : new Reply(Integer.parseInt(job.field("item")), ""));
+        List<ItemId> panics = Stream.generate(() -> push("0")).limit(4).toList();
+        start(LONG_LIMIT, client);
+        assertEndsAs(push("a"), ItemState.DONE);
+
+        awaitKept(push("504"));
+        ItemId next = push("a");
+
+        panics.forEach(this::awaitKept);
+        assertThat(status(next).state()).isEqualTo(ItemState.READY);
+    }
+
+    @Test
+    void jobsThatMayStillRunAreBoundedForEachQueue() throws IOException {
+        serve(job -> TestRoute.NONE);
+        List<ItemId> ids = Stream.generate(() -> push("x".repeat(Item.MAX_BYTES)))
+                .limit(17)
+                .toList();
+        start(LONG_LIMIT, client);
+
+        awaitKept(ids.get(15));
+
+        assertThat(status(ids.get(16)).state()).isEqualTo(ItemState.READY);
+    }
+
+    @Test
+    void aCancellationWaitsForTheOpenRequest() throws IOException {
+        CompletableFuture<Reply> answer = new CompletableFuture<>();
+        serve(job -> answer.get());
+        ItemId id = push("a");
+        ItemId next = push("b");
+        start(OPTIONS, client);
+        await().until(() -> route.jobs().size() == 1);
+
+        client.cancel(JOBS, List.of(id)).join();
+        worker.item().progress(0, 1);
+        await().until(worker.item()::wasInterrupted);
+
+        assertThat(status(next).state()).isEqualTo(ItemState.READY);
+        answer.complete(TestRoute.DONE);
+        assertEndsAs(next, ItemState.DONE);
+    }
+
+    @Test
+    void aJobThatCrashesOnlyItsOwnProcessDoesNotRunAlone() throws IOException {
+        allowDeliveries(4);
+        serve(job -> job.field("item").equals("bad") ? new Reply(502, "") : new CompletableFuture<Reply>().get());
+        push("long");
+        start(OPTIONS.withParallel(2), client);
+
+        assertEndsAs(push("bad"), ItemState.DEAD);
     }
 
     @Test
@@ -188,14 +281,16 @@ class RouteTrapsIT extends RouteFixture {
         assertThat(route.jobs()).hasSize(11);
     }
 
-    /** The application restarts at once, so each crash counts. */
     @Test
-    void aJobThatCrashesTheApplicationDiesAlone() throws IOException {
-        allowDeliveries(3);
-        CyclicBarrier crash = new CyclicBarrier(4);
+    void aJobThatTakesTheApplicationDownDiesAlone() throws IOException {
+        AtomicInteger crashes = new AtomicInteger();
+        CyclicBarrier crash = new CyclicBarrier(4, () -> {
+            route.intercept(new Reply(502, ""));
+            crashes.incrementAndGet();
+        });
         AtomicInteger running = new AtomicInteger();
         serve(job -> {
-            if (!job.field("delivery").equals("3")) {
+            if (crashes.get() < 2) {
                 crash.await();
                 return new Reply(502, "");
             }
@@ -209,7 +304,11 @@ class RouteTrapsIT extends RouteFixture {
         });
         ItemId bad = push("bad");
         List<ItemId> healthy = List.of(push("a"), push("b"), push("c"));
-        start(OPTIONS.withParallel(4), client);
+        start(SHORT_LIMIT.withParallel(4), client);
+        for (int awaited : List.of(1, 2)) {
+            await().until(() -> crashes.get() == awaited && client.size(JOBS).join() == 4);
+            route.intercept(null);
+        }
 
         assertEndsAs(bad, ItemState.DEAD);
         healthy.forEach(id -> assertEndsAs(id, ItemState.DONE));
@@ -229,7 +328,7 @@ class RouteTrapsIT extends RouteFixture {
         });
         List<ItemId> bad = List.of(push("bad"), push("bad"));
         ItemId healthy = push("a");
-        start(OPTIONS, client);
+        start(SHORT_LIMIT, client);
 
         for (int crash = 1; crash <= 3 * bad.size(); crash++) {
             int awaited = crash;

@@ -119,6 +119,17 @@ class JsonApiIT {
     }
 
     @Test
+    void anUnsetOptionIsNoKeyAndTheHeaderHasOtherSpellings() {
+        String twenty = Collections.nCopies(20, "{\"item\":\"a\",\"unique\":false,\"ttl\":0}")
+                .toString();
+        List<String> ids = api.post(jobs, twenty, "X-" + KEY, "k").ids();
+
+        assertThat(api.post(jobs, twenty, "Idempotency_Key", "k").ids()).isEqualTo(ids);
+        assertThat(size()).isEqualTo(20);
+        assertThat(api.post(jobs, twenty.replace("false", "0")).text()).containsOnlyOnce("duplicates of one");
+    }
+
+    @Test
     void aFullQueueStoresNoneAndLeavesTheKeyUnused() {
         ftq.done("queue", "set", queue, "--max-items", "2");
         api.post(jobs, many(3), KEY, "k").isError(429, "LIMIT_EXCEEDED", queue);
@@ -140,7 +151,7 @@ class JsonApiIT {
                         "{\"item\":\"a\",\"queue\":\"other\"}", "unknown name 'queue'",
                         "{\"item\":\"a\",\"delay\":\"soon\"}", "delay: 'soon' is not a duration; one looks like",
                         "{\"item\":\"a\",\"dueAt\":\"2027-01-04T09:00\"}", "dueAt: '2027-01-04T09:00' has no time zone",
-                        "{\"item\":\"a\",\"attributes\":[1]}", "attributes: write them as a JSON object",
+                        "{\"item\":\"a\",\"attributes\":[1]}", "'attributes' is an object or an array; write them as",
                         "7", "a record is an object")
                 .forEach((record, hint) ->
                         api.post(jobs, "[" + JOB + "," + record + "]").isError(400, "MALFORMED", "record 2: " + hint));

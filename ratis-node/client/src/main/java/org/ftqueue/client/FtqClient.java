@@ -362,7 +362,11 @@ public final class FtqClient implements AutoCloseable {
 
     /** Works at items as the options say, and tells what becomes of them. To be closed before this client. */
     public Worker work(WorkOptions options, WorkHandler handler, WorkListener listener) {
-        return new Worker(workers.add(loops.make(requests, options, handler, listener)));
+        return new Worker(newLoop(options, handler, listener));
+    }
+
+    WorkLoop newLoop(WorkOptions options, WorkHandler handler, WorkListener listener) {
+        return workers.add(loops.make(requests, options, handler, listener));
     }
 
     /** Says when items of the queue are given up, and where they go. */

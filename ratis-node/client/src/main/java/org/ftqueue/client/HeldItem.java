@@ -14,6 +14,7 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Extend;
 import org.ftqueue.api.QueueCommand.GiveBack;
@@ -50,7 +51,7 @@ final class HeldItem {
     private enum State {
         /** The handler decides. */
         RUNNING,
-        /** The handler has ended, and its results wait for their next attempt. */
+        /** The handler has ended. Its results wait for their next attempt, or its failure waits while the work may go on elsewhere. */
         WAITING,
         /** The acknowledgement is in flight, or the item is on its way back. */
         SETTLING,
@@ -106,6 +107,12 @@ final class HeldItem {
 
     private Attempts attempts;
 
+    /** Ends a pause of the state {@link State#WAITING}. */
+    private Runnable resume = this::acknowledgeAgain;
+
+    /** The handler has failed, and its work may go on in another process until the timeout. */
+    private boolean mayStillRun;
+
     HeldItem(WorkLoop loop, EventThread thread, WorkItem item, long take) {
         this.loop = loop;
         this.thread = thread;
@@ -140,7 +147,8 @@ final class HeldItem {
     }
 
     private void extend() {
-        long millis = loop.options().lease().toMillis();
+        // Work in another process also outlasts a worker that is killed.
+        long millis = Math.max(loop.options().lease().toMillis(), Math.min(mayRunMillis(), Lease.MAX_MILLIS));
         var unused = loop.client().submit(new Extend(lease(), millis), cluster).thenAcceptAsync(this::extended, thread);
         extension.cancel();
         extendLater();
@@ -166,7 +174,10 @@ final class HeldItem {
             acknowledged(refusal);
         } else if (state == State.RUNNING) {
             endWithoutLease(cancelled);
-            call.interrupt();
+            item.run().interrupt();
+            if (item.run().policy().isInterruptible()) {
+                call.interrupt();
+            }
             if (saves.isWaiting()) {
                 restartTimeout();
             }
@@ -234,7 +245,7 @@ final class HeldItem {
     void hurry() {
         call.interrupt();
         if (state == State.WAITING) {
-            attempts.refusal.ifPresent(this::refused);
+            attempts.refusal.ifPresentOrElse(this::refused, this::retryNow);
         } else if (saves.isWaiting()) {
             handOver();
         }
@@ -278,11 +289,7 @@ final class HeldItem {
     }
 
     void failed(Throwable thrown) {
-        if (thrown instanceof RemoteWork.AttemptFailure remote && remote.mayStillRun && !overdue && denied.isEmpty()) {
-            leaveLeased();
-        } else {
-            decide(RunEvent.of(thrown, overdue));
-        }
+        decide(RunEvent.of(thrown, overdue));
     }
 
     void interrupted(Throwable why) {
@@ -318,10 +325,33 @@ final class HeldItem {
                         event.askedMillis(),
                         excused),
                 new RunRules.Wait(attempts.waitedMillis, attempts.runMillis, futile));
+        mayStillRun = event.keeps() != RemoteWork.Keeps.NOTHING;
+        if (event.keeps() == RemoteWork.Keeps.LEASE_AND_SLOT) {
+            loop.throttle().reserveSlot(mayRunMillis());
+        }
+        carryOut(decision, event);
+    }
+
+    private long mayRunMillis() {
+        if (!mayStillRun || overdue) {
+            return 0;
+        }
+        long runNanos = loop.client().dispatcher().nowNanos() - startedNanos;
+        return Math.max(0, Math.min(loop.options().limit().minusNanos(runNanos).toMillis(), PushOptions.MAX_MILLIS));
+    }
+
+    private void carryOut(Decision verdict, RunEvent event) {
+        Decision decision = RunRules.whileItMayRun(verdict, loop.phase(), mayRunMillis());
         timer.cancel();
         switch (decision.action()) {
             case ACKNOWLEDGE -> inItsTurn(() -> loop.acknowledge(attempts.request, cluster, this::acknowledged));
-            case WAIT -> pause(event.why(), decision.delayMillis());
+            case WAIT -> {
+                if (mayStillRun) {
+                    defer(() -> carryOut(verdict, event), decision.delayMillis());
+                } else {
+                    pause(event.why(), decision.delayMillis());
+                }
+            }
             case GIVE_BACK -> returnUncounted(event, decision.delayMillis());
             case COUNT -> count(How.RELEASE, event, decision.delayMillis());
             case REJECT -> count(How.REJECT, event, decision.delayMillis());
@@ -374,13 +404,26 @@ final class HeldItem {
         }
         attempts.waitedMillis += millis;
         if (handled) {
-            state = State.WAITING;
-            timer = thread.schedule(millis, this::acknowledgeAgain);
             loop.waiting().add(item, attempts.request, refusal, this::becameFirst);
-            loop.waitingChanged();
+            waitWithoutSlot(this::acknowledgeAgain, millis);
         } else {
             timer = thread.schedule(millis, () -> saves.send(attempts.request));
         }
+    }
+
+    /** Keeps the lease, so that no delivery runs beside work that cannot be interrupted. */
+    private void defer(Runnable settle, long millis) {
+        attempts.refusal = Optional.empty();
+        loop.waiting().addStillRunning(item);
+        waitWithoutSlot(settle, millis);
+        extend();
+    }
+
+    private void waitWithoutSlot(Runnable then, long millis) {
+        state = State.WAITING;
+        resume = then;
+        timer = thread.schedule(millis, then);
+        loop.waitingChanged();
     }
 
     /** A target that has accepted a result may soon accept the next, so the pauses begin again. */
@@ -394,23 +437,11 @@ final class HeldItem {
     private void retryNow() {
         if (state == State.WAITING) {
             timer.cancel();
-            timer = thread.schedule(0, this::acknowledgeAgain);
+            timer = thread.schedule(0, resume);
         }
     }
 
     // ---- giving back
-
-    /** Lets the lease expire at the handler's timeout, so that no delivery runs beside work that cannot be interrupted. */
-    private void leaveLeased() {
-        state = State.SETTLING;
-        long leftMillis = loop.options()
-                .limit()
-                .minusNanos(loop.client().dispatcher().nowNanos() - startedNanos)
-                .toMillis();
-        loop.whenAnswered(
-                loop.requests().send(new Extend(lease(), Math.max(1, Math.min(leftMillis, Lease.MAX_MILLIS))), cluster),
-                outcome -> endUndone(listener -> listener.unsettled(item)));
-    }
 
     private void count(How how, RunEvent event, long delayMillis) {
         Throwable why = event.why();

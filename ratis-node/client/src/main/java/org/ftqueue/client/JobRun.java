@@ -170,6 +170,10 @@ public final class JobRun {
                         .orElse("");
     }
 
+    void setPolicy(RunPolicy next) {
+        policy = next;
+    }
+
     void interrupt() {
         interrupted = true;
     }

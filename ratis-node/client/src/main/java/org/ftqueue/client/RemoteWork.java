@@ -25,30 +25,36 @@ public final class RemoteWork {
         NOBODY
     }
 
+    /** What a failed attempt keeps until the handler's timeout, because its work may go on. */
+    public enum Keeps {
+        NOTHING,
+        LEASE,
+        LEASE_AND_SLOT
+    }
+
     /** Ends an attempt, and never the worker. Its message is stored with the item. */
     public static final class AttemptFailure extends Exception {
         private static final long serialVersionUID = 1L;
 
         final Blame blame;
         final transient Optional<Duration> delay;
-        final boolean mayStillRun;
+        final Keeps keeps;
 
         /**
          * Describes the failure.
          *
          * @param delay replaces the backoff if the job is blamed, and is otherwise its lower bound
-         * @param mayStillRun whether the item must stay leased until the handler's timeout
          */
-        public AttemptFailure(String reason, Blame blame, Optional<Duration> delay, boolean mayStillRun) {
+        public AttemptFailure(String reason, Blame blame, Optional<Duration> delay, Keeps keeps) {
             super(reason, null, false, false);
             this.blame = blame;
             this.delay = delay;
-            this.mayStillRun = mayStillRun;
+            this.keeps = keeps;
         }
 
         /** For work that has ended, and gets the usual backoff. */
         public AttemptFailure(String reason, Blame blame) {
-            this(reason, blame, Optional.empty(), false);
+            this(reason, blame, Optional.empty(), Keeps.NOTHING);
         }
 
         @Override
@@ -56,11 +62,6 @@ public final class RemoteWork {
         public String toString() {
             return String.valueOf(getMessage());
         }
-    }
-
-    /** Stops or resumes taking items. That takes effect before the end of any handler that still runs. */
-    public static void setPaused(Worker worker, boolean paused) {
-        worker.setPaused(paused);
     }
 
     /** Names the queue to which every job pushes, so that the worker runs no further jobs while that queue refuses their results. */
@@ -71,6 +72,11 @@ public final class RemoteWork {
     /** As {@link WorkItem#checkpoint}, for one or more values that are stored all or none. */
     public static void checkpoint(WorkItem item, Map<String, String> jsonByName) {
         item.run().steps().checkpoint(jsonByName);
+    }
+
+    /** Returns whether the worker of this item stops. */
+    public static boolean isStopping(WorkItem item) {
+        return item.run().steps().holder().isStopping();
     }
 
     /** Restarts the handler's timeout, unless that has passed. Blocks for a moment. */

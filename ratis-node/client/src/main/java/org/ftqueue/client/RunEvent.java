@@ -34,6 +34,11 @@ record RunEvent(Cause cause, @Nullable Throwable thrown, Blame blame, OptionalLo
         return Objects.requireNonNull(thrown);
     }
 
+    /** Returns what the run keeps until its timeout. */
+    RemoteWork.Keeps keeps() {
+        return thrown instanceof RemoteWork.AttemptFailure remote ? remote.keeps : RemoteWork.Keeps.NOTHING;
+    }
+
     /** Classifies what a handler has thrown. */
     static RunEvent of(Throwable thrown, boolean overdue) {
         Cause ofTheJob = overdue ? Cause.TIMED_OUT : Cause.FAILED;

@@ -15,6 +15,11 @@ public interface RunPolicy {
         return true;
     }
 
+    /** Returns whether an interrupt ends the work. If not, a handler whose lease is lost keeps its slot until its end or its timeout. */
+    default boolean isInterruptible() {
+        return true;
+    }
+
     /** Returns whether the run ends after it has stored this checkpoint or step. */
     default boolean stopsAfter(String name) {
         return false;

@@ -55,7 +55,7 @@ final class RunRules {
 
     enum Action {
         ACKNOWLEDGE,
-        /** Keep the lease, and send the request again after the delay. */
+        /** Keep the lease, and try again after the delay. */
         WAIT,
         /** Without using up a delivery. */
         GIVE_BACK,
@@ -113,6 +113,16 @@ final class RunRules {
             case FULL_GROUP ->
                 waitAtMost(limit(GROUP_WAIT_MILLIS, wait.runMillis / RUN_TIME_DIVISOR, wait), worker, job, wait);
         };
+    }
+
+    /**
+     * Defers the decision on a failed run whose work may go on in another process for so many milliseconds. Never changes whether the
+     * delivery counts. Python's workers have no such runs.
+     */
+    static Decision whileItMayRun(Decision verdict, Phase worker, long millis) {
+        return millis > 0 && worker == Phase.WORKING
+                ? new Decision(Action.WAIT, millis)
+                : new Decision(verdict.action, Math.max(verdict.delayMillis, millis));
     }
 
     private static Decision count(Deliveries job) {

@@ -23,8 +23,8 @@ import org.ftqueue.wire.OneLine;
 import org.ftqueue.wire.queue.QueueOps;
 
 /**
- * The finished jobs of a worker whose acknowledgements are refused for now. They take no slot, so this class bounds them: it holds back the
- * queue from which too many have come.
+ * The finished jobs of a worker whose acknowledgements are refused for now, and the failed ones that may still run elsewhere. They take no
+ * slot, so this class bounds them: it holds back the queue from which too many have come.
  *
  * <p>A target that is full or forbidden has a line. Later results for that target join the line, and only the first is sent. That keeps
  * their order, and costs one request for each pause. A job holds up nothing at its other targets. It joins no line for its own queue, where
@@ -36,6 +36,9 @@ final class WaitingResults {
 
     /** For each queue, the most bytes of waiting bodies and results. Jobs that run at that moment can add theirs. */
     static final long MOST_BYTES = 16 << 20;
+
+    /** A job that may still run counts with at least so many bytes, which bounds the number of such jobs. */
+    private static final long LEAST_BYTES = MOST_BYTES / 1_024;
 
     private final WorkOptions options;
     private final Consumer<String> limitReached;
@@ -52,6 +55,7 @@ final class WaitingResults {
         final Runnable atItsTurn;
         Optional<QueueRef> line = Optional.empty();
         boolean forSpace;
+        boolean refused;
 
         Result(long number, QueueRef source, long bytes, Runnable atItsTurn) {
             this.number = number;
@@ -75,6 +79,7 @@ final class WaitingResults {
     }
 
     private static final class Source {
+        int jobs;
         int forSpace;
         int others;
         long bytes;
@@ -82,7 +87,8 @@ final class WaitingResults {
 
         void add(Result result, int sign) {
             forSpace += result.forSpace ? sign : 0;
-            others += result.forSpace ? 0 : sign;
+            others += result.refused && !result.forSpace ? sign : 0;
+            jobs += sign;
             bytes += sign * result.bytes;
         }
 
@@ -149,6 +155,7 @@ final class WaitingResults {
         if (target.isPresent()) {
             joinLine(result, target.get(), refusal);
         }
+        result.refused = true;
         result.forSpace = lacksSpace(item, refusal, targets) || (target.isPresent() && target.equals(commonTarget));
         source.add(result, 1);
         if (!result.forSpace && source.isAtLimit() && !source.reported) {
@@ -160,6 +167,22 @@ final class WaitingResults {
         }
     }
 
+    /** Notes a failed job that waits because its work may go on in another process. */
+    void addStillRunning(WorkItem item) {
+        remove(item);
+        Source source = sources.computeIfAbsent(sourceOf(item), queue -> new Source());
+        Result result = new Result(numbers++, sourceOf(item), Math.max(item.bytes().length, LEAST_BYTES), () -> {});
+        results.put(item, result);
+        source.add(result, 1);
+        if (source.isAtLimit() && !source.reported) {
+            source.reported = true;
+            limitReached.accept(
+                    OneLine.of(
+                            "the worker takes no more jobs from queue " + item.queue() + " while " + source.jobs
+                                    + " of its jobs wait for their deadlines; see why their requests broke in the application's log"));
+        }
+    }
+
     /** Forgets the job, if it has waited. */
     void remove(WorkItem item) {
         Result result = results.isEmpty() ? null : results.remove(item);
@@ -168,7 +191,7 @@ final class WaitingResults {
             Source source = Objects.requireNonNull(sources.get(sourceOf(item)));
             source.add(result, -1);
             source.reported &= source.others > MOST_JOBS / 2 || source.bytes > MOST_BYTES / 2;
-            if (source.forSpace + source.others == 0) {
+            if (source.jobs == 0) {
                 sources.remove(sourceOf(item));
             }
         }
@@ -200,12 +223,12 @@ final class WaitingResults {
         result.line = Optional.empty();
     }
 
-    /** Returns the queues of the worker from which it may take now. */
-    List<QueueRef> openQueues() {
-        if (sources.isEmpty()) {
+    /** Returns the queues of the worker from which it may take now, without the paused ones. */
+    List<QueueRef> openQueues(List<QueueRef> paused) {
+        if (sources.isEmpty() && paused.isEmpty()) {
             return options.queues();
         }
-        Set<QueueRef> heldBack = new HashSet<>();
+        Set<QueueRef> heldBack = new HashSet<>(paused);
         sources.forEach((queue, source) -> {
             if (source.forSpace >= options.parallel() || source.isAtLimit()) {
                 heldBack.add(queue);
@@ -221,7 +244,7 @@ final class WaitingResults {
     }
 
     /** Returns the item's queue as the worker's options name it. */
-    private QueueRef sourceOf(WorkItem item) {
+    QueueRef sourceOf(WorkItem item) {
         QueueRef byId = QueueRef.of(item.lease().queueId());
         return options.queues().contains(byId) ? byId : item.queue();
     }

@@ -50,6 +50,7 @@ final class WorkLoop {
     private final HeldTakes holds;
     private final WorkerFaults faults;
     private final WaitingResults waiting;
+    private final WorkThrottle throttle;
     private final Excuses excuses = new Excuses();
     private final FullGroups fullGroups = new FullGroups();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -77,7 +78,9 @@ final class WorkLoop {
     private Optional<Position> emptiedAt = Optional.empty();
 
     private boolean taking;
-    private boolean paused;
+
+    /** The number of items for which the last wait has asked. */
+    private int awaited;
 
     /** Handlers read it too. */
     private volatile Phase phase = Phase.WORKING;
@@ -112,6 +115,7 @@ final class WorkLoop {
         this.holds = new HeldTakes(client, this::endAfter);
         this.faults = new WorkerFaults(thread);
         this.waiting = new WaitingResults(options, why -> tell(hearing -> hearing.queueHeldBack(why)));
+        this.throttle = new WorkThrottle(thread, options.parallel());
         this.left = options.count();
     }
 
@@ -132,10 +136,8 @@ final class WorkLoop {
                 Randomness.system());
     }
 
-    /** Stops or resumes taking items. */
-    void setPaused(boolean pause) {
-        paused = pause;
-        next();
+    WorkThrottle throttle() {
+        return throttle;
     }
 
     /** When all has been told to the listener. Exceptional if the worker ended because it could not go on. */
@@ -154,6 +156,11 @@ final class WorkLoop {
     }
 
     void start() {
+        throttle.whenChanged(() -> {
+            if (!over.isDone()) {
+                next();
+            }
+        });
         CertificateExpiry.watch(this, client.dispatcher());
         next();
     }
@@ -215,19 +222,20 @@ final class WorkLoop {
                 // What a cluster that does not answer may have given out is ready again when the lease ends.
                 end();
             }
-        } else if (!taking
-                && !paused
-                && free() > 0
-                && exchanging < left
-                && !waiting.openQueues().isEmpty()) {
+        } else if (!taking && free() > 0 && exchanging < left && !openQueues().isEmpty()) {
             take();
-        } else if (taking && (paused || mustNotWait() || !wait.queues().equals(waiting.openQueues()))) {
+        } else if (taking
+                && (free() < awaited || mustNotWait() || !wait.queues().equals(openQueues()))) {
             wait.cancel();
         }
     }
 
     private int free() {
-        return options.parallel() - running - exchanging;
+        return throttle.slots() - running - exchanging;
+    }
+
+    private List<QueueRef> openQueues() {
+        return waiting.openQueues(throttle.pausedQueues());
     }
 
     private boolean isIdle() {
@@ -236,14 +244,15 @@ final class WorkLoop {
 
     /** Whether empty queues decide something, and nobody is left here whose results could be waited for. */
     private boolean mustNotWait() {
-        return isIdle() && (options.untilEmpty() || faults.suspects() > 0);
+        return isIdle() && throttle.pausedQueues().isEmpty() && (options.untilEmpty() || faults.suspects() > 0);
     }
 
     private void take() {
         taking = true;
         boolean last = mustNotWait();
-        List<QueueRef> open = waiting.openQueues();
-        QueueCommand take = requests.take((int) Math.min(left - exchanging, free()), open);
+        List<QueueRef> open = openQueues();
+        awaited = (int) Math.min(left - exchanging, free());
+        QueueCommand take = requests.take(awaited, open);
         wait = new ItemWait(client, take, open, ANY_TIME, client.dispatcher().nowNanos());
         wait.whenStalled(this::stalled);
         if (takes > 0 && !last && !options.untilEmpty()) {
@@ -459,9 +468,9 @@ final class WorkLoop {
         List<QueueCommand> operations = acknowledgement instanceof Transaction transaction
                 ? transaction.operations()
                 : List.of(acknowledgement);
-        List<QueueRef> open = waiting.openQueues();
+        List<QueueRef> open = openQueues();
         if (taking
-                || paused
+                || free() < 0
                 || exchanging >= left
                 || open.isEmpty()
                 || operations.size() == Transaction.MAX_OPERATIONS) {

@@ -104,10 +104,6 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    void setPaused(boolean paused) {
-        thread.execute(() -> loop.setPaused(paused));
-    }
-
     void setCommonTarget(QueueRef target) {
         thread.execute(() -> loop.waiting().setCommonTarget(target));
     }

@@ -51,6 +51,13 @@ public record HttpRequest(String method, URI target, boolean last, Map<String, S
         return fields.getOrDefault(name, "");
     }
 
+    /** Returns the field {@code Idempotency-Key}, in any of its usual spellings. */
+    public Optional<String> idempotencyKey() {
+        return Optional.ofNullable(fields.get("idempotency-key"))
+                .or(() -> Optional.ofNullable(fields.get("x-idempotency-key")))
+                .or(() -> Optional.ofNullable(fields.get("idempotency_key")));
+    }
+
     /**
      * Returns a query parameter, decoded.
      *

@@ -50,7 +50,7 @@ final class JsonExchange extends Exchange {
         if (request instanceof JobRequest.Push push) {
             boolean keyed = !push.command().token().isEmpty();
             // Never refused for its size: status 503 would invite a second push.
-            after(cluster.submit(push.command()), outcome -> finish(JobAnswers.pushed(outcome, keyed)));
+            after(cluster.submit(push.command()), outcome -> finish(JobAnswers.pushed(outcome, keyed, push.warning())));
         } else if (request instanceof JobRequest.Status status) {
             after(
                     port.clients().status(caller, status.query(), status.timeout(), abandoned),

@@ -87,7 +87,7 @@ final class SqsExchange extends Exchange {
 
     /** A caller's own key also covers its own retries. It counts only for sends: equal receives or purges are no duplicates. */
     private static String invocationId(HttpRequest request, String action) {
-        String key = request.field("idempotency-key");
+        String key = request.idempotencyKey().orElse("");
         if (!key.isEmpty() && action.startsWith("SendMessage")) {
             return SqsCommands.SqsSend.CHOSEN_KEY + key;
         }

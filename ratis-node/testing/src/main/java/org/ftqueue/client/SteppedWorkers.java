@@ -58,7 +58,7 @@ public final class SteppedWorkers {
             return WorkLoop.onOwnThreads(owner, options, handler, listener);
         }
         WorkLoop loop = new WorkLoop(owner, options, handler, listener, tasks, events, Randomness.seeded(1));
-        owner.dispatcher().thread().execute(() -> loop.setPaused(true));
+        owner.dispatcher().thread().execute(() -> loop.throttle().setPaused(true));
         loops.add(loop);
         return loop;
     }
@@ -131,7 +131,9 @@ public final class SteppedWorkers {
 
     /** Stops or resumes the takes of all workers. Returns at once. */
     public void setPaused(boolean paused) {
-        client.dispatcher().thread().execute(() -> loops.forEach(loop -> loop.setPaused(paused)));
+        client.dispatcher()
+                .thread()
+                .execute(() -> loops.forEach(loop -> loop.throttle().setPaused(paused)));
     }
 
     /** Waits until the listeners have heard everything so far, and throws if a worker has failed since the last call. */

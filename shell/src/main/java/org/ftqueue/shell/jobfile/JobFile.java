@@ -45,7 +45,7 @@ public record JobFile(
         } else if (rows) {
             new JsonRows(this, text).read(jobs);
         } else {
-            new JsonRecords(this, text).read(jobs);
+            new JsonRecords(this, text, remarks).read(jobs);
         }
     }
 

@@ -5,9 +5,12 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.ftqueue.records.Job;
 import org.ftqueue.records.JobBuilder;
+import org.ftqueue.records.JsonFields;
 import org.ftqueue.records.JsonValues;
 import org.ftqueue.records.RecordField;
 import org.ftqueue.shell.environment.Failure;
@@ -17,11 +20,14 @@ import org.ftqueue.text.Excerpts;
 final class JsonRecords {
     private final JobFile file;
     private final FileText text;
+    private final Consumer<String> remarks;
+    private final Set<String> warned = new HashSet<>();
 
     /** The line of the record that is being read, unless that is written over several lines; otherwise 0. */
     private long openLine;
 
-    JsonRecords(JobFile file, FileText text) {
+    JsonRecords(JobFile file, FileText text, Consumer<String> remarks) {
+        this.remarks = remarks;
         this.file = file;
         this.text = text;
     }
@@ -101,12 +107,10 @@ final class JsonRecords {
         }
     }
 
-    private static void readValue(JsonParser json, RecordField field, JobBuilder job) throws IOException {
+    private void readValue(JsonParser json, RecordField field, JobBuilder job) throws IOException {
         JsonToken value = json.nextToken();
         if (value == JsonToken.VALUE_NULL || field == RecordField.IGNORED) {
             json.skipChildren();
-        } else if (value == JsonToken.START_OBJECT && field == RecordField.ATTRIBUTES) {
-            job.setAttributes(JsonValues.attributes(json));
         } else if (value == JsonToken.START_OBJECT && field.isPast()) {
             for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
                 job.set(field, "{…}");
@@ -120,8 +124,16 @@ final class JsonRecords {
             json.skipChildren();
         } else if (value == JsonToken.START_OBJECT && field == RecordField.ITEM) {
             job.set(RecordField.ITEM_BASE64, listedBytes(json));
+        } else if (field.isPast()) {
+            job.set(field, json.getText());
         } else {
-            job.set(field, JsonValues.text(json, field.title()));
+            JsonFields.read(json, field, job, this::warn);
+        }
+    }
+
+    private void warn(String mistake) {
+        if (warned.add(mistake)) {
+            remarks.accept(file.source() + ": " + mistake);
         }
     }
 

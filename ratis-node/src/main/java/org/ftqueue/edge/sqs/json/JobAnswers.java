@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Outcome;
@@ -27,7 +28,7 @@ public final class JobAnswers {
     private JobAnswers() {}
 
     /** Returns the ids of pushed jobs; {@code keyed} says whether the push had an idempotency key. */
-    public static HttpResponse pushed(Outcome outcome, boolean keyed) {
+    public static HttpResponse pushed(Outcome outcome, boolean keyed, Optional<String> warning) {
         List<ItemId> ids = SqsOps.PUSH_JOBS.decodeReply(
                 JsonError.unlessApplied(outcome, keyed).reply());
         return answer(201, json -> {
@@ -36,6 +37,9 @@ public final class JobAnswers {
                 json.writeString(id.toString());
             }
             json.writeEndArray();
+            if (warning.isPresent()) {
+                json.writeStringField("warning", warning.get());
+            }
         });
     }
 

@@ -6,6 +6,7 @@ import java.net.URLDecoder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Label;
@@ -23,7 +24,7 @@ public sealed interface JobRequest {
     Duration LONGEST_WAIT = Duration.ofSeconds(60);
 
     /** Pushes jobs, which take about {@code heapBytes} until they are answered. */
-    record Push(PushJobs command, int heapBytes) implements JobRequest {}
+    record Push(PushJobs command, int heapBytes, Optional<String> warning) implements JobRequest {}
 
     /** Reads a job, after waiting at most {@code timeout} for its end. */
     record Status(QueueCommand.Query.Status query, Duration timeout) implements JobRequest {}

@@ -14,6 +14,9 @@ import java.io.PushbackReader;
 import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
@@ -52,7 +55,8 @@ final class PushBody {
 
     /** Throws a {@link JsonError} if any part is wrong. */
     static JobRequest.Push read(Label queue, HttpRequest request) {
-        List<Push> jobs = jobs(queue, request);
+        Set<String> warnings = new TreeSet<>();
+        List<Push> jobs = jobs(queue, request, warnings::add);
         byte[] content = encode(queue, jobs);
         if (!fits(content)) {
             throw tooLarge();
@@ -73,7 +77,10 @@ final class PushBody {
                         + ATTRIBUTE_HEAP_BYTES
                                 * job.options().attributes().values().size())
                 .sum();
-        return new JobRequest.Push(new PushJobs(queue, token, jobs, 0), 2 * bytes + objectBytes);
+        return new JobRequest.Push(
+                new PushJobs(queue, token, jobs, 0),
+                2 * bytes + objectBytes,
+                warnings.stream().findFirst());
     }
 
     private static byte[] encode(Label queue, List<Push> jobs) {
@@ -84,14 +91,14 @@ final class PushBody {
         return withoutToken.length + KeyToken.CHARS <= Envelope.MAX_COMMAND_BYTES;
     }
 
-    private static List<Push> jobs(Label queue, HttpRequest request) {
+    private static List<Push> jobs(Label queue, HttpRequest request, Consumer<String> warnings) {
         try (JsonParser json = JSON.createParser(text(request))) {
             JsonToken first = json.nextToken();
             List<Push> jobs = List.of();
             if (first == JsonToken.START_ARRAY) {
-                jobs = array(queue, json);
+                jobs = array(queue, json, warnings);
             } else if (first == JsonToken.START_OBJECT) {
-                jobs = List.of(job(queue, json, ""));
+                jobs = List.of(job(queue, json, "", warnings));
             }
             if (jobs.isEmpty() || json.nextToken() != null) {
                 throw JsonError.of(Reason.MALFORMED, FORM);
@@ -118,11 +125,11 @@ final class PushBody {
         return text;
     }
 
-    private static List<Push> array(Label queue, JsonParser json) throws IOException {
+    private static List<Push> array(Label queue, JsonParser json, Consumer<String> warnings) throws IOException {
         List<Push> jobs = new ArrayList<>();
         int bytes = 0;
         while (json.nextToken() != JsonToken.END_ARRAY) {
-            Push job = job(queue, json, "record " + (jobs.size() + 1) + ": ");
+            Push job = job(queue, json, "record " + (jobs.size() + 1) + ": ", warnings);
             jobs.add(job);
             bytes += job.items().get(0).length + job.options().attributes().storedBytes();
             if (jobs.size() > PushJobs.MAX_JOBS || bytes > Envelope.MAX_COMMAND_BYTES) {
@@ -132,9 +139,9 @@ final class PushBody {
         return jobs;
     }
 
-    private static Push job(Label queue, JsonParser json, String where) throws IOException {
+    private static Push job(Label queue, JsonParser json, String where, Consumer<String> warnings) throws IOException {
         try {
-            return PushRecords.read(json, false).to(queue);
+            return PushRecords.read(json, false, warnings).to(queue);
         } catch (IllegalArgumentException wrong) {
             throw JsonError.of(
                     wrong.getCause() instanceof JobBuilder.ItemTooLarge ? Reason.TOO_LARGE : Reason.MALFORMED,
@@ -151,7 +158,7 @@ final class PushBody {
 
     /** Empty without a key. */
     private static String token(HttpRequest request, byte[] content) {
-        String key = request.fields().get("idempotency-key");
+        String key = request.idempotencyKey().orElse(null);
         if (key == null) {
             return "";
         } else if (key.isEmpty() || key.length() > MAX_KEY_CHARS) {

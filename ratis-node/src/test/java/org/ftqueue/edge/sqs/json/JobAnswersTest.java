@@ -3,13 +3,14 @@ package org.ftqueue.edge.sqs.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import java.util.Optional;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.junit.jupiter.api.Test;
 
 class JobAnswersTest {
     private static int statusOfPush(Outcome outcome, boolean keyed) {
-        return catchThrowableOfType(JsonError.class, () -> JobAnswers.pushed(outcome, keyed))
+        return catchThrowableOfType(JsonError.class, () -> JobAnswers.pushed(outcome, keyed, Optional.empty()))
                 .response(false)
                 .status();
     }

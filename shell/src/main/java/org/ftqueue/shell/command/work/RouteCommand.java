@@ -9,8 +9,8 @@ import org.ftqueue.client.RemoteWork.Blame;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.shell.command.work.route.RouteHost;
 
-/** Gives the worker of a route the options, the output and the signals of {@code ftq work}. */
-record RouteCommand(OutputUse use, QueueLabels labels, WorkReport report, StopSignals signals) implements RouteHost {
+/** Gives the worker of a route the options and the output of {@code ftq work}. */
+record RouteCommand(OutputUse use, QueueLabels labels, WorkReport report) implements RouteHost {
     @Override
     public Optional<Label> begin(WorkItem item) throws InterruptedException {
         // Unread lines must not pile up.
@@ -42,11 +42,6 @@ record RouteCommand(OutputUse use, QueueLabels labels, WorkReport report, StopSi
     @Override
     public boolean pushesJoinTheBatch() {
         return use.sameBatch();
-    }
-
-    @Override
-    public void awaitStop() {
-        signals.await(Long.MAX_VALUE);
     }
 
     @Override

@@ -71,7 +71,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  ftq work photos --parallel 4 --grace 20s -- ./resize.sh",
-            "  ftq work mail --parallel 16 --url http://127.0.0.1:3000/jobs",
+            "  ftq work mail --parallel 4 --url http://127.0.0.1:3000/jobs",
             "  ftq work urgent jobs -- python3 work.py          urgent ones first",
             "  ftq work pages --to words -- wc -w               push what it prints, exactly once",
             "  ftq work reports --keep-output -- ./report.sh    for 'ftq queue status'",
@@ -97,6 +97,12 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
 
     @Option(names = "--insecure", description = "With --url: allow plain HTTP beyond this machine.")
     private boolean insecure;
+
+    @Option(
+            names = "--header",
+            paramLabel = "HEADER",
+            description = "With --url: add a header, such as 'X-Forwarded-Proto: https'; repeatable.")
+    private List<String> headers = List.of();
 
     @Option(
             names = "--parallel",
@@ -235,8 +241,8 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
 
     private Optional<RouteAddress> route(boolean hasProgram, Invocation shell) {
         if (url == null) {
-            if (insecure) {
-                throw Failure.usage("--insecure goes with --url");
+            if (insecure || !headers.isEmpty()) {
+                throw Failure.usage((insecure ? "--insecure" : "--header") + " goes with --url");
             }
             return Optional.empty();
         } else if (hasProgram) {
@@ -246,7 +252,8 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
         } else if (passSecrets) {
             throw Failure.usage("--pass-secrets goes with a program; a route gets only FTQ_URL_SECRET");
         }
-        return Optional.of(RouteAddress.of(url, insecure, shell.environment().variables()));
+        return Optional.of(
+                RouteAddress.of(url, insecure, headers, shell.environment().variables()));
     }
 
     /** With the access key that is in use, also if it came from a file. */
@@ -316,8 +323,7 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
         FtqClient client = client(shell);
         try (StopSignals signals = new StopSignals();
                 WorkReport report = new WorkReport(shell.output(), shell.statusLine(), labels, true);
-                RouteWorker route =
-                        new RouteWorker(address, options, new RouteCommand(outputUse(), labels, report, signals))) {
+                RouteWorker route = new RouteWorker(address, options, new RouteCommand(outputUse(), labels, report))) {
             if (route.awaitApplication(signals.first())) {
                 return awaitEnd(route.start(client, report), report, signals);
             }

@@ -260,7 +260,9 @@ final class WorkReport implements WorkListener, AutoCloseable {
     synchronized void finishing() {
         if (!startNanos.isEmpty()) {
             remark("finishing " + startNanos.size() + "; Ctrl-C again "
-                    + (posts ? "exits, and leaves their items leased" : "terminates them and releases their items"));
+                    + (posts
+                            ? "exits, and delays their items until after their deadlines"
+                            : "terminates them and releases their items"));
         }
     }
 

@@ -5,19 +5,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.ftqueue.client.RemoteWork;
-import org.ftqueue.client.Worker;
+import org.ftqueue.client.RemoteWorker;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.shell.environment.Failure;
 
 /**
- * Knows whether the application is away or busy, and pauses the worker meanwhile. One thread sends all probes, so jobs that fail together
+ * Knows whether the application is away, and pauses the worker meanwhile. One thread sends all probes, so jobs that fail together
  * share one. The application is away at first. Thread-safe.
  */
 final class Availability implements AutoCloseable {
-    private static final long FIRST_PAUSE_MILLIS = 100;
-    private static final long LONGEST_PAUSE_MILLIS = 5_000;
-    private static final long LONGEST_RETRY_AFTER_MILLIS = 60_000;
     private static final long REMINDER_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final RouteAddress address;
@@ -25,12 +21,10 @@ final class Availability implements AutoCloseable {
     private final Consumer<String> remarks;
     private final Thread thread = DaemonThreads.unstarted("route-probes", this::run);
     private final CompletableFuture<Void> firstReady = new CompletableFuture<>();
+    private final Pauses pauses = new Pauses();
 
     private Consumer<Boolean> setPaused = pause -> {};
     private boolean away = true;
-    private boolean paused = true;
-    private long pauseMillis = FIRST_PAUSE_MILLIS;
-    private long pauseEndNanos = System.nanoTime();
     private long lastAwayNanos = System.nanoTime();
 
     /** Probes are numbered from 1. */
@@ -57,9 +51,9 @@ final class Availability implements AutoCloseable {
     }
 
     /** Pauses and resumes this worker from now on. */
-    synchronized void control(Worker worker) {
-        setPaused = pause -> RemoteWork.setPaused(worker, pause);
-        setPaused.accept(paused);
+    synchronized void control(RemoteWorker worker) {
+        setPaused = worker::setPaused;
+        setPaused.accept(away);
     }
 
     /** Asks for a probe, without waiting for it. */
@@ -84,23 +78,9 @@ final class Availability implements AutoCloseable {
         return away || lastAwayNanos - nanos > 0;
     }
 
-    /** Pauses the worker, for twice as long as the last time unless a job has got an outcome since. */
-    synchronized void backOff(Optional<Duration> retryAfter) {
-        long now = System.nanoTime();
-        long millis = Math.min(retryAfter.orElse(Duration.ZERO).toMillis(), LONGEST_RETRY_AFTER_MILLIS);
-        if (pauseEndNanos - now <= 0) {
-            millis = Math.max(millis, pauseMillis);
-            pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
-        }
-        pauseEndNanos = now + Math.max(pauseEndNanos - now, TimeUnit.MILLISECONDS.toNanos(millis));
-        paused = true;
-        setPaused.accept(true);
-        notifyAll();
-    }
-
     /** Notes that a job has got an outcome. */
-    synchronized void answered() {
-        pauseMillis = FIRST_PAUSE_MILLIS;
+    void answered() {
+        pauses.reset();
     }
 
     private void run() {
@@ -116,14 +96,14 @@ final class Availability implements AutoCloseable {
     /** Blocks until a probe is due, and returns whether the application is away. */
     private synchronized boolean awaitNeed() throws InterruptedException {
         while (wanted <= begun && !hasPausedEnough()) {
-            TimeUnit.NANOSECONDS.timedWait(this, paused ? pauseEndNanos - System.nanoTime() : Long.MAX_VALUE);
+            TimeUnit.NANOSECONDS.timedWait(this, away ? pauses.leftNanos() : Long.MAX_VALUE);
         }
         begun++;
         return away;
     }
 
     private boolean hasPausedEnough() {
-        return paused && pauseEndNanos - System.nanoTime() <= 0;
+        return away && pauses.leftNanos() <= 0;
     }
 
     /** An application that returns may be a new version, so it must prove again that it checks the secret. */
@@ -147,7 +127,9 @@ final class Availability implements AutoCloseable {
     private synchronized void foundAway(String problem, Optional<Duration> retryAfter) {
         ended++;
         away = true;
-        backOff(retryAfter);
+        pauses.begin(retryAfter);
+        setPaused.accept(true);
+        notifyAll();
         String kind = problem.split(": ", 2)[0];
         if (!kind.equals(told) || System.nanoTime() - toldNanos > REMINDER_NANOS) {
             told = kind;
@@ -161,15 +143,12 @@ final class Availability implements AutoCloseable {
         ended++;
         if (away) {
             away = false;
+            setPaused.accept(false);
             lastAwayNanos = System.nanoTime();
         }
         if (!told.isEmpty()) {
             told = "";
             remarks.accept(address + " is ready");
-        }
-        if (hasPausedEnough()) {
-            paused = false;
-            setPaused.accept(false);
         }
         notifyAll();
     }

@@ -42,7 +42,10 @@ final class ErrorPages {
         if (status / 100 == 3) {
             return status(status) + " redirect"
                     + location.map(to -> " to " + line(to.split("\\?", 2)[0])).orElse("")
-                    + " (give the final URL, and exempt the route from the login)";
+                    + " (give the final URL, and exempt the route from the login"
+                    + (location.orElse("").startsWith("https:")
+                            ? "; if the application forces HTTPS, add --header 'X-Forwarded-Proto: https')"
+                            : ")");
         }
         String remedy = switch (status) {
             case 401, 403, 419 ->
@@ -50,7 +53,7 @@ final class ErrorPages {
             case 413 -> " (raise the body limit of the application and its proxy)";
             default -> status / 100 == 2 ? " without an outcome in JSON, such as {\"outcome\":\"done\"}" : "";
         };
-        String page = new String(body, 0, Math.min(body.length, AnswerBody.HEAD_BYTES), StandardCharsets.UTF_8);
+        String page = new String(body, 0, Math.min(body.length, AnswerReader.HEAD_BYTES), StandardCharsets.UTF_8);
         String text = line(page.stripLeading().startsWith("{") ? page : withoutMarkup(page));
         return status(status) + remedy + (status(status).endsWith(text) ? "" : ": " + text);
     }

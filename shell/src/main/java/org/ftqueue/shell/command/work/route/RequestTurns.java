@@ -61,7 +61,7 @@ final class RequestTurns {
         return crashes.getOrDefault(item.id(), 0) > CRASHES_UNTIL_ALONE;
     }
 
-    /** Notes that the application may have crashed or hung during this job. */
+    /** Notes that the whole application went down during this job. */
     synchronized void suspect(WorkItem item) {
         crashes.merge(item.id(), 1, Integer::sum);
         if (crashes.size() > MOST_REMEMBERED) {

@@ -2,15 +2,19 @@ package org.ftqueue.shell.command.work.route;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.ftqueue.shell.environment.Failure;
 
-/** The checked URL of a route, and its secret. Immutable. */
+/** The checked URL of a route, its secret and its headers. Immutable. */
 public final class RouteAddress {
     static final String VARIABLE = "FTQ_URL_SECRET";
 
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
     private static final int HIGHEST_PORT = 65_535;
     private static final Pattern VALID_SECRET = Pattern.compile("[ -~]{1,1024}");
 
@@ -19,8 +23,10 @@ public final class RouteAddress {
 
     private final URI uri;
     private final String secret;
+    private final RequestHead head;
 
-    private RouteAddress(URI uri, String secret) {
+    private RouteAddress(URI uri, String secret, RequestHead head) {
+        this.head = head;
         this.uri = uri;
         this.secret = secret;
     }
@@ -29,8 +35,9 @@ public final class RouteAddress {
      * Checks the URL, and the secret in these variables. Throws a {@link Failure} that repeats neither.
      *
      * @param insecure whether plain HTTP may leave this machine
+     * @param headers each as {@code Name: value}
      */
-    public static RouteAddress of(String url, boolean insecure, Map<String, String> variables) {
+    public static RouteAddress of(String url, boolean insecure, List<String> headers, Map<String, String> variables) {
         URI uri = parse(url)
                 .orElseThrow(
                         () -> Failure.usage(
@@ -41,13 +48,14 @@ public final class RouteAddress {
             throw Failure.usage("jobs and the secret would reach " + uri.getHost()
                     + " unencrypted; use https://, or add --insecure in a network that you trust");
         }
+        RequestHead head = new RequestHead(uri, headers);
         String secret = variables.getOrDefault(VARIABLE, "").strip();
         if (!VALID_SECRET.matcher(secret).matches()) {
             throw Failure.usage(
                     VARIABLE + (secret.isEmpty() ? " is not set" : " must be one line of at most 1024 ASCII characters")
                             + "; give the worker and the application the same value, such as one from 'openssl rand -hex 32'");
         }
-        return new RouteAddress(uri, secret);
+        return new RouteAddress(uri, secret, head);
     }
 
     private static Optional<URI> parse(String url) {
@@ -68,12 +76,26 @@ public final class RouteAddress {
                 || host.matches("127\\.\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}");
     }
 
-    URI uri() {
-        return uri;
+    boolean isHttps() {
+        return uri.getScheme().equalsIgnoreCase("https");
     }
 
-    String authorization() {
-        return "Bearer " + secret;
+    String host() {
+        return uri.getHost();
+    }
+
+    int port() {
+        return uri.getPort() > 0 ? uri.getPort() : isHttps() ? HTTPS_PORT : HTTP_PORT;
+    }
+
+    /** Returns the bytes of a request before its body. */
+    byte[] head(int bodyBytes, boolean withSecret, Map<String, String> trace) {
+        Map<String, String> headers = new HashMap<>(trace);
+        headers.put("Content-Length", Integer.toString(bodyBytes));
+        if (withSecret) {
+            headers.put("Authorization", "Bearer " + secret);
+        }
+        return head.with(headers);
     }
 
     /** Returns a text of the application without the secret. */
@@ -89,7 +111,7 @@ public final class RouteAddress {
                 shown.append(text.charAt(i));
             }
         }
-        return shown.toString();
+        return head.redact(shown.toString());
     }
 
     /** Leaves out the query, which may hold a token. */

@@ -11,20 +11,36 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.Item;
-import org.ftqueue.api.PushOptions;
 import org.ftqueue.client.WorkItem;
+import org.ftqueue.records.JobBuilder;
 import org.ftqueue.records.PushRecord;
 import org.ftqueue.records.PushRecords;
-import org.ftqueue.text.Durations;
+import org.ftqueue.records.RecordField;
 import org.ftqueue.text.Excerpts;
 
-/** An answer with an explicit outcome. A null counts as an absent value. Immutable. */
+/** An answer with an explicit outcome. Its names match as those of a record do. A null counts as an absent value. Immutable. */
 record RouteAnswer(Outcome outcome, Map<String, RouteJson.Value> members) {
     private static final int LONGEST_REASON = 1_000;
     private static final int MOST_PUSHES = 10_000;
+    private static final Set<String> NAMES = Set.of(
+            "outcome",
+            "result",
+            "push",
+            "pushes",
+            "checkpoints",
+            "progress",
+            "reason",
+            "after",
+            "done",
+            "total",
+            "text");
+
+    /** The JSON that programs write for an option that they have not set. */
+    private static final Set<String> UNSET = Set.of("null", "false", "0", "\"\"", "[]", "{}");
 
     /** Each has the names that may go with it. */
     enum Outcome {
@@ -43,7 +59,7 @@ record RouteAnswer(Outcome outcome, Map<String, RouteJson.Value> members) {
 
     /** Returns empty unless the body is a JSON object with a known outcome. */
     static Optional<RouteAnswer> parse(byte[] body) {
-        Map<String, RouteJson.Value> members = RouteJson.members(body);
+        Map<String, RouteJson.Value> members = named(RouteJson.members(body));
         RouteJson.Value given = members.get("outcome");
         for (Outcome outcome : Outcome.values()) {
             if (given != null && given.text().equals(outcome.word)) {
@@ -51,6 +67,19 @@ record RouteAnswer(Outcome outcome, Map<String, RouteJson.Value> members) {
             }
         }
         return Optional.empty();
+    }
+
+    /** Gives the known names their usual spelling. Returns no members if a name then has two values. */
+    private static Map<String, RouteJson.Value> named(Map<String, RouteJson.Value> object) {
+        Map<String, RouteJson.Value> named = new LinkedHashMap<>();
+        for (Map.Entry<String, RouteJson.Value> member : object.entrySet()) {
+            String normal = RecordField.normal(member.getKey());
+            if (!member.getValue().json().equals("null")
+                    && named.put(NAMES.contains(normal) ? normal : member.getKey(), member.getValue()) != null) {
+                return Map.of();
+            }
+        }
+        return named;
     }
 
     boolean isFailure() {
@@ -62,7 +91,7 @@ record RouteAnswer(Outcome outcome, Map<String, RouteJson.Value> members) {
         for (String name : members.keySet()) {
             if (!name.equals("outcome")
                     && !outcome.names.contains(name)
-                    && text(members, name).isPresent()) {
+                    && option(name).isPresent()) {
                 warnings.accept(Excerpts.quote(name) + " is ignored; the outcome '" + outcome.word + "' may have "
                         + String.join(", ", outcome.names));
             }
@@ -70,7 +99,7 @@ record RouteAnswer(Outcome outcome, Map<String, RouteJson.Value> members) {
     }
 
     String reason() {
-        return text(members, "reason")
+        return option("reason")
                 .filter(reason -> !reason.isBlank())
                 .map(reason -> Excerpts.cut(reason, LONGEST_REASON))
                 .orElse("the route answered '" + outcome.word + "'");
@@ -83,28 +112,26 @@ record RouteAnswer(Outcome outcome, Map<String, RouteJson.Value> members) {
     /** Returns the delay of a retry; empty, with a warning, if it is malformed. */
     Optional<Duration> after(Consumer<String> warnings) {
         try {
-            return text(members, "after").map(RouteAnswer::delay);
+            Optional<String> given =
+                    option("after").or(() -> text(members, "after").filter("0"::equals));
+            Optional<Duration> delay = given.map(JobBuilder::delayMillis).map(Duration::ofMillis);
+            if (delay.equals(Optional.of(Duration.ZERO))) {
+                warnings.accept(
+                        "an 'after' of 0 or less retries at once, which soon uses up all deliveries; leave it out for the backoff");
+            }
+            return delay;
         } catch (IllegalArgumentException malformed) {
             warnings.accept("'after' is ignored; give a duration such as \"30s\", or seconds, of at most 366 days");
             return Optional.empty();
         }
     }
 
-    private static Duration delay(String text) {
-        Duration delay = text.matches("-?[0-9.]{1,30}")
-                ? Duration.ofMillis(Math.max(0, Math.round(Double.parseDouble(text) * 1_000)))
-                : Durations.parse(Excerpts.cut(text, LONGEST_REASON));
-        if (delay.compareTo(Duration.ofMillis(PushOptions.MAX_MILLIS)) > 0) {
-            throw new IllegalArgumentException("too long");
-        }
-        return delay;
-    }
-
     /** Passes the progress on, or gives a warning if it is malformed. */
     void reportProgress(WorkItem item, Consumer<String> warnings) {
         try {
-            text(members, "progress")
+            option("progress")
                     .map(RouteJson::members)
+                    .map(RouteAnswer::named)
                     .ifPresent(progress -> item.progress(
                             Long.parseLong(text(progress, "done").orElse("")),
                             text(progress, "total").map(Long::parseLong).orElse(-1L),
@@ -128,11 +155,11 @@ record RouteAnswer(Outcome outcome, Map<String, RouteJson.Value> members) {
     }
 
     /** Returns the records, each with its queue. Throws {@link IllegalArgumentException} if one is malformed. */
-    List<PushRecord> pushes() {
+    List<PushRecord> pushes(Consumer<String> warnings) {
         if (text(members, "pushes").isPresent()) {
             throw new IllegalArgumentException("the answer has 'pushes'; name it 'push'");
         }
-        Optional<String> given = text(members, "push");
+        Optional<String> given = option("push");
         List<PushRecord> records = new ArrayList<>();
         if (given.isEmpty()) {
             return records;
@@ -140,14 +167,14 @@ record RouteAnswer(Outcome outcome, Map<String, RouteJson.Value> members) {
         try (JsonParser json = RouteJson.FACTORY.createParser(
                 Objects.requireNonNull(members.get("push")).json())) {
             if (json.nextToken() != JsonToken.START_ARRAY) {
-                return List.of(PushRecords.read(json, true));
+                return List.of(PushRecords.read(json, true, warnings));
             }
             while (json.nextToken() != JsonToken.END_ARRAY) {
                 if (records.size() == MOST_PUSHES) {
                     throw new IllegalArgumentException(
                             "an answer has at most " + MOST_PUSHES + "; answer 'continue' with a part of them");
                 }
-                records.add(PushRecords.read(json, true));
+                records.add(PushRecords.read(json, true, warnings));
             }
             return records;
         } catch (IOException | IllegalArgumentException wrong) {
@@ -156,9 +183,13 @@ record RouteAnswer(Outcome outcome, Map<String, RouteJson.Value> members) {
         }
     }
 
-    private static Optional<String> text(Map<String, RouteJson.Value> object, String name) {
-        return Optional.ofNullable(object.get(name))
-                .filter(value -> !value.json().equals("null"))
+    private Optional<String> option(String name) {
+        return Optional.ofNullable(members.get(name))
+                .filter(value -> !UNSET.contains(value.json()))
                 .map(RouteJson.Value::text);
+    }
+
+    private static Optional<String> text(Map<String, RouteJson.Value> object, String name) {
+        return Optional.ofNullable(object.get(name)).map(RouteJson.Value::text);
     }
 }

@@ -1,131 +1,177 @@
 package org.ftqueue.shell.command.work.route;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.channels.UnresolvedAddressException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.StandardSocketOptions;
+import java.net.UnknownHostException;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import org.ftqueue.api.Item;
+import org.ftqueue.env.DaemonThreads;
 
-/** Sends requests to the route: each at most once, through no proxy, and without following a redirect. Thread-safe. */
-final class RouteClient {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-    private static final int PROBE_SECONDS = 10;
+/**
+ * Sends requests to the route: each at most once, through no proxy, and without following a redirect. Each has a new connection, since a
+ * server may close an idle one at any time, and a request that meets the close has an unknown outcome. Thread-safe.
+ */
+final class RouteClient implements AutoCloseable {
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
+    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
     private static final int LARGE_ANSWERS_AT_ONCE = 2;
     private static final int ANSWER_BUDGET_BYTES = 24 << 20;
+    private static final int WRITE_BYTES = 16 << 10;
+    private static final Pattern SIMPLE_NAME = Pattern.compile("[A-Za-z][-A-Za-z0-9]{0,62}");
     private static final byte[] PROBE = Item.of("{\"probe\":true}");
 
-    static {
-        // In seconds. Servers close idle connections after as few as two, and a request that meets the close has an
-        // unknown outcome.
-        System.getProperties().putIfAbsent("jdk.httpclient.keepalive.timeout", "1");
-    }
-
     private final RouteAddress address;
-    private final Semaphore answerBudget = new Semaphore(ANSWER_BUDGET_BYTES);
-    private final Semaphore largeAnswers = new Semaphore(LARGE_ANSWERS_AT_ONCE, true);
-    private final HttpClient http;
+    private final AnswerReader.Memory answers = new AnswerReader.Memory(ANSWER_BUDGET_BYTES, LARGE_ANSWERS_AT_ONCE);
+    private final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(
+            1, DaemonThreads.named("route-timers"), new ThreadPoolExecutor.DiscardPolicy());
 
     RouteClient(RouteAddress address) {
         this.address = address;
-        // HTTP/2 would begin with an upgrade, which servers with WebSockets drop.
-        HttpClient.Builder builder = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .proxy(HttpClient.Builder.NO_PROXY)
-                .connectTimeout(CONNECT_TIMEOUT);
-        if (address.uri().getScheme().equalsIgnoreCase("http")) {
-            // No callback blocks. Encryption, though, would keep the selector from noticing closed connections.
-            builder.executor(Runnable::run);
-        }
-        this.http = builder.build();
+        timers.setRemoveOnCancelPolicy(true);
     }
 
-    /** Blocks until the request has ended. Only an interrupt bounds the wait; it closes the connection. */
-    Exchange post(byte[] job, Map<String, String> headers) throws InterruptedException {
-        HttpRequest.Builder request = request(job, true);
-        headers.forEach(request::header);
-        long startNanos = System.nanoTime();
-        try (AnswerBody body = new AnswerBody(answerBudget)) {
-            HttpResponse<AnswerBody> response = http.send(request.build(), info -> body);
-            Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
-            return body.isSmall() ? read(response, took) : readLarge(response, took);
-        } catch (IOException | ExecutionException | IllegalArgumentException e) {
-            // The JDK throws the last one for a malformed Content-Length.
-            return unanswered(e);
+    /** Runs an action that does not block, unless it is cancelled within this time. */
+    Future<?> after(Duration time, Runnable action) {
+        return timers.schedule(action, time.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /**
+     * Blocks until the request has ended. Only an interrupt bounds the wait; it closes the connection.
+     *
+     * @param sent runs when the request is written
+     */
+    Exchange post(byte[] job, Map<String, String> headers, Runnable sent) throws InterruptedException {
+        try (SocketChannel channel = SocketChannel.open()) {
+            return exchange(connect(channel), address.head(job.length, true, headers), job, answers, sent);
+        } catch (IOException e) {
+            return unsent(e);
         }
     }
 
-    /** Blocks for at most 10 seconds. */
+    /** Blocks for at most {@link #PROBE_TIMEOUT} after it has connected. */
     Exchange probe(boolean withSecret) throws InterruptedException {
-        Future<HttpResponse<AnswerBody>> pending =
-                http.sendAsync(request(PROBE, withSecret).build(), info -> new AnswerBody(new Semaphore(0)));
+        try (SocketChannel channel = SocketChannel.open()) {
+            Socket socket = connect(channel);
+            long startNanos = System.nanoTime();
+            Future<?> timeout = after(PROBE_TIMEOUT, () -> abort(channel));
+            Exchange probe = exchange(
+                    socket,
+                    address.head(PROBE.length, withSecret, Map.of()),
+                    PROBE,
+                    new AnswerReader.Memory(0, 1),
+                    () -> {});
+            timeout.cancel(false);
+            return probe.kind() == Exchange.Kind.BROKEN && System.nanoTime() - startNanos >= PROBE_TIMEOUT.toNanos()
+                    ? Exchange.unanswered(Exchange.Kind.TIMEOUT, "no answer within " + PROBE_TIMEOUT.toSeconds() + "s")
+                    : probe;
+        } catch (IOException e) {
+            return unsent(e);
+        }
+    }
+
+    @SuppressWarnings("AddressSelection") // The first address is the one that the system prefers.
+    private Socket connect(SocketChannel channel) throws IOException {
+        channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        // Closing then resets the connection. Otherwise each job could leave a port in TIME_WAIT for a minute.
+        channel.setOption(StandardSocketOptions.SO_LINGER, 0);
+        channel.socket().connect(new InetSocketAddress(address.host(), address.port()), CONNECT_TIMEOUT_MILLIS);
+        if (!address.isHttps()) {
+            return channel.socket();
+        }
         try {
-            HttpResponse<AnswerBody> response = pending.get(PROBE_SECONDS, TimeUnit.SECONDS);
-            response.body().close();
-            return read(response, Duration.ZERO);
-        } catch (ExecutionException e) {
-            return unanswered(e);
-        } catch (TimeoutException e) {
-            return Exchange.unanswered(Exchange.Kind.TIMEOUT, "no answer within " + PROBE_SECONDS + "s");
-        } finally {
-            if (!pending.isDone()) {
-                pending.cancel(true);
+            SSLSocket tls = (SSLSocket) ((SSLSocketFactory) SSLSocketFactory.getDefault())
+                    .createSocket(channel.socket(), address.host(), address.port(), true);
+            SSLParameters parameters = tls.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            if (SIMPLE_NAME.matcher(address.host()).matches()) {
+                // By itself, the JDK sends only names with a dot.
+                parameters.setServerNames(List.of(new SNIHostName(address.host())));
             }
+            tls.setSSLParameters(parameters);
+            tls.setSoTimeout(CONNECT_TIMEOUT_MILLIS);
+            tls.startHandshake();
+            tls.setSoTimeout(0);
+            return tls;
+        } catch (IOException e) {
+            throw new SSLException(e.getMessage(), e);
         }
     }
 
-    private HttpRequest.Builder request(byte[] body, boolean withSecret) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(address.uri())
-                .header("Content-Type", "application/json")
-                .header("Accept", "application/json")
-                .header("User-Agent", "ftq-work")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(body));
-        return withSecret ? request.header("Authorization", address.authorization()) : request;
+    private static Exchange exchange(Socket socket, byte[] head, byte[] body, AnswerReader.Memory memory, Runnable sent)
+            throws InterruptedException {
+        long startNanos = System.nanoTime();
+        try (AnswerReader answer = new AnswerReader(memory)) {
+            InputStream in = socket.getInputStream();
+            write(socket, head, body);
+            sent.run();
+            return answer.read(in, startNanos);
+        } catch (SSLHandshakeException refused) {
+            // In TLS 1.3, a server refuses a client after the client's part of the handshake.
+            return unsent(refused);
+        } catch (IOException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            return Exchange.unanswered(
+                    Exchange.Kind.BROKEN,
+                    e instanceof SSLException
+                            ? "TLS failed: " + e.getMessage()
+                            : "the connection ended without a complete HTTP answer");
+        }
     }
 
-    /** Parsing takes several times the size of an answer, so few run at once. */
-    private Exchange readLarge(HttpResponse<AnswerBody> response, Duration took)
-            throws InterruptedException, ExecutionException {
-        largeAnswers.acquire();
+    /** Writes in pieces, since each thread keeps a direct buffer of the largest size that it has written. */
+    private static void write(Socket socket, byte[] head, byte[] body) {
         try {
-            response.body().awaitRest();
-            return read(response, took);
-        } finally {
-            largeAnswers.release();
-        }
-    }
-
-    private static Exchange read(HttpResponse<AnswerBody> response, Duration took) {
-        return Exchange.of(
-                response.statusCode(), response.headers(), response.body().bytes(), took);
-    }
-
-    private static Exchange unanswered(Exception thrown) {
-        Exchange found =
-                Exchange.unanswered(Exchange.Kind.BROKEN, "the connection ended without a complete HTTP answer");
-        for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            if (cause instanceof UnresolvedAddressException) {
-                return Exchange.unanswered(Exchange.Kind.UNSENT, "its host name is unknown");
-            } else if (cause instanceof SSLHandshakeException) {
-                return Exchange.unanswered(Exchange.Kind.UNSENT, "the TLS handshake failed: " + cause.getMessage());
-            } else if (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException) {
-                found = Exchange.unanswered(Exchange.Kind.UNSENT, "no connection to the application");
-            } else if (cause instanceof SSLException) {
-                found = Exchange.unanswered(Exchange.Kind.BROKEN, "TLS failed: " + cause.getMessage());
+            OutputStream out = new BufferedOutputStream(
+                    socket.getOutputStream(), Math.min(head.length + body.length, WRITE_BYTES));
+            out.write(head);
+            for (int at = 0; at < body.length; at += WRITE_BYTES) {
+                out.write(body, at, Math.min(WRITE_BYTES, body.length - at));
             }
+            out.flush();
+        } catch (IOException closed) {
+            // A server may answer 413 and close without reading the body. The read gets that answer, or fails too.
         }
-        return found;
+    }
+
+    private static Exchange unsent(IOException why) {
+        String text =
+                why instanceof UnknownHostException ? "its host name is unknown" : "no connection to the application";
+        return Exchange.unanswered(
+                Exchange.Kind.UNSENT,
+                why instanceof SSLException ? "the TLS handshake failed: " + why.getMessage() : text);
+    }
+
+    private static void abort(SocketChannel channel) {
+        try {
+            channel.close();
+        } catch (IOException closed) {
+            // The probe reports its timeout.
+        }
+    }
+
+    @Override
+    public void close() {
+        timers.shutdownNow();
     }
 }

@@ -16,9 +16,6 @@ public interface RouteHost {
     /** Returns whether a job's pushes become members of its batch. */
     boolean pushesJoinTheBatch();
 
-    /** Blocks until the worker was told to stop, or the thread is interrupted. Keeps the interrupt. */
-    void awaitStop();
-
     /** Tells the operator. Must not block. */
     void remark(String line);
 }

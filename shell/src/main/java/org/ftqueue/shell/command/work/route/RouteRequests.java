@@ -2,20 +2,26 @@ package org.ftqueue.shell.command.work.route;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.RemoteWork;
 import org.ftqueue.client.RemoteWork.AttemptFailure;
 import org.ftqueue.client.RemoteWork.Blame;
+import org.ftqueue.client.RemoteWork.Keeps;
+import org.ftqueue.client.RemoteWorker;
 import org.ftqueue.client.WorkItem;
+import org.ftqueue.client.WorkOptions;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.text.Durations;
 
 /**
- * Gets the outcome of one request, or decides what its absence means for the job. A request cannot be killed. So the handler of one that
- * may still run waits for the worker's timeout, which is {@link #MARGIN} after the deadline, and keeps its lease and its place. Thread-safe.
+ * Gets the outcome of one request, or decides what its absence means for the job. A request cannot be killed. So a job that may still run
+ * keeps its lease until the worker's timeout, which is {@link #MARGIN} after the deadline. Thread-safe.
  */
 final class RouteRequests implements AutoCloseable {
     static final Duration MARGIN = Duration.ofSeconds(30);
@@ -29,16 +35,27 @@ final class RouteRequests implements AutoCloseable {
     private final RouteHost host;
     private final Duration limit;
     private final RequestTurns turns = new RequestTurns();
-    private final ScheduledThreadPoolExecutor deadlines =
-            new ScheduledThreadPoolExecutor(1, DaemonThreads.named("route-deadlines"));
+    private final Capacity capacity;
+    private final Thread capacityProbes;
+    private final Map<QueueRef, Pauses> busyQueues = new ConcurrentHashMap<>();
+    private volatile BiConsumer<WorkItem, Duration> pauseQueue = (item, pause) -> {};
 
-    RouteRequests(RouteClient client, RouteAddress address, Availability availability, RouteHost host, Duration limit) {
+    RouteRequests(
+            RouteClient client, RouteAddress address, Availability availability, RouteHost host, WorkOptions options) {
         this.client = client;
         this.address = address;
         this.availability = availability;
         this.host = host;
-        this.limit = limit;
-        deadlines.setRemoveOnCancelPolicy(true);
+        this.limit = options.limit();
+        this.capacity = new Capacity(options.parallel(), host::remark, System::nanoTime);
+        this.capacityProbes = DaemonThreads.unstarted("route-capacity", () -> capacity.watch(client));
+    }
+
+    /** Sets the slots of this worker and pauses its queues from now on. Call it once, before the worker starts. */
+    void control(RemoteWorker worker) {
+        pauseQueue = worker::pauseQueueOf;
+        capacity.control(worker::setSlots);
+        capacityProbes.start();
     }
 
     /**
@@ -52,7 +69,7 @@ final class RouteRequests implements AutoCloseable {
                     "it may have crashed the application, so other jobs run first",
                     Blame.NOBODY,
                     Optional.of(HEAD_START),
-                    false);
+                    Keeps.NOTHING);
         }
         Exchange exchange;
         long startNanos;
@@ -69,25 +86,30 @@ final class RouteRequests implements AutoCloseable {
             throw failure(item, exchange, startNanos, alone);
         }
         turns.clear(item);
+        busyQueues.remove(item.queue());
         availability.answered();
         return exchange.answer().get();
     }
 
     private Exchange send(WorkItem item, Optional<Label> queue) {
         byte[] request = RouteJson.request(item, queue, Instant.now().plus(limit));
-        Future<?> deadline = deadlines.schedule(
-                () -> {
-                    remarkStillRunning(item, timeout());
-                    availability.doubt();
-                },
-                limit.toMillis(),
-                TimeUnit.MILLISECONDS);
+        Future<?> deadline = client.after(limit, () -> {
+            remarkStillRunning(item, timeout());
+            availability.doubt();
+        });
+        Capacity.Request open = capacity.newRequest();
+        boolean withOutcome = false;
         try {
-            return client.post(request, TraceHeaders.of(item.attributes()));
+            Exchange exchange = client.post(request, TraceHeaders.of(item.attributes()), open::sent);
+            withOutcome = exchange.answer().isPresent();
+            return exchange;
         } catch (InterruptedException ended) {
-            return Exchange.unanswered(Exchange.Kind.TIMEOUT, timeout());
+            boolean early = deadline.cancel(false) && RemoteWork.isStopping(item);
+            return Exchange.unanswered(
+                    Exchange.Kind.TIMEOUT, early ? "the worker has stopped before the answer" : timeout());
         } finally {
             deadline.cancel(false);
+            open.ended(withOutcome);
         }
     }
 
@@ -97,30 +119,30 @@ final class RouteRequests implements AutoCloseable {
 
     private AttemptFailure failure(WorkItem item, Exchange exchange, long startNanos, boolean alone) {
         Exchange.Kind kind = exchange.kind();
-        if (kind == Exchange.Kind.BUSY || kind == Exchange.Kind.UNSENT) {
-            availability.backOff(exchange.retryAfter());
-        }
         boolean away = isAway(item, startNanos);
-        if (kind == Exchange.Kind.BROKEN
-                || kind == Exchange.Kind.BAD_GATEWAY
-                || (kind == Exchange.Kind.TIMEOUT && away)) {
+        if (!away
+                && (kind == Exchange.Kind.BUSY || kind == Exchange.Kind.UNAVAILABLE || kind == Exchange.Kind.UNSENT)) {
+            pauseQueue.accept(
+                    item,
+                    busyQueues
+                            .computeIfAbsent(item.queue(), queue -> new Pauses())
+                            .begin(exchange.retryAfter()));
+        }
+        if (away && (kind == Exchange.Kind.BAD_GATEWAY || exchange.keeps() != Keeps.NOTHING)) {
             turns.suspect(item);
         }
         Blame blame = switch (kind) {
             case UNSENT -> Blame.NOBODY;
-            case BUSY -> away ? Blame.APPLICATION : Blame.UNCLEAR;
+            case BUSY, UNAVAILABLE -> away ? Blame.APPLICATION : Blame.UNCLEAR;
             case BROKEN, BAD_GATEWAY, TIMEOUT -> !away ? Blame.JOB : alone ? Blame.UNCLEAR : Blame.APPLICATION;
             case OTHER, OUTCOME -> away ? Blame.APPLICATION : Blame.JOB;
         };
         String reason = address.redact(exchange.text());
-        // If the application is still there, a proxy may have cut the connection.
-        boolean mayStillRun = kind == Exchange.Kind.TIMEOUT || (kind == Exchange.Kind.BROKEN && !away);
-        if (mayStillRun && !item.wasInterrupted()) {
+        if (exchange.keeps() != Keeps.NOTHING && !item.wasInterrupted()) {
             remarkStillRunning(item, reason);
-            host.awaitStop();
         }
         return new AttemptFailure(
-                reason, blame, exchange.retryAfter().filter(delay -> blame != Blame.JOB), mayStillRun);
+                reason, blame, exchange.retryAfter().filter(delay -> blame != Blame.JOB), exchange.keeps());
     }
 
     private boolean isAway(WorkItem item, long sinceNanos) {
@@ -141,6 +163,7 @@ final class RouteRequests implements AutoCloseable {
 
     @Override
     public void close() {
-        deadlines.shutdownNow();
+        capacityProbes.interrupt();
+        client.close();
     }
 }

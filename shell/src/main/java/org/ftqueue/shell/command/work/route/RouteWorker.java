@@ -17,6 +17,8 @@ import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.RemoteWork;
 import org.ftqueue.client.RemoteWork.AttemptFailure;
 import org.ftqueue.client.RemoteWork.Blame;
+import org.ftqueue.client.RemoteWork.Keeps;
+import org.ftqueue.client.RemoteWorker;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.WorkOptions;
@@ -45,7 +47,7 @@ public final class RouteWorker implements AutoCloseable {
         this.options = options;
         this.host = host;
         this.availability = new Availability(address, client, host::remark);
-        this.requests = new RouteRequests(client, address, availability, host, options.limit());
+        this.requests = new RouteRequests(client, address, availability, host, options);
     }
 
     /** Blocks until the route answers a probe; returns false if the stop comes first. Throws if the route needs no secret. Call it once. */
@@ -60,10 +62,11 @@ public final class RouteWorker implements AutoCloseable {
 
     /** Begins to take jobs, after {@link #awaitApplication}. Close the worker before this. */
     public Worker start(FtqClient client, WorkListener listener) {
-        Worker worker =
-                client.work(options.withLimit(options.limit().plus(RouteRequests.MARGIN)), this::handle, listener);
+        RemoteWorker worker = new RemoteWorker(
+                client, options.withLimit(options.limit().plus(RouteRequests.MARGIN)), this::handle, listener);
         availability.control(worker);
-        return worker;
+        requests.control(worker);
+        return worker.start();
     }
 
     private void handle(WorkItem item) throws AttemptFailure {
@@ -98,7 +101,8 @@ public final class RouteWorker implements AutoCloseable {
                 save(answer, item);
             }
             case RETRY ->
-                throw new AttemptFailure(address.redact(answer.reason()), Blame.JOB, answer.after(this::warn), false);
+                throw new AttemptFailure(
+                        address.redact(answer.reason()), Blame.JOB, answer.after(this::warn), Keeps.NOTHING);
             case REJECT -> throw new PermanentFailureException(address.redact(answer.reason()));
         }
     }
@@ -106,7 +110,7 @@ public final class RouteWorker implements AutoCloseable {
     private void push(RouteAnswer answer, WorkItem item) {
         Optional<Label> batch = host.pushesJoinTheBatch() ? item.batch() : Optional.empty();
         try {
-            for (PushRecord push : answer.pushes()) {
+            for (PushRecord push : answer.pushes(this::warn)) {
                 item.push(new QueueCommand.Push(
                         QueueRef.of(push.queue().orElseThrow()),
                         List.of(push.item()),
