@@ -32,7 +32,8 @@ spec:
       containers:
         - name: worker
           image: ftqueue:0.8.0
-          command: [tini, --, bash, -c, 'exec ftq work pages --url http://127.0.0.1:3000/jobs --parallel 16 --limit 1m --grace 95s']
+          # Keep --parallel below PHP-FPM's pm.max_children, or puma's threads.
+          command: [tini, --, bash, -c, 'exec ftq work pages --url http://127.0.0.1:3000/jobs --parallel 4 --limit 1m --grace 95s']
           env:
             - {name: FTQ_CONNECT, value: 'ftqueue-client:7201'}
             - {name: FTQ_CERTIFICATE, value: /etc/ftqueue/certs/worker.pem}
