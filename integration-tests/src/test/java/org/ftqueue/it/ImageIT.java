@@ -41,8 +41,9 @@ class ImageIT {
                         "--fork",
                         "--kill-child",
                         SCRIPT.toString(),
-                        root.toString()))
-                .containsSubsequence("hello", "world", "ended in order", "/opt/ftqueue/licences.txt");
+                        root.toString(),
+                        REPOSITORY.resolve("conf").toString()))
+                .containsSubsequence("hello", "world", "1 words", "ended in order", "/opt/ftqueue/licences.txt");
     }
 
     private Path made() throws Exception {

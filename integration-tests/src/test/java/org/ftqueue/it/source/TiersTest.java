@@ -30,6 +30,8 @@ class TiersTest {
             Map.entry("/LargestItemsIT.java", "/BacklogIT.java"),
             Map.entry("/PipelineIT.java", "/WorkerIT.java"),
             Map.entry("/RestoreDrillIT.java", "/BackupIT.java"),
+            Map.entry("/RouteServersIT.java", "/RouteExamplesIT.java"),
+            Map.entry("/RouteReloadsIT.java", "/RouteTrapsIT.java"),
             Map.entry("/RouteDeploymentIT.java", "/RouteTrapsIT.java"),
             Map.entry("/SlowDisksIT.java", "/SlowVotesTest.java"),
             Map.entry("/SmallContainerIT.java", "/LargeItemConsumersTest.java"),
