@@ -14,7 +14,7 @@ import org.ftqueue.shell.environment.Failure;
 /** The first line of each request, and the headers that never change, with those of {@code --header}. Immutable. */
 final class RequestHead {
     private static final Pattern HEADER =
-            Pattern.compile("([-!#$%&'*+.^_`|~0-9A-Za-z]{1,256}): *+([!-~][ -~]{0,8191})");
+            Pattern.compile("^([-!#$%&'*+.^_`|~0-9A-Za-z]{1,256}): *+([!-~][ -~]{0,8191})");
     private static final Set<String> RESERVED = Set.of(
             "authorization",
             "connection",
