@@ -67,7 +67,7 @@ class WaitingTest(WithNodes):
         self.client.push(self.other, f"small {full}")
         with self.assertLogs("ftqueue", "WARNING") as logged:
             self.start()
-            eventually(lambda: sum("cannot be pushed yet" in line for line in logged.output) == 2)
+            eventually(lambda: sum("takes no more jobs" in line for line in logged.output) == 2)
         self.assertEqual([self.client.pop(full, wait=LIMIT)[0] for _ in range(4)], [b"old", b"large", b"large", b"small"])
         self.assertEqual(self.handled, ["large", "small"])
 

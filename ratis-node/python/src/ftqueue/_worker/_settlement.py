@@ -184,6 +184,7 @@ class Settlement:
                 if attempts.waited_millis >= _REPORTED_WAIT_MILLIS and news not in attempts.reported:
                     attempts.reported += (news,)
                     _report_wait(run, save if checkpoint else None, refusal, why)
+                    waiting.has_waited_long(item)
                 if not checkpoint:
                     waiting.add(item, command, pushes, refusal, partial(self._became_first, run))
                     self._worker._note_change()

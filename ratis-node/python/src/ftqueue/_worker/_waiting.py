@@ -54,6 +54,7 @@ class _Source:
     others: int = 0
     size: int = 0
     reported: bool = False
+    reported_for_space: bool = False
 
     def add(self, result: _Result, sign: int) -> None:
         self.for_space += sign if result.for_space else 0
@@ -118,6 +119,14 @@ class WaitingResults:
             source.reported = True
             line = "the worker takes no more jobs from queue %r, since %d of its finished jobs wait for their pushes; %s: %s"
             log.error(line, item.queue, source.others, "remove the cause, or cancel those jobs. The last refusal", refusal)
+
+    def has_waited_long(self, item: Item) -> None:
+        """After more than a moment, back pressure on the item's queue is worth a line in the log."""
+        source = self._sources.get(self._source_of(item))
+        if source and source.for_space >= self._parallel and not source.reported_for_space:
+            source.reported_for_space = True
+            line = "the worker takes no more jobs from queue %r until its waiting results are pushed; %s"
+            log.warning(line, item.queue, "free their target, or cancel those jobs")
 
     def remove(self, item: Item) -> None:
         """Forgets the job, if it has waited."""

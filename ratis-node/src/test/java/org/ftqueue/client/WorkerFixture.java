@@ -48,6 +48,7 @@ abstract class WorkerFixture {
     private static final Optional<Identity> ADMIN = Optional.of(Identity.client("admin"));
 
     final List<String> heard = new ArrayList<>();
+    final List<String> backPressure = new ArrayList<>();
     final List<String> handled = new ArrayList<>();
     UnreliableCluster cluster = new UnreliableCluster();
     FtqClient client = cluster.client(OPTIONS);
@@ -158,8 +159,8 @@ abstract class WorkerFixture {
         }
 
         @Override
-        public void queueHeldBack(String why) {
-            heard.add(why);
+        public void queueHeldBack(String why, boolean forSpace) {
+            (forSpace ? backPressure : heard).add(why);
         }
 
         @Override

@@ -396,6 +396,7 @@ final class HeldItem {
         Outcome.Rejected refusal = attempts.refusal.orElseThrow();
         String news = refusal.reason() == Reason.ACCESS_DENIED ? refusal.hint() : "";
         if (attempts.waitedMillis >= REPORTED_WAIT_MILLIS && attempts.reported.add(news)) {
+            loop.waiting().hasWaitedLong(item);
             String name = saves.name();
             loop.tell(
                     handled

@@ -53,8 +53,8 @@ final class LoggedWork implements WorkListener {
     }
 
     @Override
-    public void queueHeldBack(String why) {
-        LOG.log(Level.ERROR, why);
+    public void queueHeldBack(String why, boolean forSpace) {
+        LOG.log(forSpace ? Level.WARNING : Level.ERROR, why);
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
@@ -41,7 +41,7 @@ final class WaitingResults {
     private static final long LEAST_BYTES = MOST_BYTES / 1_024;
 
     private final WorkOptions options;
-    private final Consumer<String> limitReached;
+    private final BiConsumer<String, Boolean> limitReached;
     private final Map<WorkItem, Result> results = new HashMap<>();
     private final Map<QueueRef, Line> lines = new HashMap<>();
     private final Map<QueueRef, Source> sources = new HashMap<>();
@@ -84,6 +84,7 @@ final class WaitingResults {
         int others;
         long bytes;
         boolean reported;
+        boolean reportedForSpace;
 
         void add(Result result, int sign) {
             forSpace += result.forSpace ? sign : 0;
@@ -97,8 +98,8 @@ final class WaitingResults {
         }
     }
 
-    /** Creates them; {@code limitReached} gets the line for the log when a queue is held back for another cause than space. */
-    WaitingResults(WorkOptions options, Consumer<String> limitReached) {
+    /** Creates them; {@code limitReached} gets the line for the log when a queue is held back, and whether that is for space. */
+    WaitingResults(WorkOptions options, BiConsumer<String, Boolean> limitReached) {
         this.options = options;
         this.limitReached = limitReached;
     }
@@ -163,7 +164,17 @@ final class WaitingResults {
             limitReached.accept(
                     OneLine.of("the worker takes no more jobs from queue " + item.queue() + ", since " + source.others
                             + " of its finished jobs wait for their pushes; remove the cause, or cancel those jobs. The last refusal: "
-                            + refusal.hint()));
+                            + refusal.hint()), false);
+        }
+    }
+
+    /** Notes that the item has waited for more than a moment, so that back pressure on its queue is worth a line in the log. */
+    void hasWaitedLong(WorkItem item) {
+        Source source = sources.get(sourceOf(item));
+        if (source != null && source.forSpace >= options.parallel() && !source.reportedForSpace) {
+            source.reportedForSpace = true;
+            limitReached.accept(OneLine.of("the worker takes no more jobs from queue " + item.queue()
+                    + " until its waiting results are pushed; free their target, or cancel those jobs"), true);
         }
     }
 
@@ -179,7 +190,7 @@ final class WaitingResults {
             limitReached.accept(
                     OneLine.of(
                             "the worker takes no more jobs from queue " + item.queue() + " while " + source.jobs
-                                    + " of its jobs wait for their deadlines; see why their requests broke in the application's log"));
+                                    + " of its jobs wait for their deadlines; see why their requests broke in the application's log"), false);
         }
     }
 

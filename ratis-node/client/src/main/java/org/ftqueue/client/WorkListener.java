@@ -74,12 +74,13 @@ public interface WorkListener {
     }
 
     /**
-     * So many {@link #blocked} jobs of one queue wait for something other than space that the worker takes no more from that queue.
+     * So many jobs of one queue wait that the worker takes no more from that queue.
      *
      * @param why the queue, the cause and the remedy, in one line
+     * @param forSpace whether this is ordinary back pressure, which ends when the target has space
      */
-    default void queueHeldBack(String why) {
-        new LoggedWork().queueHeldBack(why);
+    default void queueHeldBack(String why, boolean forSpace) {
+        new LoggedWork().queueHeldBack(why, forSpace);
     }
 
     /** The worker stops, and has given the item back at a checkpoint or step. That uses up no delivery, and is no failure. */

@@ -68,8 +68,12 @@ record WorkerLog(String worker, JobScopes scopes, Runnable countReturn, Consumer
     }
 
     @Override
-    public void queueHeldBack(String why) {
-        LOG.error(worker + ": " + why);
+    public void queueHeldBack(String why, boolean forSpace) {
+        if (forSpace) {
+LOG.warn(worker + ": " + why);
+} else {
+LOG.error(worker + ": " + why);
+}
     }
 
     @Override

@@ -214,7 +214,7 @@ final class WorkReport implements WorkListener, AutoCloseable {
     }
 
     @Override
-    public void queueHeldBack(String why) {
+    public void queueHeldBack(String why, boolean forSpace) {
         remark(why);
     }
 
