@@ -119,7 +119,7 @@ final class ConfigKeys {
             "snapshotEveryEntries",
             ValueType.whole(10, Integer.MAX_VALUE, "entries"),
             RAFT.snapshotEveryEntries(),
-            "A snapshot is written after this many log entries …");
+            "A snapshot is written after this many log entries, at most 128 for each MiB of heap …");
     static final ConfigKey<Integer> SNAPSHOT_MEBIBYTES = otherwise(
             Section.RAFT,
             "snapshotEveryMebibytes",

@@ -15,10 +15,12 @@ import org.ftqueue.ordering.raft.disk.DamagedFileException;
 import org.ftqueue.ordering.raft.disk.DamagedTail;
 import org.ftqueue.ordering.raft.disk.ForgottenMark;
 import org.ftqueue.ordering.raft.disk.LogReader;
+import org.ftqueue.ordering.raft.disk.LongLog;
 import org.ftqueue.ordering.raft.disk.MetadataChecksumWriter;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.ordering.raft.disk.StorageVerifier;
 import org.ftqueue.ordering.raft.disk.VerifyResult;
+import org.ftqueue.ordering.space.LogBudget;
 import org.ftqueue.text.ShellWord;
 
 /** What a node has stored, before anything runs on it and after everything has stopped. */
@@ -85,13 +87,25 @@ public final class Storage implements AutoCloseable {
             ForgottenMark.delete(directory);
         }
         FileAccess.closeToOthers(data);
-        for (CrashLeftover leftover : examineOrRefuse().remains()) {
+        VerifyResult verified = examineOrRefuse();
+        for (CrashLeftover leftover : verified.remains()) {
             leftover.clearing().run();
             events.clearedAway(leftover.what());
         }
         RecoveryLeftovers.clearAway(data, directory, events);
         directory.force();
+        fitLogToHeap(verified, events);
         keeper = new MetadataChecksumWriter(directory);
+    }
+
+    private void fitLogToHeap(VerifyResult verified, EventLog events) throws IOException {
+        long mostEntries = LogBudget.ofProcess().logEntries();
+        long entries = LongLog.shorten(directory, verified, mostEntries);
+        if (entries > mostEntries) {
+            events.warning("the log has " + entries + " entries, and this heap is meant for " + mostEntries
+                    + "; the next snapshots shorten the log. If the node runs out of memory before that,"
+                    + " give it a larger heap with -Xmx in FTQ_NODE_OPTS");
+        }
     }
 
     /** The log from the file on that holds this entry; others may come before it. */

@@ -27,6 +27,7 @@ import org.ftqueue.ordering.leader.LeaderRuntime;
 import org.ftqueue.ordering.leader.LeaderServices;
 import org.ftqueue.ordering.leader.ScheduleRunner;
 import org.ftqueue.ordering.space.HeapBudget;
+import org.ftqueue.ordering.space.LogBudget;
 import org.ftqueue.ordering.space.SnapshotSchedule;
 import org.ftqueue.ordering.space.SnapshotWriter;
 import org.ftqueue.statemachine.Replica;
@@ -85,7 +86,13 @@ final class Node implements OrderingEngine, Clock {
                 runtime,
                 new EventLog(id));
         this.snapshotSchedule = new SnapshotSchedule(
-                config, disk.space, SnapshotSchedule.ahead(id), replica::heldBytes, disk::chunkBytes, this);
+                config,
+                disk.space,
+                new LogBudget(1L << 30),
+                SnapshotSchedule.ahead(id),
+                replica::heldBytes,
+                disk::chunkBytes,
+                this);
         this.snapshotWriter = new SnapshotWriter(snapshotSchedule, disk, this, thread(), new SnapshotEvents());
         this.fullLeader = new FullLeader(this);
         disk.restore(replica);

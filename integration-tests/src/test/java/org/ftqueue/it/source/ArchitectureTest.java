@@ -151,6 +151,7 @@ class ArchitectureTest {
                             "ordering.leader",
                             "ordering.raft",
                             "ordering.sequencer",
+                            "ordering.space",
                             "schedule",
                             "statemachine",
                             "edge",

@@ -62,6 +62,7 @@ import org.ftqueue.ordering.raft.rpc.PeerSecurity;
 import org.ftqueue.ordering.raft.rpc.RecipientCheck;
 import org.ftqueue.ordering.raft.rpc.RoundTrips;
 import org.ftqueue.ordering.space.HeapBudget;
+import org.ftqueue.ordering.space.LogBudget;
 import org.ftqueue.ordering.space.MajoritySpace;
 import org.ftqueue.tls.Tls;
 
@@ -222,7 +223,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 .setServerId(ownId)
                 .setGroup(group)
                 .setStateMachine(machine)
-                .setProperties(RatisSettings.properties(config, self, directory, disk.disk()))
+                .setProperties(RatisSettings.properties(config, self, directory, disk.disk(), LogBudget.ofProcess()))
                 .setParameters(parameters)
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .build();

@@ -15,6 +15,7 @@ import org.ftqueue.config.RaftConfig;
 import org.ftqueue.ordering.raft.rpc.GrpcRpc;
 import org.ftqueue.ordering.raft.rpc.TcpRpcType;
 import org.ftqueue.ordering.space.DiskSpace;
+import org.ftqueue.ordering.space.LogBudget;
 import org.ftqueue.wire.LogEntryCodec;
 
 /** Translates the configuration of a cluster into the vocabulary and the knobs of Ratis. */
@@ -33,9 +34,11 @@ final class RatisSettings {
                 raftMember.founders().stream().map(RaftPeers::peer).toList());
     }
 
-    static RaftProperties properties(RaftConfig config, NodeConfig self, Path directory, DiskSpace disk) {
+    static RaftProperties properties(
+            RaftConfig config, NodeConfig self, Path directory, DiskSpace disk, LogBudget budget) {
         RaftProperties properties = new RaftProperties();
-        storage(properties, directory, disk);
+        storage(properties, directory);
+        memory(properties, budget, disk);
         transport(properties, config, self);
         timeouts(properties, config);
         pendingEntries(properties, config.entriesInFlight());
@@ -43,7 +46,7 @@ final class RatisSettings {
         return properties;
     }
 
-    private static void storage(RaftProperties properties, Path directory, DiskSpace disk) {
+    private static void storage(RaftProperties properties, Path directory) {
         RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
         // Otherwise each commit appends, syncs and replicates one more entry that only says that it was committed.
         properties.setBoolean(RaftServerConfigKeys.Log.LOG_METADATA_ENABLED_KEY, false);
@@ -51,12 +54,19 @@ final class RatisSettings {
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
         // So is the purge of the log behind them.
         properties.setInt(RaftServerConfigKeys.Log.PURGE_GAP_KEY, 1);
-        RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(disk.segmentBytes()));
         // With zeros, for small entries.
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("64KB"));
+    }
+
+    private static void memory(RaftProperties properties, LogBudget budget, DiskSpace disk) {
+        long segmentBytes = Math.min(budget.segmentBytes(), disk.segmentBytes());
+        RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(segmentBytes));
         // Entries that are kept in memory for longer than they are needed are copied by each garbage collection.
-        RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 2);
-        RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf("16MB"));
+        RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, budget.cachedSegments());
+        RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf(budget.cacheBytes()));
+        RaftServerConfigKeys.Log.Appender.setBufferElementLimit(properties, budget.appendEntries());
+        // The retry cache has no limit but time. Nothing needs it: no entry is submitted twice with one id.
+        RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.ZERO);
     }
 
     private static void transport(RaftProperties properties, RaftConfig config, NodeConfig self) {
@@ -90,8 +100,6 @@ final class RatisSettings {
         RaftServerConfigKeys.setStagingCatchupGap(properties, 1);
         // A paused node must come back, not close itself while its process lives on.
         properties.setTimeDuration(RaftServerConfigKeys.CLOSE_THRESHOLD_KEY, TimeDuration.valueOf(1, TimeUnit.DAYS));
-        // Exactly-once is ours, each submission has an id of its own: the cache needs to outlive only a pending write.
-        RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.valueOf(10, TimeUnit.SECONDS));
     }
 
     /** Ratis counts every entry that is not answered yet in whole MiB, rounded up, and refuses what goes beyond its limit. */

@@ -29,6 +29,7 @@ import org.ftqueue.ordering.leader.EntryBatcher;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.ordering.raft.disk.TermSpan;
 import org.ftqueue.ordering.raft.rpc.AppliedTerms;
+import org.ftqueue.ordering.raft.rpc.CacheEviction;
 import org.ftqueue.ordering.raft.rpc.ElectionGuard;
 import org.ftqueue.ordering.space.SnapshotWriter;
 import org.ftqueue.wire.LogEntryCodec;
@@ -55,6 +56,7 @@ final class RatisStateMachine extends BaseStateMachine {
 
     private volatile RaftDirectory directory;
     private volatile LogCacheLimit cacheLimit;
+    private volatile CacheEviction eviction;
 
     /** What the engine hears from Ratis. Called on Ratis' threads; must not block nor call back. */
     interface Listener {
@@ -96,6 +98,7 @@ final class RatisStateMachine extends BaseStateMachine {
         super.initialize(server, groupId, raftStorage);
         directory = new RaftDirectory(raftStorage.getStorageDir().getRoot().toPath());
         cacheLimit = new LogCacheLimit(directory);
+        eviction = new CacheEviction(server.getDivision(groupId));
         getLifeCycle()
                 .startAndTransition(
                         () -> {
@@ -214,6 +217,8 @@ final class RatisStateMachine extends BaseStateMachine {
             listener.fatal("log entry " + entry.getIndex() + " cannot be applied", e);
             throw e;
         }
+        eviction.read(entry.getSerializedSize());
+        eviction.evict();
         return DONE;
     }
 

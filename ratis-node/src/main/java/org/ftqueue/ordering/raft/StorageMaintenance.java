@@ -21,6 +21,7 @@ import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.disk.AppliedMarkWriter;
 import org.ftqueue.ordering.space.DiskSpace;
+import org.ftqueue.ordering.space.LogBudget;
 import org.ftqueue.ordering.space.SnapshotSchedule;
 import org.ftqueue.ordering.space.SnapshotWriter;
 import org.ftqueue.ordering.space.Threshold;
@@ -86,7 +87,13 @@ final class StorageMaintenance implements AutoCloseable {
             events.snapshotInstalled(installed.getIndex(), installed.getFile().getFileSize());
         });
         this.schedule = new SnapshotSchedule(
-                config, disk, SnapshotSchedule.ahead(self), state::heldBytes, chunks::bytes, clock);
+                config,
+                disk,
+                LogBudget.ofProcess(),
+                SnapshotSchedule.ahead(self),
+                state::heldBytes,
+                chunks::bytes,
+                clock);
         this.writer = new SnapshotWriter(schedule, snapshots, clock, thread, new Written());
     }
 

@@ -57,6 +57,7 @@ public final class SnapshotSchedule {
     private long postponedNanos;
 
     /**
+     * @param log        lowers the configured number of entries to what the heap can index
      * @param ahead      which part of the way to the first snapshot is left out, from 0 to 1
      * @param heldBytes  the heap that the state takes now
      * @param chunkBytes the length of the chunks of this node
@@ -64,11 +65,12 @@ public final class SnapshotSchedule {
     public SnapshotSchedule(
             RaftConfig raft,
             DiskSpace disk,
+            LogBudget log,
             double ahead,
             LongSupplier heldBytes,
             LongSupplier chunkBytes,
             Clock clock) {
-        this.everyEntries = raft.snapshotEveryEntries();
+        this.everyEntries = Math.min(raft.snapshotEveryEntries(), log.snapshotEntries());
         this.everyMebibytes = raft.snapshotEveryMebibytes();
         this.everyBytes = disk.logBytesBetweenSnapshots(everyMebibytes);
         this.everyBytesInNeed = disk.logBytesInNeed();

@@ -28,6 +28,7 @@ import org.ftqueue.ordering.raft.disk.SnapshotFile;
 import org.ftqueue.ordering.raft.disk.StorageVerifier;
 import org.ftqueue.ordering.space.ChunkRoom;
 import org.ftqueue.ordering.space.DiskSpace;
+import org.ftqueue.ordering.space.LogBudget;
 import org.ftqueue.ordering.space.SnapshotSchedule;
 import org.ftqueue.ordering.space.SnapshotWriter;
 
@@ -74,7 +75,8 @@ public final class PlayedNode implements AutoCloseable {
                 .build();
         storage.initialize();
         DiskSpace space = new DiskSpace(1L << 40, 64L << 20, () -> 1L << 39);
-        schedule = new SnapshotSchedule(RaftConfig.DEFAULT, space, 0, () -> 0, chunks::bytes, () -> 0);
+        schedule = new SnapshotSchedule(
+                RaftConfig.DEFAULT, space, LogBudget.ofProcess(), 0, () -> 0, chunks::bytes, () -> 0);
         snapshots = new SnapshotStore(space, chunks, installed -> {});
         snapshots.open(storage);
         leader = PagingLeader.on(chunks, memoryBytes);

@@ -33,6 +33,7 @@ import org.ftqueue.ordering.raft.disk.SnapshotFile;
 import org.ftqueue.ordering.raft.rpc.PlayedPeers;
 import org.ftqueue.ordering.space.ChunkRelease;
 import org.ftqueue.ordering.space.DiskSpace;
+import org.ftqueue.ordering.space.LogBudget;
 import org.ftqueue.ordering.space.SnapshotSchedule;
 import org.ftqueue.ordering.space.SnapshotWriter;
 import org.junit.jupiter.api.AfterEach;
@@ -56,8 +57,8 @@ class SnapshotsWithChunksTest implements SnapshotWriter.Listener {
     private final DiskSpace room = new DiskSpace(1L << 40, 64L << 20, () -> freeBytes);
     private final SnapshotStore snapshots = new SnapshotStore(room, chunks, installed -> {});
     private long heldBytes;
-    private final SnapshotSchedule schedule =
-            new SnapshotSchedule(RaftConfig.DEFAULT, room, 0, () -> heldBytes, chunks::bytes, clock);
+    private final SnapshotSchedule schedule = new SnapshotSchedule(
+            RaftConfig.DEFAULT, room, LogBudget.ofProcess(), 0, () -> heldBytes, chunks::bytes, clock);
     private final SnapshotWriter writer = new SnapshotWriter(schedule, snapshots, clock, Runnable::run, this);
     private final List<String> wrong = new CopyOnWriteArrayList<>();
     private final List<String> damage = new ArrayList<>();

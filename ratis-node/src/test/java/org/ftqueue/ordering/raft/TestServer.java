@@ -35,6 +35,7 @@ import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.raft.rpc.PeerServices;
 import org.ftqueue.ordering.raft.rpc.RecipientCheck;
 import org.ftqueue.ordering.space.DiskSpace;
+import org.ftqueue.ordering.space.LogBudget;
 
 /** A Raft server with the settings of a node, and a state machine of the test. */
 record TestServer(RaftServer ratis) implements AutoCloseable {
@@ -43,6 +44,9 @@ record TestServer(RaftServer ratis) implements AutoCloseable {
 
     /** No election but those that a test wants. */
     static final int NEVER_MILLIS = 600_000;
+
+    /** Of the smallest documented heap. */
+    static final LogBudget BUDGET = new LogBudget(128L << 20);
 
     /** Long enough for a vote on a busy machine. */
     static final int SOON_MILLIS = 200;
@@ -92,7 +96,8 @@ record TestServer(RaftServer ratis) implements AutoCloseable {
             int firstElectionMillis,
             Parameters parameters)
             throws IOException {
-        RaftProperties properties = RatisSettings.properties(config, self, directory, DiskSpace.of(directory, 64));
+        RaftProperties properties =
+                RatisSettings.properties(config, self, directory, DiskSpace.of(directory, 64), BUDGET);
         TimeDuration first = TimeDuration.valueOf(firstElectionMillis, TimeUnit.MILLISECONDS);
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, first);
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, first.multiply(2));

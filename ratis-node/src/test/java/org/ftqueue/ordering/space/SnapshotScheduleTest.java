@@ -14,6 +14,7 @@ class SnapshotScheduleTest {
     private static final RaftConfig EVERY_90_ENTRIES_3_MEBIBYTES_OR_HOUR =
             new RaftConfig(300, 600, 1, 90, 3, 3_600, 64, false);
     private static final int MEBIBYTE = 1 << 20;
+    private static final LogBudget LARGE_HEAP = new LogBudget(1L << 40);
 
     private final VirtualClock clock = new VirtualClock();
     private final DiskSpace disk = new DiskSpace(1L << 40, 64L << 20, () -> 1L << 39);
@@ -23,7 +24,23 @@ class SnapshotScheduleTest {
 
     private SnapshotSchedule schedule(double ahead) {
         return new SnapshotSchedule(
-                EVERY_90_ENTRIES_3_MEBIBYTES_OR_HOUR, disk, ahead, () -> heldBytes, () -> chunkBytes, clock);
+                EVERY_90_ENTRIES_3_MEBIBYTES_OR_HOUR,
+                disk,
+                LARGE_HEAP,
+                ahead,
+                () -> heldBytes,
+                () -> chunkBytes,
+                clock);
+    }
+
+    @Test
+    void aSmallHeapMakesOneDueAfterFewerEntries() {
+        SnapshotSchedule schedule =
+                new SnapshotSchedule(RaftConfig.DEFAULT, disk, new LogBudget(128L << 20), 0, () -> 0, () -> 0, clock);
+        apply(schedule, 16_383, 1);
+        assertThat(schedule.due(false)).isFalse();
+        apply(schedule, 1, 1);
+        written(schedule);
     }
 
     @Test
@@ -49,7 +66,7 @@ class SnapshotScheduleTest {
     @Test
     void besideALargeBacklogInChunksARestartHasLittleLogToReplayAndShortQueuesStayAsTheyWere() {
         SnapshotSchedule schedule =
-                new SnapshotSchedule(RaftConfig.DEFAULT, disk, 0, () -> heldBytes, () -> chunkBytes, clock);
+                new SnapshotSchedule(RaftConfig.DEFAULT, disk, LARGE_HEAP, 0, () -> heldBytes, () -> chunkBytes, clock);
         chunkBytes = 63 * MEBIBYTE;
         apply(schedule, 1_023, MEBIBYTE);
         assertThat(schedule.due(false)).isFalse();
@@ -72,8 +89,8 @@ class SnapshotScheduleTest {
     @Test
     void aLargeIndexIsNotWrittenAgainAtOnceUnlessSpaceIsShortOrTheLogIsLong() {
         long[] nanos = {0};
-        SnapshotSchedule schedule =
-                new SnapshotSchedule(RaftConfig.DEFAULT, disk, 0, () -> 0, () -> 1_000 * MEBIBYTE, () -> nanos[0]);
+        SnapshotSchedule schedule = new SnapshotSchedule(
+                RaftConfig.DEFAULT, disk, LARGE_HEAP, 0, () -> 0, () -> 1_000 * MEBIBYTE, () -> nanos[0]);
         schedule.pauseFor(1_000_000);
         schedule.want();
         apply(schedule, 1_023, MEBIBYTE);
@@ -150,7 +167,7 @@ class SnapshotScheduleTest {
     void aSmallDiskHasNoRoomForTheLogOfAGrowingBacklog() {
         DiskSpace small = new DiskSpace(160 * MEBIBYTE, 0, () -> 100 * MEBIBYTE);
         SnapshotSchedule schedule = new SnapshotSchedule(
-                EVERY_90_ENTRIES_3_MEBIBYTES_OR_HOUR, small, 0, () -> heldBytes, () -> chunkBytes, clock);
+                EVERY_90_ENTRIES_3_MEBIBYTES_OR_HOUR, small, LARGE_HEAP, 0, () -> heldBytes, () -> chunkBytes, clock);
         heldBytes = 10 * MEBIBYTE;
         apply(schedule, 9, MEBIBYTE);
         assertThat(schedule.due(false)).isFalse();
@@ -235,7 +252,7 @@ class SnapshotScheduleTest {
     @Test
     void inNeedALittleLogIsEnough() {
         RaftConfig rare = new RaftConfig(300, 600, 1, 1_000_000, 256, 3_600, 64, false);
-        SnapshotSchedule schedule = new SnapshotSchedule(rare, disk, 0, () -> 0, () -> chunkBytes, clock);
+        SnapshotSchedule schedule = new SnapshotSchedule(rare, disk, LARGE_HEAP, 0, () -> 0, () -> chunkBytes, clock);
 
         apply(schedule, 16, MEBIBYTE);
 

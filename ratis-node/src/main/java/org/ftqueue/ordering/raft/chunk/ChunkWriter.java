@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.ftqueue.env.SmallHeap;
 import org.ftqueue.ordering.ChunkBytes;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.space.ChunkRoom;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChunkWriter {
     /** From here on {@link #awaitRoom} waits. */
-    static final long MOST_UNWRITTEN_BYTES = 16 << 20;
+    static final long MOST_UNWRITTEN_BYTES = SmallHeap.bound(16 << 20);
 
     private final ChunkFiles files;
     private final Supplier<ChunkRoom> room;

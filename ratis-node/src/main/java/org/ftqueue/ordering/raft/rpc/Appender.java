@@ -26,6 +26,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.Timestamp;
 import org.ftqueue.env.Clock;
+import org.ftqueue.ordering.space.LogBudget;
 
 /**
  * Brings the log of a leader to one follower, on a thread of its own: all that is new in one call, and what has come
@@ -43,6 +44,8 @@ final class Appender extends LogAppenderBase {
     /** Of the entries in flight, unless the last one takes them beyond it. */
     private static final int MOST_BYTES = 4 << 20;
 
+    private static final int MOST_ENTRIES = LogBudget.ofProcess().appendEntries();
+
     private final AtomicLong callId = new AtomicLong();
     private final RecipientCheck self;
     private final FollowerHeartbeats heartbeats;
@@ -52,6 +55,7 @@ final class Appender extends LogAppenderBase {
     private final RoundTrips roundTrips;
     private final LinkTiming timing = new LinkTiming();
     private final AppendWindow window = new AppendWindow();
+    private final CacheEviction eviction;
     private final int patienceMillis;
     private volatile Thread runner;
 
@@ -71,6 +75,7 @@ final class Appender extends LogAppenderBase {
         super(leader, state, follower);
         this.self = self;
         this.roundTrips = roundTrips;
+        this.eviction = new CacheEviction(leader);
         this.catchUp = new CatchUp(this, leader.getInfo().getCurrentTerm(), services, self.events());
         this.ignoredTerm = new IgnoredTerm(this, self.events());
         this.memory = new FollowerMemory(follower, self.events());
@@ -330,9 +335,14 @@ final class Appender extends LogAppenderBase {
 
     /** Ratis' own way keeps what it has gathered when an entry cannot be read, and can gather no more after that. */
     private List<LogEntryProto> newEntries(long first) throws RaftLogIOException {
+        eviction.evict();
+        // For a follower that is down, each attempt would read the same segments from disk again.
+        boolean silent = getFollower().getLastRpcResponseTime().elapsedTimeMs()
+                > getServer().properties().maxRpcTimeoutMs();
+        long end = first + (silent ? 1 : MOST_ENTRIES);
         List<LogEntryProto> entries = new ArrayList<>();
         long bytes = window.bytes();
-        for (long index = first; index < getRaftLog().getNextIndex(); index++) {
+        for (long index = first; index < Math.min(end, getRaftLog().getNextIndex()); index++) {
             LogEntryProto entry = getRaftLog().get(index);
             if (entry == null) {
                 throw new RaftLogIOException("entry " + index + " is not in the log any more");
@@ -342,6 +352,7 @@ final class Appender extends LogAppenderBase {
                 break;
             }
             entries.add(entry);
+            eviction.read(entry.getSerializedSize());
         }
         return entries;
     }

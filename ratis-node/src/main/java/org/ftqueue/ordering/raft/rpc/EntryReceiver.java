@@ -14,15 +14,18 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.Timestamp;
+import org.ftqueue.ordering.space.LogBudget;
 
 /**
  * Passes a leader's entries to Ratis so that the members in force remain those of the log, and acknowledges only entries that are on
- * disk while the leader's term lasts. Refuses entries for which the disk has no space. Thread-safe.
+ * disk while the leader's term lasts. Refuses entries for which disk or heap have no space. Thread-safe.
  */
 final class EntryReceiver {
     private final RaftServer server;
     private final Handover handover;
     private final LogSpace space;
+    private final UnappliedEntries unapplied =
+            new UnappliedEntries(LogBudget.ofProcess().unappliedBytes());
 
     /** The newest term that is known to survive a power cut. Changed by one request at a time. */
     private volatile long syncedTerm = -1;
@@ -50,10 +53,21 @@ final class EntryReceiver {
             RaftServer.Division division, AppendEntriesRequestProto request, Timestamp arrived) throws IOException {
         RaftLog log = division.getRaftLog();
         AppendEntriesRequestProto missing = withoutStoredEntries(log, request);
-        Optional<String> refusal = mayBeAppended(division, missing)
-                ? space.refuseEntries(missing.getEntriesList(), committedByLeader(missing))
-                : Optional.empty();
-        return refusal.isPresent() ? refuse(missing, refusal.get(), arrived) : appendMissing(log, missing);
+        Optional<String> refusal = mayBeAppended(division, missing) ? admit(division, missing) : Optional.empty();
+        return refusal.isPresent()
+                ? refuse(missing, refusal.get(), arrived)
+                : appendMissing(log, missing).thenCompose(reply -> unapplied.delay(division, reply));
+    }
+
+    /** Returns why the entries do not fit. Otherwise they count as appended. */
+    private Optional<String> admit(RaftServer.Division division, AppendEntriesRequestProto missing) {
+        Optional<String> refusal = unapplied.isFull(division)
+                ? Optional.of(server.getId() + " accepts further entries when it has applied the earlier ones")
+                : space.refuseEntries(missing.getEntriesList(), committedByLeader(missing));
+        if (refusal.isEmpty()) {
+            unapplied.add(missing.getEntriesList());
+        }
+        return refusal;
     }
 
     /** Ratis caps the field {@code leaderCommit} at the request's last entry, so that field stands still for a follower far behind. */

@@ -165,6 +165,7 @@ public final class GrpcRpc implements RpcType {
             private final FollowerMemory memory;
             private final IgnoredTerm ignoredTerm = new IgnoredTerm(this, self.events());
             private final AppendThrottle throttle = new AppendThrottle();
+            private final CacheEviction eviction = new CacheEviction(getServer());
 
             /** Whether the follower needs a snapshot that cannot be sent yet. Appender's thread only. */
             private boolean preparing;
@@ -230,12 +231,14 @@ public final class GrpcRpc implements RpcType {
                 if (onlyHeartbeats && getHeartbeatWaitTimeMs() > 0) {
                     return null;
                 }
+                eviction.evict();
                 AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat || onlyHeartbeats);
                 if (request == null) {
                     return null;
                 }
                 memory.sends(callId);
                 if (request.getEntriesCount() > 0) {
+                    eviction.read(request.getSerializedSize());
                     throttle.sent(request.getSerializedSize(), clock.monotonicNanos());
                 }
                 return self.signed(border.beforeSending(request));

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.leader.LogAppender;
 import org.ftqueue.env.Clock;
+import org.ftqueue.ordering.space.LogBudget;
 
 /**
  * Keeps the leader's log after a snapshot that a follower gets, until the follower has read that log too. Otherwise, under load, each
@@ -17,7 +18,7 @@ public final class LogPins {
     private static final long SILENCE_MILLIS = 30_000;
 
     /** Ratis keeps a record of each entry in the heap. A follower that is further behind gets a newer snapshot. */
-    private static final long MOST_ENTRIES = 200_000;
+    private static final long MOST_ENTRIES = LogBudget.ofProcess().pinnedEntries();
 
     /** A follower that has the snapshot and stores no entry for longer keeps no log either: its disk may be full. */
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(30);

@@ -75,6 +75,45 @@ class StorageVerifierTest {
     }
 
     @Test
+    void aLongLogLosesOnlyWhatItsSnapshotHoldsAndIsClosed() throws IOException {
+        writeNineEntries();
+        written.members(3);
+        written.snapshot(4);
+
+        assertThat(LongLog.shorten(written.directory, cured(), 9)).isEqualTo(9);
+        assertThat(segmentNames()).containsExactly("log_0-2", "log_3-5", "log_inprogress_6");
+
+        assertThat(LongLog.shorten(written.directory, cured(), 8)).isEqualTo(6);
+        assertThat(segmentNames()).containsExactly("log_3-5", "log_6-8");
+        assertThat(examine().remains()).isEmpty();
+        assertThat(written.read()).extracting(LogRecord::index).containsExactly(3L, 4L, 5L, 6L, 7L, 8L);
+    }
+
+    @Test
+    void aLongLogStaysWhileItHasTheOnlyCopyOfStateOrMembers() throws IOException {
+        writeNineEntries();
+        written.members(3);
+        Files.write(written.snapshot(7), new byte[100]);
+        assertThat(LongLog.shorten(written.directory, cured(), 1)).isEqualTo(9);
+
+        written.snapshot(8);
+        Files.delete(written.directory.configuration());
+        assertThat(LongLog.shorten(written.directory, cured(), 1)).isEqualTo(9);
+    }
+
+    private void writeNineEntries() throws IOException {
+        written.closed(10, 10);
+        written.closed(10, 10);
+        written.killed(10, 10);
+    }
+
+    private List<String> segmentNames() throws IOException {
+        return written.directory.segments().stream()
+                .map(segment -> segment.path().getFileName().toString())
+                .toList();
+    }
+
+    @Test
     void nothingIsWrongWithANodeThatStopped() throws IOException {
         written.closed(1, 2, 3);
         written.snapshot(2);

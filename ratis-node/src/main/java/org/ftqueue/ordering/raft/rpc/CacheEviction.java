@@ -1,0 +1,60 @@
+package org.ftqueue.ordering.raft.rpc;
+
+import java.lang.reflect.Method;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
+
+/**
+ * Makes Ratis keep the limit of its log cache. Each thread that reads through the log has its own instance.
+ *
+ * <p>Ratis signals a thread whenever a segment enters the cache. While a follower is behind or down, that thread evicts at most one
+ * segment for each signal, and it misses the signals that come while it runs. Each missed signal would leave a segment in the heap
+ * until the log is purged. No setting changes that, so this class calls Ratis' private check several times for each segment read.
+ */
+public final class CacheEviction {
+    private static final int CHECKS_PER_SEGMENT = 4;
+    private static final Method CHECK = findCheck();
+
+    private final RaftServer.Division division;
+    private final long stepBytes;
+    private long readBytes;
+
+    /** Creates the eviction for one reader of this division's log. */
+    public CacheEviction(RaftServer.Division division) {
+        long segmentBytes = RaftServerConfigKeys.Log.segmentSizeMax(
+                        division.getRaftServer().getProperties())
+                .getSize();
+        this.division = division;
+        this.stepBytes = segmentBytes / CHECKS_PER_SEGMENT;
+    }
+
+    private static Method findCheck() {
+        try {
+            Method check = SegmentedRaftLog.class.getDeclaredMethod("checkAndEvictCache");
+            check.setAccessible(true);
+            return check;
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(
+                    "the class path has another version of Ratis than 3.3.0; use that version", e);
+        }
+    }
+
+    /** Counts bytes that were read from the log. */
+    public void read(long bytes) {
+        readBytes += bytes;
+    }
+
+    /** Evicts for the bytes counted so far, if the cache is above its limit. The caller must not hold the log's read lock. */
+    public void evict() {
+        for (; readBytes >= stepBytes; readBytes -= stepBytes) {
+            RaftLog log = division.getRaftLog();
+            try {
+                CHECK.invoke(log);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("Ratis cannot evict segments from its log cache", e);
+            }
+        }
+    }
+}
