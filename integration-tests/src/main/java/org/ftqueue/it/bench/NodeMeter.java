@@ -59,7 +59,7 @@ public final class NodeMeter {
     }
 
     /** Collects the garbage of a JVM. The last word of the histogram is the sum of the remaining objects. */
-    static long liveHeapBytes(long pid) throws IOException {
+    public static long liveHeapBytes(long pid) throws IOException {
         String jcmd = Distribution.javaExecutable().resolveSibling("jcmd").toString();
         Process process = new ProcessBuilder(jcmd, Long.toString(pid), "GC.class_histogram").start();
         String histogram = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();

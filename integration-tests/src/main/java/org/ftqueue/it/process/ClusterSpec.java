@@ -42,6 +42,8 @@ public record ClusterSpec(
         INTERMEDIATE_CA,
         /** The JVM of a container with one core and {@link #CONTAINER_MEBIBYTES}, started by {@code bin/ftq}. Nothing enforces the limit. */
         CONTAINER,
+        /** The collector of a service, instead of the serial one of {@code ftq local}. */
+        G1,
         /** A JVM that measures no wait and run times, to tell what they cost. */
         UNMEASURED_JOBS,
         /** A JDWP port on loopback, for {@link Debugger}. */
@@ -177,6 +179,9 @@ public record ClusterSpec(
         }
         if (has(Own.DEBUG_PORT)) {
             options.add(Debugger.JVM_OPTION);
+        }
+        if (has(Own.G1)) {
+            options.addAll(List.of("-XX:-UseSerialGC", "-XX:+UseG1GC"));
         }
         if (heapMebibytes > 0) {
             options.add("-Xmx" + heapMebibytes + "m");

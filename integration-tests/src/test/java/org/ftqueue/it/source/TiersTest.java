@@ -33,6 +33,7 @@ class TiersTest {
             Map.entry("/RouteDeploymentIT.java", "/RouteTrapsIT.java"),
             Map.entry("/SlowDisksIT.java", "/SlowVotesTest.java"),
             Map.entry("/SmallContainerIT.java", "/LargeItemConsumersTest.java"),
+            Map.entry("/SmallHeapIT.java", "/LogMemoryTest.java"),
             Map.entry("/SnapshotIT.java", "/BacklogIT.java"),
             Map.entry("/SpringBookingIT.java", "/DjangoBookingIT.java"),
             Map.entry("/SpringImportIT.java", "/DjangoImportIT.java"),
