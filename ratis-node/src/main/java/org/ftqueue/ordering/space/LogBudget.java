@@ -5,7 +5,7 @@ package org.ftqueue.ordering.space;
  *
  * <p>Ratis keeps an index record in the heap for each entry on disk, and caches whole segments as objects. Its own limits count bytes
  * of log, but a small entry takes six times its length. So the limits here are chosen for small entries: index and cache then take
- * about a sixth of the heap, and the entries of a follower that catches up take as much again at most.
+ * about a fifth of the heap, and the entries of a follower that catches up take as much again at most.
  *
  * @param maxHeapBytes what the JVM makes of {@code -Xmx}
  */
