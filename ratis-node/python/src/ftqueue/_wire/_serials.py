@@ -62,6 +62,11 @@ def groups(steps: Sequence[Command[Any]]) -> Iterator[Sequence[Command[Any]]]:
         at = end
 
 
+def serial_of(call: Sequence[Command[Any]]) -> int:
+    """Takes a guard with its steps."""
+    return int(_GUARD.unpack(call[0].encoded)[1])
+
+
 def size_of(steps: Sequence[Command[Any]]) -> int:
     """Returns the bytes that the steps take in a transaction."""
     return sum(4 + len(each.encoded) for each in steps)

@@ -9,11 +9,14 @@ from .._connection._failures import DescribedError, is_worker_fault
 from .._wire import _replies
 from .._wire._details import blames_a_group, missing_right, refused_step
 from .._wire._pushes import read_push
+from .._wire._serials import is_guard
 from ..commands import Command, Queue
 from ..errors import GroupFull, JobInterrupted, OutcomeUnknownError, PermanentFailureError, QueueFull, Reason, RejectedError
 from ._rules import Cause
 
 BELOW_THE_LEVEL = (Reason.NOT_YET, Reason.MALFORMED)
+#: The refusals at which a run can wait.
+OBSTACLES = (Reason.LIMIT_EXCEEDED, Reason.NO_SPACE, Reason.ACCESS_DENIED)
 UPGRADE = "checkpoints need level 6; run 'ftq cluster upgrade'"
 
 
@@ -44,16 +47,16 @@ def of_refusal(error: RejectedError, request: Command[Any], results: Sequence[Co
         return Cause.PERMANENT
     if error.reason in (Reason.TOO_LARGE, Reason.NO_SUCH_BATCH, Reason.BATCH_CLOSED, Reason.BATCH_CONFLICT):
         return Cause.FAILED
-    if error.reason not in (Reason.LIMIT_EXCEEDED, Reason.NO_SPACE, Reason.ACCESS_DENIED):
+    if error.reason not in OBSTACLES:
         return Cause.WORKER_FAULT
-    if _never_fit(results, error, refused_target(request, error)):
+    if never_fit(results, error, refused_target(request, error)):
         return Cause.OVERSIZED
     if is_of_one_group(error):
         return Cause.FULL_GROUP
     return Cause.BLOCKED_CHECKPOINT if checkpoint else Cause.BLOCKED
 
 
-def explained(error: RejectedError, checkpoint: bool) -> Exception:
+def explained(error: RejectedError, results: Sequence[Command[Any]], checkpoint: bool) -> Exception:
     """Returns what the handler, the log and the item's record get for a refusal."""
     if checkpoint and error.reason is Reason.TOO_LARGE:
         return PermanentFailureError(error.hint)
@@ -63,7 +66,11 @@ def explained(error: RejectedError, checkpoint: bool) -> Exception:
         identity, right, queue = missing
         # A grant would read a label with a wildcard as a pattern.
         grant = shlex.join([identity, right, queue if isinstance(queue, str) and not re.search(r"[*?[\\]", queue) else "QUEUE"])
-        return RejectedError(error.reason, f"{error.hint}; cancel the job, or run: ftq access grant {grant}", error.log_index)
+        error = RejectedError(error.reason, f"{error.hint}; cancel the job, or run: ftq access grant {grant}", error.log_index)
+    if error.reason in (Reason.ACCESS_DENIED, Reason.NO_SUCH_QUEUE) and any(map(is_guard, results)):
+        # Corrected code does not change the pushes that a once has committed.
+        repair = "to drop a wrong push of once, see 'ftq outbox unsent'"
+        return RejectedError(error.reason, f"{error.hint}; {repair}", error.log_index)
     return error
 
 
@@ -80,7 +87,7 @@ def refused_target(request: Command[Any], error: RejectedError) -> Queue | None:
     return push.queue if number <= len(steps) and (push := read_push(steps[number - 1])) else None
 
 
-def _never_fit(results: Sequence[Command[Any]], error: RejectedError, target: Queue | None) -> bool:
+def never_fit(results: Sequence[Command[Any]], error: RejectedError, target: Queue | None) -> bool:
     if isinstance(full := error.detail, QueueFull):
         added = sum(each.adds[2] if full.in_bytes else each.adds[1] for each in results if each.adds[0] in (full.label, target))
     elif isinstance(full, GroupFull):

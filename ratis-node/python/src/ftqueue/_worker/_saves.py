@@ -8,7 +8,7 @@ from typing import Any, Protocol
 
 from .. import commands
 from .._connection._engine import Engine
-from .._wire import _checkpoints, _serials, _tracing
+from .._wire import _checkpoints
 from ..commands import Command
 from ..errors import FtqError, JobInterrupted, RejectedError
 from ..items import Item
@@ -41,7 +41,9 @@ class Owner(Protocol):
 class Saves:
     """A checkpoint is stored or ends its run, since the handler no longer has the results that it carries."""
 
-    def __init__(self, engine: Engine, worker: Owner, store: Callable[[Run, Command[Any], Save], Awaitable[Any]]) -> None:
+    def __init__(
+        self, engine: Engine, worker: Owner, store: Callable[[Run, Sequence[Command[Any]], Save], Awaitable[Any]]
+    ) -> None:
         self._engine, self._worker, self._store, self._now = engine, worker, store, _clock.now
         self._told_level = False
 
@@ -65,30 +67,13 @@ class Saves:
                 run.restart_timeout(self._worker._timeout(run))
             reply(self._verdict(run))
 
-    async def request(self, run: Run, head: Sequence[Command[Any]], results: Sequence[Command[Any]]) -> Command[Any]:
-        """Returns one command for both, after it has sent the owed results that do not fit. Raises like a checkpoint."""
-        while len(head) + len(results) > 1:
-            try:
-                return _tracing.transaction([*head, *results])
-            except ValueError:
-                groups = list(_serials.groups(results))
-                owed = [each for each in groups if len(each) > 1]
-                if not (first := owed[: _serials.count_fitting(owed)]):
-                    raise
-            # The checkpoint gives them the rights of a running job.
-            save = Save(_checkpoints.ONCE, b"", [command for each in first for command in each])
-            await self._store(run, _tracing.transaction([*_checkpoints_of(run, save), *save.results]), save)
-            sent = set(map(id, first))
-            results = [command for each in groups if id(each) not in sent for command in each]
-        return head[0]
-
     async def _save_after(self, earlier: "asyncio.Task[None] | None", run: Run, save: Save) -> None:
         if earlier:
             await asyncio.wait([earlier])
         if run.ending:
             return
         try:
-            await self._store(run, await self.request(run, _checkpoints_of(run, save), save.results), save)
+            await self._store(run, _checkpoints_of(run, save), save)
         except Exception as error:
             run.lost = error if is_lost(error) else run.lost
             run.end(error)

@@ -2,7 +2,7 @@
 
 import asyncio
 import logging
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
@@ -22,7 +22,8 @@ from ._last_pushes import Job
 from ._messages import Save
 from ._rules import Action, Cause, Decision, Phase
 from ._run import Run
-from ._saves import Saves, handover
+from ._saves import handover
+from ._split import SplitRequest
 from ._waiting import WaitingResults
 from ._work_options import WorkOptions
 
@@ -39,7 +40,6 @@ class Owner(Protocol):
     """The part of a Worker that its settlement uses."""
 
     _last_take: int
-    _saves: Saves
     _waiting: WaitingResults
 
     @property
@@ -126,7 +126,7 @@ class Settlement:
 
     async def _acknowledge(self, run: Run) -> None:
         try:
-            reply = await self.store(run, await self._worker._saves.request(run, [run.acknowledgement()], run.output.commands()))
+            reply = await self.store(run, [run.acknowledgement()])
         except ValueError as too_large:
             await self._carry_out(run, too_large, *self._decide(run, Cause.FAILED, too_large))
         except RejectedError as error:
@@ -153,20 +153,26 @@ class Settlement:
             self._told_unkept = True
             log.warning("the result of item %s was not kept: %s. This is logged once", str(run), why)
 
-    async def store(self, run: Run, command: Command[Any], save: Save | None = None) -> Any:
+    async def store(self, run: Run, head: Sequence[Command[Any]], save: Save | None = None) -> Any:
         """Sends an acknowledgement or a save for as long as the rules say to wait. Then it sets `run.decided`, and raises.
 
         A lost lease, and a result that the cluster's level lacks, are raised without a decision.
         """
         item, waiting, checkpoint = run.item, self._worker._waiting, bool(save and run.saving)
-        pushes = save.results if save else run.output.commands()
+        request = SplitRequest(item, head, save.results if save else run.output.commands())
         attempts = self._attempts[run] = _Attempts(1000 * (self._now() - run.started_at))
         try:
             while True:
+                command, pushes = request.command, request.pushes
                 if (refusal := None if checkpoint else waiting.refusal_ahead(item, pushes)) is None:
                     try:
-                        # A checkpoint does not use up its lease, so a second one would push again.
-                        return await insist(self._engine, command, run, repeatable=not (save and pushes))
+                        if not request.is_part:
+                            # A checkpoint does not use up its lease, so a second one would push again.
+                            return await insist(self._engine, command, run, repeatable=not (save and pushes))
+                        await insist(self._engine, command, run)
+                        request.part_stored()
+                        self._restart_pauses(run)
+                        continue
                     except RejectedError as error:
                         has_result = not save and run.output.whole.value is not None
                         if is_lost(error) or (has_result and error.reason in _causes.BELOW_THE_LEVEL):
@@ -174,7 +180,10 @@ class Settlement:
                         refusal = error
                 if run.lost:
                     raise run.lost
-                cause, why = _causes.of_refusal(refusal, command, pushes, checkpoint), _causes.explained(refusal, checkpoint)
+                if request.split_at(refusal):
+                    continue
+                cause = _causes.of_refusal(refusal, command, pushes, checkpoint)
+                why = _causes.explained(refusal, pushes, checkpoint)
                 futile = cause is Cause.FULL_GROUP and self._full.holds_up_others(item.group)
                 _, decision = self._decide(run, cause, why, _rules.Wait(attempts.waited_millis, attempts.run_millis, futile))
                 if decision.action is not Action.WAIT:
@@ -186,9 +195,11 @@ class Settlement:
                     _report_wait(run, save if checkpoint else None, refusal, why)
                     waiting.has_waited_long(item)
                 if not checkpoint:
-                    waiting.add(item, command, pushes, refusal, partial(self._became_first, run))
+                    waiting.add(item, request, refusal, partial(self._restart_pauses, run))
                     self._worker._note_change()
+                request.ask_for_repairs(self._engine)
                 await self._pause(run, attempts, decision.delay)
+                request.rejoin()
         finally:
             del self._attempts[run]
 
@@ -201,7 +212,7 @@ class Settlement:
         finally:
             attempts.pause.cancel()
 
-    def _became_first(self, run: Run) -> None:
+    def _restart_pauses(self, run: Run) -> None:
         """A target that has accepted a result may soon accept the next, so the pauses begin again."""
         self.retry_now(run, restart=self._worker._phase is Phase.WORKING)
 

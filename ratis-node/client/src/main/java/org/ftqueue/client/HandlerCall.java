@@ -1,11 +1,8 @@
 package org.ftqueue.client;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.ftqueue.api.JobCommand.SendOnce;
-import org.ftqueue.api.QueueCommand;
 
 /** One call of a handler. It can be interrupted, and nothing that its thread does afterwards. */
 final class HandlerCall implements Runnable {
@@ -13,7 +10,7 @@ final class HandlerCall implements Runnable {
 
     private final WorkHandler handler;
     private final WorkItem item;
-    private final CompletableFuture<QueueCommand> ended = new CompletableFuture<>();
+    private final CompletableFuture<SplitRequest> ended = new CompletableFuture<>();
 
     /** Guarded by this; null unless the handler runs. */
     private Thread thread;
@@ -32,13 +29,13 @@ final class HandlerCall implements Runnable {
     }
 
     /** What acknowledges the item with its results, or what the handler threw. */
-    CompletableFuture<QueueCommand> ended() {
+    CompletableFuture<SplitRequest> ended() {
         return ended;
     }
 
     @Override
     public void run() {
-        QueueCommand acknowledgement = null;
+        SplitRequest acknowledgement = null;
         Throwable failure = null;
         begin();
         try {
@@ -63,16 +60,9 @@ final class HandlerCall implements Runnable {
         }
     }
 
-    private QueueCommand acknowledgement() {
+    private SplitRequest acknowledgement() {
         try {
-            return item.run().steps().makingSpace(() -> {
-                List<QueueCommand> commands = item.run().output().commands();
-                QueueCommand request = item.acknowledgement(commands);
-                if (commands.size() > 1 && commands.stream().anyMatch(SendOnce.class::isInstance)) {
-                    MergedPushes.requireSendable(request);
-                }
-                return request;
-            });
+            return new SplitRequest(item, item.run().output().commands(), item::acknowledgement);
         } catch (IllegalArgumentException tooLarge) {
             throw FailureText.withoutFrames(tooLarge);
         }

@@ -3,6 +3,7 @@ package org.ftqueue.client;
 import static org.ftqueue.client.Answers.isRefused;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +27,7 @@ import org.ftqueue.client.RunRules.Decision;
 import org.ftqueue.client.RunRules.Phase;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.wire.queue.JobOps;
+import org.ftqueue.wire.queue.TransactionOps;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,10 +69,10 @@ final class HeldItem {
         /** The hint of each missing right that the listener knows; an empty text for a lack of space. */
         final Set<String> reported = new HashSet<>();
 
-        QueueCommand request;
+        SplitRequest request;
         Optional<Outcome.Rejected> refusal = Optional.empty();
 
-        Attempts(QueueCommand request, long runMillis) {
+        Attempts(SplitRequest request, long runMillis) {
             this.request = request;
             this.runMillis = runMillis;
         }
@@ -108,7 +110,7 @@ final class HeldItem {
     private Attempts attempts;
 
     /** Ends a pause of the state {@link State#WAITING}. */
-    private Runnable resume = this::acknowledgeAgain;
+    private Runnable resume = this::sendAfterPause;
 
     /** The handler has failed, and its work may go on in another process until the timeout. */
     private boolean mayStillRun;
@@ -120,7 +122,7 @@ final class HeldItem {
         this.take = take;
         this.cluster = loop.client().dispatcher().session().cluster();
         this.call = new HandlerCall(loop.handler(), item);
-        this.attempts = new Attempts(new QueueCommand.Acknowledge(item.lease()), 0);
+        this.attempts = new Attempts(SplitRequest.of(item, new QueueCommand.Acknowledge(item.lease())), 0);
         this.saves = new ItemSaves(loop, this, cluster);
     }
 
@@ -201,7 +203,7 @@ final class HeldItem {
     }
 
     /** Suspends the timeout for a checkpoint. If that has passed, ends the run and returns false. */
-    boolean beginSave(QueueCommand request) {
+    boolean beginSave(SplitRequest request) {
         if (overdue) {
             failed(new JobInterruptedError("the handler was interrupted"));
         } else {
@@ -210,7 +212,7 @@ final class HeldItem {
         return !overdue;
     }
 
-    private void beginAttempts(QueueCommand request) {
+    private void beginAttempts(SplitRequest request) {
         timer.cancel();
         attempts = new Attempts(
                 request,
@@ -265,7 +267,7 @@ final class HeldItem {
         leaveHandler(() -> interrupted(new InterruptedException("its handler did not finish")));
     }
 
-    private void handled(QueueCommand acknowledgement, @Nullable Throwable thrown) {
+    private void handled(SplitRequest acknowledgement, @Nullable Throwable thrown) {
         leaveHandler(thrown == null ? () -> succeeded(acknowledgement) : () -> failed(thrown));
     }
 
@@ -283,7 +285,7 @@ final class HeldItem {
 
     // ---- deciding
 
-    private void succeeded(QueueCommand acknowledgement) {
+    private void succeeded(SplitRequest acknowledgement) {
         beginAttempts(acknowledgement);
         decide(RunEvent.DONE, loop.phase());
     }
@@ -298,9 +300,13 @@ final class HeldItem {
 
     /** Handles the refusal of an acknowledgement or a checkpoint, unless it says that the lease is lost. */
     void refused(Outcome.Rejected refusal) {
+        if (attempts.request.splitAt(refusal)) {
+            send();
+            return;
+        }
         boolean first = attempts.refusal.isEmpty();
         attempts.refusal = Optional.of(refusal);
-        decide(RunEvent.of(refusal, attempts.request, !handled));
+        decide(RunEvent.of(refusal, attempts.request.current(), !handled));
         if (first && state == State.WAITING) {
             extend();
         }
@@ -344,7 +350,7 @@ final class HeldItem {
         Decision decision = RunRules.whileItMayRun(verdict, loop.phase(), mayRunMillis());
         timer.cancel();
         switch (decision.action()) {
-            case ACKNOWLEDGE -> inItsTurn(() -> loop.acknowledge(attempts.request, cluster, this::acknowledged));
+            case ACKNOWLEDGE -> acknowledge();
             case WAIT -> {
                 if (mayStillRun) {
                     defer(() -> carryOut(verdict, event), decision.delayMillis());
@@ -360,18 +366,61 @@ final class HeldItem {
 
     // ---- acknowledging and waiting
 
-    private void acknowledgeAgain() {
-        inItsTurn(() -> loop.whenAnswered(loop.requests().send(attempts.request, cluster), this::acknowledged));
+    private void acknowledge() {
+        if (attempts.request.isPart()) {
+            send();
+        } else {
+            inItsTurn(() -> loop.acknowledge(attempts.request.current(), cluster, this::acknowledged));
+        }
+    }
+
+    private void send() {
+        if (handled) {
+            inItsTurn(() ->
+                    loop.whenAnswered(loop.requests().send(attempts.request.current(), cluster), this::acknowledged));
+        } else {
+            saves.send(attempts.request);
+        }
+    }
+
+    private void sendAfterPause() {
+        attempts.request.rejoin();
+        send();
+    }
+
+    /** Goes on with an acknowledgement or a checkpoint of which some calls of once are stored. */
+    void partStored() {
+        restartPauses();
+        attempts.request.partStored();
+        send();
+    }
+
+    /** The cluster checks rights before serials, so it would go on refusing a call that an operator has sent or dropped. */
+    private void askForRepairs(SplitRequest request) {
+        List<Long> serials = request.serials();
+        if (!serials.isEmpty()) {
+            var unused = loop.client()
+                    .read(new QueueCommand.Query.Sent(serials))
+                    .thenAcceptAsync(
+                            answer -> {
+                                if (answer.outcome() instanceof Outcome.Applied applied) {
+                                    request.note(serials, TransactionOps.SENT.decodeReply(applied.reply()));
+                                }
+                            },
+                            thread);
+        }
     }
 
     private void inItsTurn(Runnable send) {
         state = State.SETTLING;
-        loop.waiting().refusalAhead(item, attempts.request).ifPresentOrElse(this::refused, send);
+        loop.waiting().refusalAhead(item, attempts.request.current()).ifPresentOrElse(this::refused, send);
     }
 
     private void acknowledged(Outcome outcome) {
-        QueueCommand request = attempts.request;
-        if (outcome instanceof Outcome.Applied applied) {
+        QueueCommand request = attempts.request.current();
+        if (outcome instanceof Outcome.Applied && attempts.request.isPart()) {
+            partStored();
+        } else if (outcome instanceof Outcome.Applied applied) {
             KeptResults.whyNotKept(item, request, applied.reply()).ifPresent(why -> loop.resultNotKept(item, why));
             loop.succeeded(item, take);
             end(listener -> listener.done(item), () -> {});
@@ -384,8 +433,9 @@ final class HeldItem {
         } else if (refusal.reason().mayMeanLowerLevel()
                 && KeptResults.withoutResult(request).isPresent()) {
             // The work is done, and a cluster below level 4 would refuse its result in every delivery.
-            attempts.request = KeptResults.withoutResult(request).orElseThrow();
-            acknowledgeAgain();
+            attempts.request =
+                    SplitRequest.of(item, KeptResults.withoutResult(request).orElseThrow());
+            send();
         } else {
             refused(refusal);
         }
@@ -404,11 +454,12 @@ final class HeldItem {
                             : listener -> listener.checkpointBlocked(item, name, why));
         }
         attempts.waitedMillis += millis;
+        askForRepairs(attempts.request);
         if (handled) {
             loop.waiting().add(item, attempts.request, refusal, this::becameFirst);
-            waitWithoutSlot(this::acknowledgeAgain, millis);
+            waitWithoutSlot(this::sendAfterPause, millis);
         } else {
-            timer = thread.schedule(millis, () -> saves.send(attempts.request));
+            timer = thread.schedule(millis, this::sendAfterPause);
         }
     }
 
@@ -427,12 +478,16 @@ final class HeldItem {
         loop.waitingChanged();
     }
 
-    /** A target that has accepted a result may soon accept the next, so the pauses begin again. */
     private void becameFirst() {
+        restartPauses();
+        retryNow();
+    }
+
+    /** A target that has accepted a result may soon accept the next. */
+    private void restartPauses() {
         if (!loop.isStopped()) {
             attempts.waitedMillis = 0;
         }
-        retryNow();
     }
 
     private void retryNow() {

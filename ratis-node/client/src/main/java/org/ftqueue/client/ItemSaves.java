@@ -47,12 +47,13 @@ final class ItemSaves implements JobSteps.Holder {
     @Override
     public CompletableFuture<Void> save(JobSteps.Save save) {
         thread.execute(() -> notSaved.addAll(save.entries()));
+        SplitRequest request = SplitRequest.of(held.item(), save.request());
         return unlessEnded(() -> {
-            if (held.beginSave(save.request())) {
+            if (held.beginSave(request)) {
                 name = save.name();
                 inRequest = save.entries().size();
                 waiting = new CompletableFuture<>();
-                send(save.request());
+                send(request);
             }
         });
     }
@@ -132,12 +133,14 @@ final class ItemSaves implements JobSteps.Holder {
     }
 
     /** Sends the waiting checkpoint, also after a refusal. Its lease stays valid, so a second execution would repeat its pushes. */
-    void send(QueueCommand request) {
+    void send(SplitRequest split) {
         if (!ended) {
-            inFlight = (request instanceof QueueCommand.Transaction
+            QueueCommand request = split.current();
+            boolean part = split.isPart();
+            inFlight = (request instanceof QueueCommand.Transaction && !part
                             ? loop.requests().sendAtMostOnce(request, cluster)
                             : loop.requests().send(request, cluster))
-                    .thenAccept(this::answered)
+                    .thenAccept(outcome -> answered(outcome, part))
                     .exceptionally(loop::broken);
         }
     }
@@ -162,8 +165,8 @@ final class ItemSaves implements JobSteps.Holder {
         return inFlight;
     }
 
-    private void answered(Outcome outcome) {
-        if (!(outcome instanceof Outcome.Rejected)) {
+    private void answered(Outcome outcome, boolean part) {
+        if (!part && !(outcome instanceof Outcome.Rejected)) {
             boolean applied = outcome instanceof Outcome.Applied;
             notSaved.subList(0, inRequest).removeIf(entry -> applied || !entry.isOwed());
             knowsSerials &= applied && !ended;
@@ -171,7 +174,9 @@ final class ItemSaves implements JobSteps.Holder {
         if (ended) {
             return;
         }
-        if (outcome instanceof Outcome.Applied) {
+        if (outcome instanceof Outcome.Applied && part) {
+            held.partStored();
+        } else if (outcome instanceof Outcome.Applied) {
             advanced = true;
             held.restartTimeout();
             waiting.complete(null);

@@ -204,7 +204,7 @@ final class JobSteps {
     }
 
     /** Builds a request. While that throws {@link IllegalArgumentException} for its size, sends owed entries ahead of it. */
-    <T> T makingSpace(Supplier<T> request) {
+    private Save makingSpace(Supplier<Save> request) {
         while (true) {
             try {
                 return request.get();

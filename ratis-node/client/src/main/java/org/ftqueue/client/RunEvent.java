@@ -3,12 +3,14 @@ package org.ftqueue.client;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.OptionalLong;
+import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.RemoteWork.Blame;
 import org.ftqueue.client.RunRules.Cause;
+import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,8 +74,17 @@ record RunEvent(Cause cause, @Nullable Throwable thrown, Blame blame, OptionalLo
                         refusal.hint()
                                 + MissingRight.of(refusal)
                                         .map(MissingRight::remedy)
-                                        .orElse(""));
+                                        .orElse("")
+                                + repairOf(refusal, request));
         return new RunEvent(cause, FailureText.withoutFrames(why));
+    }
+
+    /** Corrected code does not change the pushes that a once has committed. */
+    private static String repairOf(Outcome.Rejected refusal, QueueCommand request) {
+        return (refusal.reason() == Reason.ACCESS_DENIED || refusal.reason() == Reason.NO_SUCH_QUEUE)
+                        && QueueOps.steps(request).stream().anyMatch(SendOnce.class::isInstance)
+                ? "; to drop a wrong push of once, see 'ftq outbox unsent'"
+                : "";
     }
 
     private static Cause obstacle(Outcome.Rejected refusal, QueueCommand request, boolean checkpoint) {

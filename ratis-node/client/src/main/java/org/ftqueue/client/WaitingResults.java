@@ -137,12 +137,12 @@ final class WaitingResults {
     }
 
     /** Notes each refusal after which the job waits. {@code atItsTurn} runs when the results before it have left; it must not call back. */
-    void add(WorkItem item, QueueCommand request, Outcome.Rejected refusal, Runnable atItsTurn) {
+    void add(WorkItem item, SplitRequest split, Outcome.Rejected refusal, Runnable atItsTurn) {
+        QueueCommand request = split.current();
         Source source = sources.computeIfAbsent(sourceOf(item), queue -> new Source());
         Result result = results.get(item);
         if (result == null) {
-            result = new Result(
-                    numbers++, sourceOf(item), item.bytes().length + MergedPushes.bytesOf(List.of(request)), atItsTurn);
+            result = new Result(numbers++, sourceOf(item), item.bytes().length + split.bytes(), atItsTurn);
             results.put(item, result);
         } else {
             source.add(result, -1);
@@ -164,7 +164,8 @@ final class WaitingResults {
             limitReached.accept(
                     OneLine.of("the worker takes no more jobs from queue " + item.queue() + ", since " + source.others
                             + " of its finished jobs wait for their pushes; remove the cause, or cancel those jobs. The last refusal: "
-                            + refusal.hint()), false);
+                            + refusal.hint()),
+                    false);
         }
     }
 
@@ -173,8 +174,10 @@ final class WaitingResults {
         Source source = sources.get(sourceOf(item));
         if (source != null && source.forSpace >= options.parallel() && !source.reportedForSpace) {
             source.reportedForSpace = true;
-            limitReached.accept(OneLine.of("the worker takes no more jobs from queue " + item.queue()
-                    + " until its waiting results are pushed; free their target, or cancel those jobs"), true);
+            limitReached.accept(
+                    OneLine.of("the worker takes no more jobs from queue " + item.queue()
+                            + " until its waiting results are pushed; free their target, or cancel those jobs"),
+                    true);
         }
     }
 
@@ -190,7 +193,8 @@ final class WaitingResults {
             limitReached.accept(
                     OneLine.of(
                             "the worker takes no more jobs from queue " + item.queue() + " while " + source.jobs
-                                    + " of its jobs wait for their deadlines; see why their requests broke in the application's log"), false);
+                                    + " of its jobs wait for their deadlines; see why their requests broke in the application's log"),
+                    false);
         }
     }
 
