@@ -3,6 +3,7 @@
 from . import commands
 from ._tasks._hooks import RunningJob
 from ._wire._push_hooks import OutgoingPush, around_push
+from ._worker._once.known import add_once_database
 from ._worker._once.schema import create_once_table
 from .batches import AsyncBatches, Batches
 from .client import AsyncClient, AsyncTransaction, Client, Result, Transaction, connect, connect_async
@@ -86,6 +87,7 @@ __all__ = [
     "UnavailableError",
     "WorkItem",
     "WorkerFaultError",
+    "add_once_database",
     "around_push",
     "commands",
     "connect",

@@ -37,7 +37,7 @@ from ._connection._settings import Settings, resolve
 from ._connection._unread import WatchedFuture
 from ._wire import _group_steps, _listings, _tracing
 from ._worker._handlers import HandlerTasks, HandlerThreads, stop_signals
-from ._worker._once.known import sweeping
+from ._worker._once.sweeper import Sweeper
 from ._worker._presence import warn_once
 from ._worker._processes import HandlerProcesses
 from ._worker._run import inside_once
@@ -138,14 +138,14 @@ def _seconds(wait: Duration) -> float:
 @contextmanager
 def _working(
     engine: Engine, options: WorkOptions, handlers: Handlers, ended: Callback, pass_on: bool = False
-) -> Iterator[Callable[[], None]]:
-    """Starts a worker, which signals stop until the block ends. Yields how to stop it at once."""
+) -> Iterator[tuple[Callable[[], None], Sweeper]]:
+    """Starts a worker, which signals stop until the block ends. Yields how to stop it at once, and its sweeper."""
     worker = Worker(engine, options, handlers)
     stops = iter([worker.stop])
     with nullcontext() if options.stop else stop_signals(lambda: engine.post(next(stops, worker.stop_now)), pass_on):
         engine.spawn(worker.run, worker.stop_now, ended)
-        with sweeping(options.application.sweep, options.cluster):
-            yield partial(engine.post, worker.stop_now)
+        with Sweeper(options.application.databases, options.cluster, options.application.each_minute) as sweeper:
+            yield partial(engine.post, worker.stop_now), sweeper
 
 
 def _deferred(build: Callable[P, Command[T]], traced: bool = False) -> Callable[Concatenate[_Steps, P], Result[T]]:
@@ -186,12 +186,13 @@ def _blocking_work(check: Callable[P, WorkOptions]) -> Callable[Concatenate[Clie
         options.cluster = client
         ended, callback = client._future()
         handlers = HandlerProcesses(options, engine) if options.in_processes else HandlerThreads(options, engine)
-        with handlers, _working(engine, options, handlers, callback) as stop_now:
+        with handlers, _working(engine, options, handlers, callback) as (stop_now, sweeper):
             try:
                 ended.result()
             finally:
                 stop_now()
                 ended.exception()
+            sweeper.finish()
 
     return work
 
@@ -207,12 +208,13 @@ def _awaitable_work(check: Callable[P, WorkOptions]) -> Callable[Concatenate[Asy
         processes = HandlerProcesses(options, engine) if options.in_processes else None
         handlers = processes or HandlerTasks(options, engine, client._mailbox())
         # The worker may be one task of a program that ends at these signals.
-        with processes or nullcontext(), _working(engine, options, handlers, callback, pass_on=True) as stop_now:
+        with processes or nullcontext(), _working(engine, options, handlers, callback, pass_on=True) as (stop_now, sweeper):
             try:
                 await asyncio.shield(ended)
             finally:
                 stop_now()
                 await asyncio.wait([ended])
+            await sweeper.finish_in_task()
 
     return work
 

@@ -13,7 +13,8 @@ from urllib.parse import urlsplit
 
 import ftqueue
 from ftqueue import testing
-from ftqueue._worker._once import call, drivers, known, owed, sweep
+from ftqueue._worker._once import call, drivers, owed, sweep, sweeper
+from ftqueue._worker._work_options import Application
 from tests import LIMIT, REPOSITORY, eventually
 
 SCENARIOS = REPOSITORY / "ratis-node/outbox/src/test/resources/org/ftqueue/outbox/once-scenarios.txt"
@@ -75,7 +76,7 @@ class Cases:
     def idle_until_it_is_sent(self, **options):
         stop = threading.Event()
         unconfirmed = f"SELECT 1 FROM ftq_once WHERE check_at_ms >= {owed.UNCONFIRMED}"
-        with mock.patch.object(known, "_SWEEP_SECONDS", 0.05), ThreadPoolExecutor() as pool:
+        with mock.patch.object(sweeper, "_PAUSE_SECONDS", 0.05), ThreadPoolExecutor() as pool:
             worker = pool.submit(self.client.work, self.queue, lambda item: None, stop=stop, **options)
             try:
                 eventually(lambda: worker.done() or not self.sql(unconfirmed))
@@ -105,7 +106,9 @@ class Cases:
         else:
             self.jobs[job] = self.client.push(self.queue, job, ids=True).ids[0]
         self.error = ""
-        self.client.work(self.queue, lambda item: self.own.finish(self.handle(item, calls)), count=1)
+        # A scenario says when the sweep runs.
+        unswept = Application(databases=list)
+        self.client.work(self.queue, lambda item: self.own.finish(self.handle(item, calls)), count=1, _application=unswept)
         self.last = self.client.status(self.queue, self.jobs[job])
 
     async def handle(self, item, calls):

@@ -24,6 +24,7 @@ import ftqueue
 from ftqueue import testing
 from ftqueue._tasks._task_worker import TaskWorker
 from ftqueue._worker import _presence
+from ftqueue._worker._once.sweeper import Sweeper
 from ftqueue.django import _once, _relay_watch, current_item, once
 from tests import REPOSITORY
 from tests.django_tasks.settings import DATABASES, TASKS
@@ -248,6 +249,29 @@ class PostgresTest(InDjango, PostgresCases, TestCase):
             testing.call(lambda _: once("a", lambda: transaction.on_commit(lambda: notify("late"))), "")
         self.assertIn("a task is enqueued after the commit", str(logged.output))
 
+    def test_a_write_to_another_alias_is_logged(self):
+        sql("CREATE TABLE IF NOT EXISTS account (balance INTEGER)", "sqlite")
+        _presence.warn_once.cache_clear()
+        with self.assertNoLogs("ftqueue", "WARNING"):
+            testing.call(lambda _: once("a", lambda: sql("SELECT 1", "sqlite")), "")
+        connections["sqlite"].close()
+        del connections["sqlite"]
+        with self.assertLogs("ftqueue", "WARNING") as logged:
+            testing.call(lambda _: once("a", lambda: sql(BOOK.format(0), "sqlite")), "")
+        self.assertIn("using='sqlite'", logged.output[0])
+        self.assertEqual(connections["sqlite"].execute_wrappers, [])
+
+    def test_a_worker_sweeps_only_the_named_schemas_of_each_alias(self):
+        self.let_a_deleted_job_owe_a_push()
+        self.addCleanup(sql, "DROP SCHEMA shop_1 CASCADE")
+        self.addCleanup(_once._source.cache_clear)
+        sql("CREATE SCHEMA shop_1; CREATE TABLE shop_1.ftq_once AS TABLE ftq_once; DELETE FROM ftq_once")
+        for setting, expected in ((["other_*"], "next="), ({"pooled": ["shop_*"]}, "next=x")):
+            _once._source.cache_clear()
+            with django.test.override_settings(FTQUEUE_ONCE_SCHEMAS=setting):
+                Sweeper(_once.databases, self.client).round()
+            self.step_expect(expected)
+
     def test_a_safe_enqueue_gets_no_warning(self):
         _presence.warn_once.cache_clear()
         with self.assertNoLogs("ftqueue", "WARNING"):
@@ -268,12 +292,12 @@ class PostgresTest(InDjango, PostgresCases, TestCase):
             self.addCleanup(sql, "DELETE FROM ftq_outbox", alias)
             with mock.patch.object(TaskWorker, "work", autospec=True) as work:
                 call_command("ftqueue_worker", "--backend", backend, verbosity=0)
-            sweep, warnings = work.call_args.args[0].sweep, []
-            with mock.patch.object(_once, "sweep"), mock.patch.object(_relay_watch, "log") as log:
+            each_minute, warnings = work.call_args.args[0].each_minute, []
+            with mock.patch.object(_relay_watch, "log") as log:
                 for minute in range(5):
                     if minute == 2:
                         credit.using(backend=backend).enqueue("")
-                    sweep(self.client)
+                    each_minute()
                     warnings.append(log.warning.call_count)
             self.assertEqual(warnings, [0, 0, 0, 1, 1], backend)
 

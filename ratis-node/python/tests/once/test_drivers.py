@@ -20,6 +20,7 @@ from ftqueue._worker._once import known
 from tests import LIMIT
 from tests.once.adoption import AdoptionCases
 from tests.once.cases import BOOK, PORTS
+from tests.once.deployments import DeploymentCases
 from tests.once.links import MYSQL, POSTGRES, OnMySql, OnPostgres, OnSqlite
 from tests.once.sessions import SessionCases
 
@@ -248,6 +249,14 @@ class Alchemy(SessionCases):
         self.step_expect("balance=5 rows=1")
 
 
+class PostgresDeploymentTest(DeploymentCases, TestCase):
+    url, switch = POSTGRES.replace(":", "+psycopg:", 1), "SET search_path = {}"
+
+
+class MySqlDeploymentTest(DeploymentCases, TestCase):
+    url, switch = f"mysql+pymysql://root@127.0.0.1:{MYSQL['port']}/{MYSQL['database']}", "USE {}"
+
+
 class SessionTest(Alchemy, OnPostgres, TestCase):
     url = POSTGRES.replace(":", "+psycopg2:", 1)
 
@@ -260,7 +269,7 @@ class SessionTest(Alchemy, OnPostgres, TestCase):
         for in_process in (False, True):
             self.reset()
             self.let_a_deleted_job_owe_a_push()
-            with mock.patch.dict(known.engines._sources, clear=True):
+            with mock.patch.dict(known.given._sources, clear=True):
                 if in_process:
                     self.client.push(self.queue, "starts the process")
                     self.idle_until_it_is_sent(processes=1, initializer=lambda: create_once_table(engine))

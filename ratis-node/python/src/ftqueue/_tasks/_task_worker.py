@@ -18,9 +18,9 @@ from .._connection._failures import portable
 from .._worker import _deaths
 from .._worker._handler_process import HandlerProcess
 from .._worker._limits import Limits
-from .._worker._once.known import engines
+from .._worker._once import known as once_databases
 from .._worker._relaunch import Launch
-from .._worker._run import Cluster, run_of
+from .._worker._run import run_of
 from .._worker._work_item import WorkItem, handled
 from .._worker._work_options import Application, WorkOptions
 from ..errors import RejectedError
@@ -48,14 +48,21 @@ class TaskWorker:
     tasks: Sequence[Definition]
     periodic: Sequence[Periodic]
     report_death: _deaths.Reporter = _deaths.log_death
-    sweep: Callable[[Cluster], None] = engines.sweep
+    databases: once_databases.Listing = once_databases.given
+    each_minute: Callable[[], None] = lambda: None
 
     def work(self, queues: Sequence[str], given: Mapping[str, Any], launch: Launch | None = None, preload: bool = False) -> None:
         """Works like `Client.work` with the `given` options. Handler processes are forks with `preload`, or without `launch`."""
         # A job can go to another queue than that of its task.
         holds_takes = all(each.limits.max_deliveries != 1 for each in self.tasks)
         application = Application(
-            self.hooks.around_process, self.report_death, None if preload else launch, launch is not None, self.sweep, holds_takes
+            self.hooks.around_process,
+            self.report_death,
+            None if preload else launch,
+            launch is not None,
+            self.databases,
+            holds_takes,
+            self.each_minute,
         )
         given = {"fair": len(queues) > 1, **given, "_application": application}
         # Not a copy, which would share mutable values such as Sentry's scope. But an initializer sets variables for the jobs.

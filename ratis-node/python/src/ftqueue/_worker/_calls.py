@@ -22,7 +22,7 @@ def call(handler: Callable[[WorkItem], object], item: WorkItem) -> BaseException
     try:
         with _spans.tracer.attempt(run):
             _sqlalchemy_writes.watch()
-            known.engines.adopt(run)
+            known.adopt(run)
             with exit_is_success:
                 returned = _waited(handler(item))
             for result in _parts(returned):
@@ -48,7 +48,7 @@ async def await_handler(handler: Callable[[WorkItem], object], item: WorkItem) -
     try:
         with _spans.tracer.attempt(run):
             _sqlalchemy_writes.watch()
-            await known.engines.adopt_in_task(run)
+            await known.adopt_in_task(run)
             with exit_is_success:
                 returned = await _awaited(handler(item))
             for result in _parts(returned):

@@ -20,14 +20,14 @@ class Effects:
     def __init__(self) -> None:
         #: By key and name, the scope of each call that has returned.
         self.returned: dict[tuple[str, str], Scope] = {}
-        #: The names of earlier effects whose pushes only a further call can send.
-        self.awaiting_call: set[str] = set()
+        #: By name, the serials of earlier effects whose pushes only a further call can send.
+        self.awaiting_call: dict[str, int] = {}
+        #: The serials that calls have replayed.
+        self.replayed: set[int] = set()
         #: For each effect that is not known to have committed: its row of pushes, and the databases that were asked for that.
         self.in_doubt: dict[tuple[str, str], tuple[str, set[object]]] = {}
         #: For each database, the last row of owed pushes that the run has read.
         self.adopted_through: dict[object, str] = {}
-        #: The engine or connection that was last read, and the key of its database there.
-        self.last_database: tuple[object, object] = None, None
         #: How many calls have found their effect committed.
         self.skipped = 0
         #: At least the size of the owed commands that the run holds.

@@ -9,6 +9,8 @@ from collections.abc import Callable, Sequence
 from contextlib import ExitStack, suppress
 from functools import partial
 from itertools import count
+from queue import SimpleQueue
+from typing import Any
 
 from .._connection._failures import DescribedError, describe, is_worker_fault, portable
 from ..errors import JobInterrupted, WorkerFaultError
@@ -18,7 +20,8 @@ from ._calls import call
 from ._handlers import stop_signals
 from ._messages import CANCELLABLE, Message, Reply
 from ._once import known
-from ._pipes import EXIT, REPORTED, Answer, BlockingPipe, Question, Report, Response, Started
+from ._once.sweeper import Sweeper
+from ._pipes import EXIT, REPORTED, Answer, BlockingPipe, NextSerial, Question, Report, Response, Started
 from ._run import run_of
 from ._work_item import WorkItem
 from ._work_options import WorkOptions
@@ -57,7 +60,7 @@ class HandlerProcess:
         self._worker, self._side_pipe = (BlockingPipe(socket.socket(fileno=each)) for each in pipes)
         #: Acquired for good when the thread for the side pipe starts. A handler that needs none can fork safely.
         self._listening = threading.Lock()
-        self._replies: dict[int, Reply] = {}
+        self._replies: dict[int, Callable[[Any], None]] = {}
         self._numbers, self._orphaned, self._sweeps = count(), False, False
         self._item: WorkItem | None = None
         self._failed: WorkItem | None = None
@@ -79,9 +82,9 @@ class HandlerProcess:
             _flush_reports()
 
     def _sweep_own_engines(self, hooks: ExitStack) -> None:
-        if not self._sweeps and known.has_own_engine():
+        if not self._sweeps and known.given.has_own():
             self._sweeps = True
-            hooks.enter_context(known.sweeping(known.engines.sweep, self._options.cluster))
+            hooks.callback(hooks.enter_context(Sweeper(known.given, self._options.cluster)).finish)
 
     def _start(self, hooks: ExitStack) -> str:
         try:
@@ -98,6 +101,7 @@ class HandlerProcess:
         self._item, self._failed, run = item, None, run_of(item)
         run.begin(item)
         run.tell, run.receive, run.cluster = self._tell, partial(self._ask, item.lease), self._options.cluster
+        run.serial_of_parent = self._next_serial
         with _presence.working(self._options.application.by_command):
             raised = call(self._options.handler, item)
         self._item = run.tell = None
@@ -114,14 +118,24 @@ class HandlerProcess:
         self._worker.send(REPORTED)
 
     def _tell(self, message: object) -> None:
-        if message == CANCELLABLE or isinstance(message, Question):
+        if message == CANCELLABLE or isinstance(message, (Question, NextSerial)):
             self._start_listening()
         self._worker.send(message)
 
     def _ask(self, lease: Lease, message: Message, reply: Reply) -> None:
+        self._request(lambda number: Question(number, lease, message), reply)
+
+    def _next_serial(self) -> int:
+        answers: SimpleQueue[int | BaseException] = SimpleQueue()
+        self._request(NextSerial, answers.put)
+        if isinstance(answer := answers.get(), BaseException):
+            raise answer
+        return answer
+
+    def _request(self, numbered: Callable[[int], object], reply: Callable[[Any], None]) -> None:
         self._replies[number := next(self._numbers)] = reply
         with suppress(OSError):  # The side pipe is closed too.
-            self._tell(Question(number, lease, message))
+            self._tell(numbered(number))
         if self._orphaned:
             self._refuse_questions()
 

@@ -54,9 +54,15 @@ class Question(NamedTuple):
     message: Message
 
 
+class NextSerial(NamedTuple):
+    """Asks for a serial. With their own, short-lived processes would use up the ranges that the cluster remembers."""
+
+    number: int
+
+
 class Response(NamedTuple):
     number: int
-    verdict: Verdict
+    verdict: Verdict | int
 
 
 class Interrupt(NamedTuple):

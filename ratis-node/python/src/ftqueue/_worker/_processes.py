@@ -28,8 +28,9 @@ from ..worker import GRACE_SECONDS, Ended, WorkItem, WorkOptions
 from ._deaths import REPORT_SECONDS
 from ._limits import Limits
 from ._messages import CANCELLABLE, Verdict, refuse_late
+from ._once.owed import next_serial
 from ._output import Committed, Entry
-from ._pipes import EXIT, REPORTED, Answer, Interrupt, LoopPipe, Question, Report, Response, Started
+from ._pipes import EXIT, REPORTED, Answer, Interrupt, LoopPipe, NextSerial, Question, Report, Response, Started
 from ._run import run_of
 from ._supervisor import Supervisor, kill
 
@@ -134,6 +135,8 @@ class _Process:
         elif isinstance(message, Question):
             receive = run_of(self.job.item).receive if self.job and self.job.item.lease == message.lease else None
             (receive or refuse_late)(message.message, partial(self._respond, message.number))
+        elif isinstance(message, NextSerial) and self._options.cluster:
+            self._side_pipe.send(Response(message.number, next_serial(self._options.cluster)))
         elif message == CANCELLABLE:
             self._cancellable = True
         elif message == REPORTED and self._reported:

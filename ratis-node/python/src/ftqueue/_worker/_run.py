@@ -126,6 +126,8 @@ class Run:
     post: Callable[[Callable[[], object]], None] | None = None
     #: In a handler process: sends the worker a message that has no answer.
     tell: Callable[[object], None] | None = None
+    #: In a handler process: waits for a serial for owed pushes.
+    serial_of_parent: Callable[[], int] | None = None
 
     # ---- The interrupt.
     interrupted = False

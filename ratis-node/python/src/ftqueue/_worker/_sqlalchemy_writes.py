@@ -12,9 +12,10 @@ from weakref import WeakKeyDictionary, WeakSet, ref
 
 from . import _savepoints
 from ._output import Scope
+from ._presence import warn_once
 from ._run import Run, current_run, inside_once
 
-_WRITE = re.compile(
+WRITE = re.compile(
     r"(?:\s|--[^\n]*\n|/\*[^*]*\*/)*(?:WITH\b.*?[()]\s*)?(?:INSERT|UPDATE|DELETE|MERGE|REPLACE\s+INTO|CALL|TRUNCATE)\b",
     re.I | re.S,
 )
@@ -28,6 +29,8 @@ _newest: WeakKeyDictionary[Any, "Transaction"] = WeakKeyDictionary()
 _rolled_back_savepoints: WeakSet[Any] = WeakSet()
 #: The sessions that the function of `once` has begun, and whether each was closed with changes.
 _sessions_in_once: ContextVar[dict[Any, bool] | None] = ContextVar("ftqueue sessions", default=None)
+#: The connection or session of `once`, while its function runs.
+_of_once: ContextVar[Any] = ContextVar("ftqueue connection", default=None)
 
 
 class Transaction:
@@ -134,6 +137,22 @@ def requiring_flush(own: Any) -> Iterator[None]:
         raise RuntimeError(_UNFLUSHED)
 
 
+@contextmanager
+def warning_of_others(own: Any) -> Iterator[None]:
+    """Warns if the function of `once` writes on another connection than this one."""
+    token = _of_once.set(getattr(own, "sync_session", getattr(own, "sync_connection", own)))
+    try:
+        yield
+    finally:
+        _of_once.reset(token)
+
+
+def _is_of(own: Any, connection: Any) -> bool:
+    if hasattr(own, "identity_map"):
+        return connection in getattr(own.get_transaction(), "_connections", ())
+    return own is connection or own is connection.connection.driver_connection
+
+
 def _follow_close(session: Any, sessions: dict[Any, bool]) -> None:
     """No event comes before a close has forgotten the changes. One that an exception causes drops them on purpose."""
     earlier = sys.exc_info()[1]
@@ -177,8 +196,13 @@ def _used(session: Any, detail: object) -> None:
 
 def _executed(connection: Any, cursor: object, statement: str, parameters: object, context: object, many: bool) -> None:
     _savepoints.follow(connection, statement)
+    if (own := _of_once.get()) is not None and not _is_of(own, connection) and WRITE.match(statement):
+        warn_once(
+            "the function of once writes on another connection, so a retry can repeat that write; use the connection or"
+            " session that once has, as in Session(connection)"
+        )
     run = None if inside_once.get() else current_run()
-    if run and _WRITE.match(statement) and not getattr(connection, "_is_autocommit_isolation", bool)():
+    if run and WRITE.match(statement) and not getattr(connection, "_is_autocommit_isolation", bool)():
         _note(run, connection)
 
 

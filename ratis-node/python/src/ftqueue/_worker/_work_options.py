@@ -11,7 +11,7 @@ from .. import commands
 from ..commands import Duration, Queues
 from ._deaths import Reporter, log_death
 from ._limits import backoff_seconds, timeout_seconds
-from ._once.known import engines
+from ._once.known import Listing, given
 from ._relaunch import Launch
 from ._run import Cluster
 from ._work_item import WorkItem
@@ -36,10 +36,12 @@ class Application:
     launch: Launch | None = None
     #: Our worker command has started the process, so it does nothing but run jobs.
     by_command: bool = False
-    #: Sends the pushes that ended jobs owe.
-    sweep: Callable[[Cluster], None] = engines.sweep
+    #: Where the worker looks for the pushes that ended jobs owe.
+    databases: Listing = given
     #: Whether an idle worker leaves its take with the node. If the worker then freezes, that uses up a delivery.
     holds_takes: bool = True
+    #: Runs on the thread of that sweep.
+    each_minute: Callable[[], None] = lambda: None
 
 
 def _limit(what: str, most: int | None) -> float:

@@ -49,7 +49,7 @@ class Handler:
             raise UnknownTaskError(call.task)
         _registry.require_fit(task, call)
         with self._as_in_a_request():
-            _once.databases.adopt(run_of(item))
+            _once.adopt(run_of(item))
             try:
                 self._run(self._result_of(task, call, item), call, item)
             except (PermanentFailureError, WorkerFaultError):

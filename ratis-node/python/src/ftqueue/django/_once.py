@@ -1,21 +1,23 @@
 """`once` on Django's connections, with the tasks that its function enqueues."""
 
 import logging
-from collections.abc import Callable, Mapping
-from contextlib import ExitStack
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import ExitStack, contextmanager
 from contextvars import ContextVar
 from functools import cache, partial
 from typing import Any
 
 from django.conf import settings
 from django.db import DEFAULT_DB_ALIAS, connections, transaction
+from django.db.backends.signals import connection_created
 
 from .._worker import _presence, _savepoints
-from .._worker._once import call, dialects
+from .._worker._once import call, dialects, known
 from .._worker._once.database import Answer, Database, with_marks
-from .._worker._once.known import KnownDatabases, engines
+from .._worker._once.sources import Source
 from .._worker._output import next_number
-from .._worker._run import Cluster, run_of
+from .._worker._run import Run, run_of
+from .._worker._sqlalchemy_writes import WRITE
 from .._worker._work_item import WorkItem, handled
 from ..client import Client
 from ..commands import Duration
@@ -46,7 +48,9 @@ def once(
     if not job:
         _presence.report_unknown_job("once without a key")
     database = _Django(connections[alias], item)
-    databases.add(_source(alias))
+    database.source = _source(alias)
+    for other in connections.all(initialized_only=True):
+        database.watch(other)
     token = _running.set(database)
     # `execute_wrapper` would remove one that a receiver of `connection_created` has added.
     database.connection.execute_wrappers.append(database.follow_savepoints)
@@ -55,6 +59,8 @@ def once(
         return call.once(run_of(job) if job else None, database, name, function, key, keep, push_once)
     finally:
         database.connection.execute_wrappers.remove(database.follow_savepoints)
+        for other in database.watched:
+            other.execute_wrappers.remove(database.warn_of_write)
         _running.reset(token)
 
 
@@ -85,12 +91,48 @@ def records(backend: Options, queue: str, body: bytes, options: Mapping[str, Any
     return True
 
 
-def sweep(cluster: Cluster) -> None:
-    """As `KnownDatabases.sweep`, for a thread that needs its connections for nothing else."""
-    if connections[DEFAULT_DB_ALIAS].vendor in ("postgresql", "mysql", "sqlite"):
-        databases.sweep(cluster)
-        engines.sweep(cluster)
-        connections.close_all()
+def adopt(run: Run) -> None:
+    known.adopt(run, _aliases)
+
+
+def databases() -> list[Source]:
+    """Returns all that a worker sweeps."""
+    return [*_aliases(), *known.given()]
+
+
+def named_schemas() -> dict[str, frozenset[str]]:
+    """Returns the patterns for each alias. Raises TypeError if the setting is wrong."""
+    setting = getattr(settings, "FTQUEUE_ONCE_SCHEMAS", ())
+    by_alias = setting if isinstance(setting, Mapping) else {DEFAULT_DB_ALIAS: setting}
+    if unknown := [alias for alias in by_alias if alias not in connections.settings]:
+        raise TypeError(f"FTQUEUE_ONCE_SCHEMAS has the alias {unknown[0]!r}, which is not in DATABASES")
+    return {alias: known.patterns_of("FTQUEUE_ONCE_SCHEMAS", names) for alias, names in by_alias.items()}
+
+
+def _aliases() -> list[Source]:
+    return [_source(alias) for alias in list(connections)]
+
+
+class _Alias(Source):
+    named = True
+
+    def __init__(self, alias: str) -> None:
+        super().__init__(f"the database {alias!r}", connections.settings.get(alias, {}).get("NAME"))
+        self._alias, self.schemas = alias, named_schemas().get(alias, frozenset())
+
+    @contextmanager
+    def connect(self, for_sweep: bool) -> Iterator[Any]:
+        connection = connections[self._alias]
+        # A handler's thread must not keep a connection to each alias.
+        closes = for_sweep or (connection.connection is None and self._alias != DEFAULT_DB_ALIAS)
+        try:
+            yield _Django(connection, None) if connection.vendor in ("postgresql", "mysql", "sqlite") else None
+        finally:
+            if closes:
+                connection.close()
+
+    def how_to_name(self, schema: str) -> str:
+        return f"set FTQUEUE_ONCE_SCHEMAS = {[schema] if self._alias == DEFAULT_DB_ALIAS else {self._alias: [schema]}}"
 
 
 class _Hook:
@@ -118,8 +160,25 @@ class _Django(Database):
         self.enqueued: list[tuple[Callable[[], object], list[_Hook], int]] = []
         #: The queues of these tasks, which exist.
         self.queues: set[str] = set()
+        #: The other connections of this thread.
+        self.watched: list[Any] = []
         self._block = ExitStack()
         self._earlier_hooks = len(connection.run_on_commit)
+
+    def watch(self, other: Any) -> None:
+        if self.item and other is not self.connection and other not in self.watched:
+            self.watched.append(other)
+            # The application's `execute_wrapper` removes the last one.
+            other.execute_wrappers.insert(0, self.warn_of_write)
+
+    def warn_of_write(self, execute: Callable[..., object], sql: object, *rest: Any) -> object:
+        if not self.has_run and isinstance(sql, str) and WRITE.match(sql):
+            other = rest[-1]["connection"].alias
+            _presence.warn_once(
+                f"the function of once writes on another connection, to the database {other!r}, so a retry can repeat that"
+                f" write; call once with using={other!r}, and write on its thread"
+            )
+        return execute(sql, *rest)
 
     def follow_savepoints(self, execute: Callable[..., object], sql: object, *rest: object) -> object:
         answer = execute(sql, *rest)
@@ -165,12 +224,11 @@ class _Django(Database):
         self._block.__exit__(RuntimeError, RuntimeError(), None)
 
 
-@cache
-def _source(alias: str) -> Callable[[], _Django]:
-    return lambda: _Django(connections[alias], None)
+def _connected(connection: Any, **details: object) -> None:
+    if (database := _running.get()) and not database.has_run:
+        database.watch(connection)
 
 
-#: The default database, and those that `once` has used.
-databases = KnownDatabases()
-databases.add(_source(DEFAULT_DB_ALIAS))
+connection_created.connect(_connected)
+_source = cache(_Alias)
 _running: ContextVar[_Django | None] = ContextVar("ftqueue once", default=None)

@@ -19,8 +19,8 @@ from ...errors import PermanentFailureError, WorkerFaultError
 from .._output import Committed, commands_of
 from .._presence import warn_once
 from .._run import Run, inside_once, note_rollback
-from .._sqlalchemy_writes import requiring_flush
-from . import dialects, drivers, known, outcome, owed
+from .._sqlalchemy_writes import requiring_flush, warning_of_others
+from . import dialects, drivers, known, outcome, owed, replays
 from .cleanup import Cleanup
 from .database import Database, resolved
 from .guard import guarded
@@ -47,7 +47,7 @@ def once(
         raise TypeError("with an engine, the function must take the connection of the transaction as its argument")
     if run:
         run.expect_start(call, "once")
-        known.note_engine(source)
+        known.given.note(source)
     return drivers.finish(source, call.in_turn(run, source) if run else call.without_row(source))
 
 
@@ -108,8 +108,9 @@ class _Call:
         if self._owed:
             del effects.in_doubt[identity]
             await owed.add(run, self._owed, database.is_async)
-        replays = not found.for_other_jobs if self._called or self._of_earlier_run else self._shared
-        if not earlier and replays and found.steps and not _checkpoints.has_serial(run.saved, found.serial):
+        pushes_again = not found.for_other_jobs if self._called or self._of_earlier_run else self._shared
+        if not earlier and pushes_again and found.steps and not _checkpoints.has_serial(run.saved, found.serial):
+            effects.replayed.add(found.serial)
             run.add_committed(Committed(found.serial, found.steps))
         if not earlier and found.result is not None:
             run.set_result(found.result)
@@ -174,7 +175,10 @@ class _Call:
             self._row_lost = True
             raise self._rolled_back()
         if steps and self._report:
-            self._owed = await owed.insert(run, self._report, row, steps)
+            await known.given.warn_if_unnamed(database)
+            self._owed = await owed.insert(run, self._report, row, steps, database.is_async)
+        elif made.steps and self._key and run.cluster and run.taken_millis:
+            await replays.add_note(run, row, made)
         return made
 
     def _rolled_back(self) -> PermanentFailureError:
@@ -229,7 +233,7 @@ class _Call:
     async def _call(self, database: Database) -> bytes:
         self._called = True
         try:
-            with guarded(database.connection), requiring_flush(database.connection):
+            with guarded(database.connection), requiring_flush(database.connection), warning_of_others(database.connection):
                 value = self._function(database.connection) if self.takes_connection else self._function()
                 if database.is_async:
                     value = await resolved(value)

@@ -13,11 +13,12 @@ from ... import commands
 from ..._connection._failures import describe
 from ...errors import Moved, Reason, RejectedError
 from ...records import QueuedItem
+from .._presence import warn_once
 from .._run import Cluster
 from .database import Database
 from .dialects import MYSQL
-from .owed import blocking
-from .row import CHECKS_PER_KEEP, Change, change_rows, lines_of
+from .owed import FIRST, blocking, is_foreign, read_report
+from .row import CHECKS_PER_KEEP, Change, change_rows, lines_of, text_of
 from .sweep import Sweep
 
 _ROUND_ROWS = 500
@@ -62,6 +63,7 @@ class Cleanup:
             rows = (await database.execute(f"SELECT job_key, name, jobs, ended, {clock} FROM ftq_once WHERE {due}")).rows
         if not rows:
             return False
+        await blocking(database.is_async, _warn_of_second_cluster, cluster, [text_of(row[1]) for row in rows])
         jobs = dict.fromkeys(line for row in rows for line in lines_of(row[2]))
         over = await blocking(database.is_async, self._ask, cluster, jobs)
         now = int(rows[0][4])
@@ -111,6 +113,16 @@ class Cleanup:
         if time.monotonic() > self._warned_at + _WARNING_SECONDS:
             self._warned_at = time.monotonic()
             log.warning("old rows stay in ftq_once for now: %s", cause)
+
+
+def _warn_of_second_cluster(cluster: Cluster, names: list[str]) -> None:
+    """Only the rows of pushes name their cluster."""
+    report = read_report(cluster) if any(name.startswith(FIRST) for name in names) else None
+    if report and any(is_foreign(name, report) for name in names):
+        warn_once(
+            "ftq_once has rows of another cluster; they are deleted as ended, so their effects can repeat."
+            " If that cluster still runs, give it its own schema"
+        )
 
 
 def _status(cluster: Cluster, job: str) -> Future[QueuedItem]:

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 
 from ..._connection._failures import MisuseError
 from .dialects import POSTGRESQL, Dialect
+from .sources import Source
 
 log = logging.getLogger("ftqueue")
 
@@ -22,6 +23,11 @@ class Answer(NamedTuple):
 
 class Database(ABC):
     """The application's connection, during one call of `once`. Methods raise the errors of its library."""
+
+    #: Empty for the table that the connection finds by itself.
+    schema = ""
+    #: Set by a framework that knows its databases.
+    source: Source | None = None
 
     def __init__(self, connection: Any, dialect: Dialect, is_async: bool = False) -> None:
         self.connection, self.dialect, self.is_async = connection, dialect, is_async

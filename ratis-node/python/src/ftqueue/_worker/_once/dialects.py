@@ -70,6 +70,10 @@ def is_contention(error: BaseException) -> bool:
     return _has_code(error, "55P03", "40P01", "40001", "57014", 1205, 1213, 1020, 1969, "database is locked")
 
 
+def is_read_only(error: BaseException) -> bool:
+    return _has_code(error, "25006", 1290, 1792)
+
+
 def is_aborted(error: BaseException) -> bool:
     """Tells whether PostgreSQL refuses a statement because an earlier one of its transaction has failed."""
     return _has_code(error, "25P02")

@@ -1,148 +1,181 @@
-"""The databases that a run can reach by itself: those of Django, and the blocking engines that this process has given to `once`.
+"""The databases that a worker can reach by itself: those of Django, and those that this process has given to `once`.
 
 A repeated run first adopts its job's owed pushes from them, since its committed effects may keep it from calling `once` again.
 A failure of a database fails no job here: the sweep sends what is left.
 """
 
+import inspect
 import logging
+import math
 import os
-import threading
 import time
 import weakref
-from collections.abc import Callable, Iterator
-from contextlib import AsyncExitStack, contextmanager, suppress
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager, suppress
 from typing import Any
 
 from ..._connection._failures import describe
 from ...errors import FtqError, WorkerFaultError
-from .._run import Cluster, Run
-from . import drivers, owed
-from .sweep import Sweep
+from .._output import handled
+from .._presence import warn_once
+from .._run import Run
+from . import dialects, drivers, owed, schemas, sources
+from .database import Database
+from .sources import Source
 
-_MOST = 8
+#: An application may make an engine for each job. There is no limit for those that it names outside its jobs.
+_MOST_FROM_JOBS = 64
 #: A database that hangs or has no table must not slow the jobs that do not use it.
 _SLOW_SECONDS, _PAUSE_SECONDS = 1, 60
-_SWEEP_SECONDS = 60.0
-#: Short, so that a row which stays is not hidden from a relay.
-_POSTPONE_MILLIS = 1000
+#: Finding the schema of a call costs a query.
+_CHECK_SECONDS = 1
+
+Listing = Callable[[], Iterable[Source]]
 
 log = logging.getLogger("ftqueue")
 
 
-class KnownDatabases:
-    """Each is a function that returns a source for `drivers.opened`, or None if that is gone. Threads share it without a lock."""
+class Given:
+    """The engines and functions that this process has given to `once`. Threads share it without a lock."""
 
     def __init__(self) -> None:
-        #: When each may be asked again.
-        self._sources: dict[Callable[[], Any], float] = {}
+        self._sources: dict[object, Source] = {}
+        self._check_at = -math.inf
 
-    def add(self, source: Callable[[], Any]) -> None:
-        self._sources[source] = 0
-        for oldest in list(self._sources)[:-_MOST]:
-            self._sources.pop(oldest, None)
+    def __call__(self) -> list[Source]:
+        for key, source in self._sources.copy().items():
+            if source.is_gone() and self._sources.pop(key, None) is not None and source.named:
+                log.info("once forgets %s, whose engine is gone; add_once_database would keep it", source.label)
+        return list(self._sources.values())
 
-    def adopt(self, run: Run) -> None:
-        """Blocks."""
-        for source, usable_from in list(self._sources.items()) if self._sources else ():
-            try:
-                if (began := time.monotonic()) >= usable_from:
-                    drivers.finish(None, _adopt(run, source))
-            except owed.LevelTooLowError:
-                raise
-            except Exception as error:
-                has_no_table = isinstance(error, WorkerFaultError)
-                if has_no_table or time.monotonic() > began + _SLOW_SECONDS:
-                    self._sources[source] = time.monotonic() + _PAUSE_SECONDS
-                if not has_no_table:
-                    log.warning("any pushes that item %s owes wait for a later once or a relay: %s", run.id, describe(error))
+    def __bool__(self) -> bool:
+        return bool(self._sources)
 
-    def sweep(self, cluster: Cluster) -> None:
-        """Sends what ended jobs owe. Blocks, and logs a failure. It connects to no database if the cluster has seen no `once`."""
-        for source in list(self._sources):
-            try:
-                drivers.finish(None, _sweep(cluster, source))
-            except (FtqError, WorkerFaultError) as error:  # The worker reports an outage, and without the table nothing is owed.
-                log.debug("no pushes of ended jobs are sent: %s", error)
-            except Exception as error:
-                log.warning("any pushes that ended jobs owe wait in ftq_once: %s", describe(error))
+    def has_own(self) -> bool:
+        """Tells whether this process has given one, which its parent may not know."""
+        return any(each.pid == os.getpid() for each in self())
 
-    async def adopt_in_task(self, run: Run) -> None:
-        with suppress(FtqError):
-            if self._sources:
-                report = await owed.recent_report(run, suspends=True, named=False)
-                await owed.blocking(owed.may_be_repeat(run, report), self.adopt, run)
+    def note(self, connection: Any) -> Source | None:
+        """Takes any connection that `once` takes, and returns its source if it has one."""
+        if isinstance(connection, Database):
+            return connection.source
+        engine = getattr(getattr(connection, "bind", connection), "engine", None)
+        # The other pools give one connection to several users.
+        if not engine or not drivers.is_engine(engine) or type(engine.pool).__name__ not in ("QueuePool", "NullPool"):
+            return None
+        if engine.dialect.is_async:
+            return None
+        if not (source := self._sources.get(weakref.ref(engine))):
+            self._make_space()
+            source = self._sources.setdefault(weakref.ref(engine), sources.Engine(engine))
+        source.pid, source.named = os.getpid(), source.named or not handled.get()
+        return source
+
+    def _make_space(self) -> None:
+        if len(from_jobs := [each for each in self() if not each.named]) >= _MOST_FROM_JOBS:
+            for key in [key for key, each in self._sources.copy().items() if each is from_jobs[0]]:
+                self._sources.pop(key, None)
+            problem = f"jobs have given once more than {_MOST_FROM_JOBS} engines, so it forgets the oldest"
+            warn_once(f"{problem}; {sources.how_to_name('')}")
+
+    def name(self, database: Any, patterns: frozenset[str]) -> None:
+        if drivers.is_engine(database) and isinstance(engine := self.note(database), sources.Engine):
+            engine.held = database
+            source: Source = engine
+        elif callable(database) and not hasattr(database, "close") and not inspect.iscoroutinefunction(database):
+            source = self._sources.setdefault(database, sources.Function(database))
+        else:
+            raise TypeError(
+                "add_once_database needs a blocking Engine with QueuePool or NullPool, or a function that opens a blocking"
+                f" connection, not this {type(database).__name__}"
+            )
+        source.pid, source.named, source.schemas = os.getpid(), True, source.schemas | patterns
+
+    async def warn_if_unnamed(self, database: Database) -> None:
+        """Is called in the transaction of an effect with pushes. A connection without a source may be of any named one."""
+        if time.monotonic() < self._check_at:
+            return
+        self._check_at, own = time.monotonic() + _CHECK_SECONDS, self.note(database if database.source else database.connection)
+        schema = await schemas.chosen(database, own.configured if own else None)
+        alike = [each for each in ([own] if own and own.named else self()) if not own or each.label == own.label]
+        if not any(each.named and (not schema or schemas.matches(schema, each.schemas)) for each in alike):
+            self._check_at = math.inf
+            place = (f"the schema {schema!r} of " if schema else "") + (own.label if own else "a database")
+            line = "once stores pushes in %s, where a new worker would not look after a crash; %s. This is logged once"
+            log.warning(line, place, own.how_to_name(schema) if own else sources.how_to_name(schema))
 
 
-@dataclass(frozen=True)
-class _Engine:
-    """A source that does not keep its engine alive."""
-
-    reference: "weakref.ref[Any]"
-
-    def __call__(self) -> Any:
-        engine = self.reference()
-        if engine is None or _users.get(engine) == os.getpid():
-            return engine
-        # A fork must not use the pooled connections of its parent. This pool ends with its engine.
-        return type(engine)(engine.pool.recreate(), engine.dialect, engine.url)
+given = Given()
 
 
-async def _adopt(run: Run, source: Callable[[], Any]) -> None:
-    report = await owed.recent_report(run, suspends=False, named=False)
-    if owed.may_be_repeat(run, report) and (found := source()) is not None:
-        async with drivers.opened(found) as database:
-            if not await database.is_in_transaction():
-                await owed.adopt(run, database)
+def add_once_database(database: Any, schemas: Iterable[str] = ()) -> None:
+    """Names a database in which this program's workers look for the pushes of `once` that a crash has left.
+
+    Call it before they start, with a blocking engine of SQLAlchemy or a function that opens a blocking connection. It does not
+    connect. `schemas` are further schemas with their own `ftq_once`, or databases of MySQL; `*` stands for any text.
+    """
+    given.name(database, patterns_of("schemas", schemas))
 
 
-async def _sweep(cluster: Cluster, source: Callable[[], Any]) -> None:
-    if (report := owed.read_report(cluster)) and report.set_id and (found := source()) is not None:
-        async with AsyncExitStack() as opened:
-            if isinstance(source, _Engine):
-                # All later forks would share a connection that stayed in the application's pool.
-                found = opened.enter_context(found.connect())
-                opened.callback(found.invalidate)
-            database, rounds = await opened.enter_async_context(drivers.opened(found)), Sweep()
-            while await rounds.run(database, cluster, _POSTPONE_MILLIS):
-                pass
+def patterns_of(what: str, names: object) -> frozenset[str]:
+    found = list(names) if isinstance(names, Iterable) and not isinstance(names, str) else [None]
+    if not all(isinstance(each, str) and 0 < len(each) <= 255 for each in found):
+        raise TypeError(f"{what} must be a list of names, such as ['tenant_*']")
+    return frozenset(map(str, found))
 
 
 @contextmanager
-def sweeping(sweep: Callable[[Cluster], None], cluster: Cluster | None) -> Iterator[None]:
-    """Sweeps each minute on a thread, until the block ends. The next call of `once` would do that too, but may be days away."""
-    ended = threading.Event()
-
-    def repeat() -> None:
-        while cluster and not ended.wait(_SWEEP_SECONDS):
-            sweep(cluster)
-
-    threading.Thread(target=repeat, name="ftqueue-sweep", daemon=True).start()
+def logging_failure(whose: str, place: str) -> Iterator[None]:
     try:
         yield
-    finally:
-        ended.set()
+    except owed.LevelTooLowError:
+        raise
+    except Exception as error:
+        # The worker reports an outage. Without the table nothing is owed, and a replica has the rows of its primary.
+        is_no_news = (
+            isinstance(error, (FtqError, WorkerFaultError)) or dialects.is_read_only(error) or dialects.is_missing_table(error)
+        )
+        level = logging.DEBUG if is_no_news else logging.WARNING
+        log.log(level, "any pushes of %s wait in ftq_once of %s: %s", whose, place, describe(error))
 
 
-engines = KnownDatabases()
-#: The last process that has given each engine to `once`.
-_users: weakref.WeakKeyDictionary[Any, int] = weakref.WeakKeyDictionary()
+def adopt(run: Run, listing: Listing = given) -> None:
+    """Blocks."""
+    with suppress(FtqError):
+        if (listing is not given or given) and drivers.finish(None, _may_be_repeat(run, suspends=False)):
+            for source in listing():
+                if (began := time.monotonic()) >= source.usable_from:
+                    with logging_failure(f"item {run.id}", source.label):
+                        drivers.finish(None, _adopt(run, source, began))
 
 
-def has_own_engine() -> bool:
-    """Tells whether this process has named an engine, which its parent may not know."""
-    return any(_users.get(engine) == os.getpid() for reference in _users.keyrefs() if (engine := reference()))
+async def adopt_in_task(run: Run) -> None:
+    with suppress(FtqError):
+        if given and await _may_be_repeat(run, suspends=True):
+            await owed.blocking(True, adopt, run)
 
 
-def note_engine(source: Any) -> None:
-    """Takes any connection that `once` takes."""
-    engine = getattr(getattr(source, "bind", source), "engine", None)
-    # The other pools give one connection to several users.
-    if (
-        engine
-        and drivers.is_engine(engine)
-        and type(engine.pool).__name__ in ("QueuePool", "NullPool")
-        and not engine.dialect.is_async
-    ):
-        _users[engine] = os.getpid()
-        engines.add(_Engine(weakref.ref(engine)))
+async def _may_be_repeat(run: Run, suspends: bool) -> bool:
+    return owed.may_be_repeat(run, await owed.recent_report(run, suspends, named=False))
+
+
+async def _adopt(run: Run, source: Source, began: float) -> None:
+    try:
+        with source.connect(for_sweep=False) as connection:
+            if connection is not None:
+                async with drivers.opened(connection) as database:
+                    if not await database.is_in_transaction():
+                        await _adopt_from(run, source, database)
+    except Exception as error:
+        is_useless = not source.schemas if isinstance(error, WorkerFaultError) else time.monotonic() > began + _SLOW_SECONDS
+        if is_useless and not isinstance(error, owed.LevelTooLowError):
+            source.usable_from = time.monotonic() + _PAUSE_SECONDS
+        raise
+
+
+async def _adopt_from(run: Run, source: Source, database: Database) -> None:
+    named = await schemas.named(database, source.schemas)
+    for schema in await schemas.with_row(database, named, "job_key = ?", run.item.idempotency_key):
+        with logging_failure(f"item {run.id}", f"the schema {schema!r}"):
+            await owed.adopt(run, schemas.within(database, schema))
+    await owed.adopt(run, database)

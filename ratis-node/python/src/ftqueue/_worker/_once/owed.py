@@ -98,6 +98,11 @@ def _shared(cluster: Cluster) -> _OfCluster:
     return _clusters.get(cluster) or _clusters.setdefault(cluster, _OfCluster())
 
 
+def next_serial(cluster: Cluster) -> int:
+    """Returns a serial that nothing else gets."""
+    return next(_shared(cluster).serials)
+
+
 async def blocking(suspends: bool, call: Callable[..., T], *arguments: Any) -> T:
     """Makes a call that waits for the cluster."""
     return await asyncio.to_thread(call, *arguments) if suspends else call(*arguments)
@@ -147,10 +152,10 @@ def may_be_repeat(run: Run, report: SentReport | None) -> bool:
     return int(run.item.idempotency_key.partition("@")[2]) <= _shared(run.cluster).first_taken_millis
 
 
-async def insert(run: Run, report: SentReport, effect: Row, steps: Sequence[Any]) -> Committed:
+async def insert(run: Run, report: SentReport, effect: Row, steps: Sequence[Any], suspends: bool) -> Committed:
     """Adds the row in the transaction of its effect."""
     assert run.cluster
-    serial = next(_shared(run.cluster).serials)
+    serial = await blocking(suspends, run.serial_of_parent) if run.serial_of_parent else next_serial(run.cluster)
     name = f"{_prefix(run)}{serial:016x} {report.set_id:016x}"
     run.effects.in_doubt[effect.identity] = name, set()
     await effect.insert_beside(run.item.idempotency_key, name, Outcome(b"null", None, steps, serial).encode(None), UNCONFIRMED)
@@ -164,6 +169,11 @@ def _prefix(run: Run) -> str:
 def pattern_of(report: SentReport) -> str:
     """Returns a pattern of SQL's LIKE for the names of one cluster."""
     return f"{FIRST}% {report.set_id:016x}"
+
+
+def is_foreign(name: str, report: SentReport) -> bool:
+    """Tells whether it is the name of a row of pushes from another cluster."""
+    return bool(_NAME.fullmatch(name)) and not name.endswith(f"{report.set_id:016x}")
 
 
 async def heads(database: Database, condition: str, *parameters: object) -> list[Head]:
@@ -217,7 +227,7 @@ async def _claim(database: Database, rows: Sequence[Head]) -> list[tuple[str, Co
 async def adopt(run: Run, database: Database, again: bool = False) -> None:
     """Adds what earlier runs owe to this one. For the same database it looks only `again`, and then at their newer rows."""
     assert run.cluster
-    place, through = await _place_of(run, database), run.effects.adopted_through
+    place, through = await _place_of(database), run.effects.adopted_through
     if place not in through:
         await replays.find(run, database)
     if again or place not in through:
@@ -235,7 +245,7 @@ async def adopt_in_doubt(run: Run, database: Database, found: tuple[str, str] | 
     It asks each database once, and again for the effect that a call has `found`: that commit may have ended meanwhile.
     """
     for effect, (name, asked) in list(run.effects.in_doubt.items()):
-        if run.cluster and ((place := await _place_of(run, database)) not in asked or effect == found):
+        if run.cluster and ((place := await _place_of(database)) not in asked or effect == found):
             async for _, committed in unsent(database, run.cluster, run.item.idempotency_key, name[:-1], name + "!"):
                 if committed:
                     await add(run, committed, database.is_async, Origin.LATE)
@@ -243,14 +253,10 @@ async def adopt_in_doubt(run: Run, database: Database, found: tuple[str, str] | 
             asked.add(place)
 
 
-async def _place_of(run: Run, database: Database) -> object:
-    """Returns the same for all connections to one database."""
-    effects = run.effects
-    origin = getattr(getattr(database.connection, "bind", database.connection), "engine", database.connection)
-    if origin is not effects.last_database[0]:
-        async with database.transaction():
-            effects.last_database = origin, tuple((await database.execute(database.dialect.identity)).rows[0])
-    return effects.last_database[1]
+async def _place_of(database: Database) -> object:
+    """Returns the same for all connections to one table. It asks each time, since a job may switch to its tenant's schema."""
+    async with database.transaction():
+        return database.schema, *(await database.execute(database.dialect.identity)).rows[0]
 
 
 async def add(run: Run, committed: Committed, suspends: bool, origin: Origin = Origin.CALL) -> None:

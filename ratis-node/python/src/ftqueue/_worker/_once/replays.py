@@ -5,6 +5,7 @@ for a program that makes up for them itself, and after a retry from the start.
 """
 
 import logging
+from urllib.parse import quote_plus
 
 from ..._wire import _checkpoints
 from ..._wire._pushes import read_push
@@ -12,7 +13,7 @@ from .._run import Run
 from . import outcome
 from .database import Database
 from .dialects import MYSQL
-from .row import explaining_missing_table, text_of
+from .row import Row, explaining_missing_table, text_of
 
 _PAGE_ROWS, _MOST_NAMED = 500, 100
 #: A larger outcome is read alone.
@@ -20,9 +21,18 @@ _PAGE = (
     "SELECT name, CASE WHEN length(outcome) <= 16384 THEN outcome END FROM ftq_once"
     f" WHERE job_key = ? AND name > ? AND name NOT LIKE ? AND outcome IS NOT NULL ORDER BY name LIMIT {_PAGE_ROWS}"
 )
+#: Begins the name of a row that tells a job of its effect under a key of the user's. Its format hides it from 0.7.0.
+_NOTE = "ftq.key "
 _ONE = "SELECT outcome FROM ftq_once WHERE job_key = ? AND name = ?"
 
 log = logging.getLogger("ftqueue")
+
+
+async def add_note(run: Run, effect: Row, made: outcome.Outcome) -> None:
+    """Is called in the transaction of an effect with a key of the user's, whose pushes only a further call can send."""
+    name = f"{_NOTE}{made.serial:016x} {quote_plus(effect.identity[0])}"[:255]
+    stored = made._replace(value=b"null", for_other_jobs=True).encode(None)
+    await effect.insert_beside(run.item.idempotency_key, name, stored, 0)
 
 
 async def find(run: Run, database: Database) -> None:
@@ -36,8 +46,8 @@ async def find(run: Run, database: Database) -> None:
                 name = text_of(column)
                 for (stored,) in [(small,)] if small else (await database.execute(_ONE, key, _parameter(database, name))).rows:
                     found = outcome.decode(bytes(stored), run.item.batch)
-                    if found and _has_unsent_pushes(run, found):
-                        run.effects.awaiting_call.add(name)
+                    if found and (name.startswith(_NOTE) or not found.for_other_jobs) and _has_unsent_pushes(run, found):
+                        run.effects.awaiting_call[name] = found.serial
             if len(rows) < _PAGE_ROWS:
                 return
 
@@ -47,7 +57,7 @@ def _parameter(database: Database, name: str) -> object:
 
 
 def _has_unsent_pushes(run: Run, found: outcome.Outcome) -> bool:
-    unsent = not found.for_other_jobs and not _checkpoints.has_serial(run.saved, found.serial)
+    unsent = not _checkpoints.has_serial(run.saved, found.serial)
     return unsent and any(read_push(each.encoded) for each in found.steps)
 
 
@@ -55,6 +65,7 @@ def warn_of_uncalled(run: Run) -> None:
     """Logs the noted effects that the handler has not called before it returned."""
     if (effects := run._effects) and effects.awaiting_call:
         key = run.item.idempotency_key
-        if left := sorted(name for name in effects.awaiting_call if (key, name) not in effects.returned):
+        unsent = (name for name, serial in effects.awaiting_call.items() if serial not in effects.replayed)
+        if left := sorted(name for name in unsent if (key, name) not in effects.returned):
             problem = "job %s may end without the pushes of %d earlier calls of once from before level 7, which it has not made"
             log.error(problem + " again; push those that are missing: %r", key, len(left), left[:_MOST_NAMED])

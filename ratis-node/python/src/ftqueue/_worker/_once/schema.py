@@ -64,7 +64,7 @@ def create_once_table(connection: Any) -> Any:
 
     It takes the same connections as `item.once`. Several processes may call it at once.
     """
-    known.note_engine(connection)
+    known.given.note(connection)
     return drivers.finish(connection, _create(connection))
 
 

@@ -48,8 +48,8 @@ class Sweep:
         changes, settled_jobs, deadline = [], {}, time.monotonic() + _SENDING_SECONDS
         for head, sent in zip(due, report.sent, strict=True):
             if not sent and not head.is_decidable_by(report):
-                line = "the cluster no longer knows whether it has pushes of job %s; they stay in ftq_once with check_at_ms = %d"
-                log.error(line, head.key, UNDECIDED)
+                line = "the cluster no longer knows whether it has pushes of job %s; send or drop them with 'ftq outbox unsent'"
+                log.error(line, head.key)
                 changes.append(Change(f"{update}{UNDECIDED}", head.key, head.name))
                 continue
             if not sent and head.key not in settled_jobs and time.monotonic() < deadline:
@@ -78,7 +78,7 @@ class Sweep:
                 return True
             if time.monotonic() > self._warned_at + _WARNING_SECONDS:
                 self._warned_at = time.monotonic()
-                log.warning("the pushes of job %s wait in ftq_once: %s", head.key, error)
+                log.warning("the pushes of job %s wait in ftq_once: %s; see 'ftq outbox unsent'", head.key, error)
             return False
         return True
 

@@ -5,7 +5,6 @@ import os
 import socket
 import sys
 from argparse import ArgumentParser
-from collections.abc import Callable
 from typing import Any
 
 from django.conf import settings
@@ -18,7 +17,6 @@ from django.tasks import DEFAULT_TASK_QUEUE_NAME, task_backends
 from ...._tasks import _reload, _work_command
 from ...._tasks._task_worker import Definition, TaskWorker
 from ...._worker._relaunch import Launch
-from ...._worker._run import Cluster
 from ... import _declarations, _once, _registry
 from ..._backend import Backend
 from ..._handler import DEATH_LOG, Handler
@@ -67,23 +65,18 @@ class Command(BaseCommand):
         pid = self._launch.worker_pid if self._launch else os.getpid()
         handler = Handler(backend, flags["name"] or f"{socket.gethostname()}:{pid}", hooks)
         tasks = [Definition(each.module_path, each.queue_name, each.func, limits_of(each)) for each in _registry.tasks()]
-        worker = TaskWorker(backend.settings.cluster, handler, hooks, tasks, periodic, handler.report_death, _sweep_of(backend))
+        watch = RelayWatch(backend.settings.outbox).check if backend.settings.outbox else lambda: None
+        worker = TaskWorker(
+            backend.settings.cluster, handler, hooks, tasks, periodic, handler.report_death, _once.databases, watch
+        )
+        try:
+            _once.named_schemas()
+        except TypeError as error:
+            raise CommandError(str(error)) from error
         try:
             worker.work(queues, _work_command.work_options(flags), self._launch, flags["preload"])
         except _work_command.EXPLAINED as error:
             raise CommandError(str(error)) from error
-
-
-def _sweep_of(backend: Backend) -> Callable[[Cluster], None]:
-    if not backend.settings.outbox:
-        return _once.sweep
-    watch = RelayWatch(backend.settings.outbox)
-
-    def sweep(cluster: Cluster) -> None:
-        _once.sweep(cluster)
-        watch.check()
-
-    return sweep
 
 
 def _discover(backend: Backend) -> None:

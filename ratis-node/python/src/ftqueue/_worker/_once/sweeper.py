@@ -1,0 +1,86 @@
+"""Sends the pushes that no run will send, for one worker: when it starts, each minute, and when it ends."""
+
+import asyncio
+import logging
+import threading
+import time
+from collections.abc import Callable
+from concurrent.futures import Future, wait
+
+from .._run import Cluster
+from . import drivers, owed, schemas
+from .known import Listing, logging_failure
+from .sources import Source
+from .sweep import Sweep
+
+_PAUSE_SECONDS = 60.0
+_AT_THE_END_SECONDS = 1.5
+_BETWEEN_SCHEMAS_SECONDS = 0.005
+_WHOSE = "ended jobs"
+
+log = logging.getLogger("ftqueue")
+
+
+class Sweeper:
+    """Has a thread while it is entered. It deletes no row: only a call of `once` tells to which cluster a table belongs."""
+
+    def __init__(self, listing: Listing, cluster: Cluster | None, each_minute: Callable[[], None] = lambda: None) -> None:
+        self._listing, self._cluster, self._each_minute = listing, cluster, each_minute
+        self._thread = threading.Thread(target=self._repeat, name="ftqueue-sweep", daemon=True)
+        self._ends, self._left = threading.Event(), False
+        self._ended: Future[None] = Future()
+        self._logged: set[str] = set()
+
+    def __enter__(self) -> "Sweeper":
+        self._thread.start()
+        return self
+
+    def finish(self) -> None:
+        """Blocks for a bounded time. Without this round, a short-lived worker would leave its rows unconfirmed."""
+        self._ends.set()
+        wait([self._ended], _AT_THE_END_SECONDS)
+
+    async def finish_in_task(self) -> None:
+        """As `finish`. It needs no thread of the loop's pool, which stuck handlers may have filled."""
+        self._ends.set()
+        await asyncio.wait([asyncio.wrap_future(self._ended)], timeout=_AT_THE_END_SECONDS)
+
+    def __exit__(self, *error: object) -> None:
+        self._left = True
+        self._ends.set()
+
+    def _repeat(self) -> None:
+        self.round()
+        while not self._ends.wait(_PAUSE_SECONDS):
+            self.round()
+            self._each_minute()
+        self.round()
+        self._ended.set_result(None)
+
+    def round(self) -> None:
+        """Blocks, and logs a failure. It connects to no database if the cluster has seen no `once`."""
+        with logging_failure(_WHOSE, "all databases"):
+            cluster, listed = self._cluster, [] if self._left else list(self._listing())
+            if cluster and listed and (report := owed.read_report(cluster)) and report.set_id:
+                for source in listed:
+                    if self._left:
+                        return
+                    with logging_failure(_WHOSE, source.label), source.connect(for_sweep=True) as connection:
+                        if connection is not None:
+                            drivers.finish(None, self._visit(cluster, source, connection, restored=bool(report.era)))
+
+    async def _visit(self, cluster: Cluster, source: Source, connection: object, restored: bool) -> None:
+        async with drivers.opened(connection) as database:
+            named, rounds = await schemas.named(database, source.schemas), Sweep()
+            if (line := source.label + (f", and {len(named)} named schemas" if source.schemas else "")) not in self._logged:
+                self._logged.add(line)
+                log.info("once sweeps %s", line)
+            due = await schemas.with_row(database, named, "check_at_ms >= ?", owed.UNCONFIRMED)
+            for schema in dict.fromkeys(["", *due, *(named if restored else [])]):
+                if self._left:
+                    return
+                time.sleep(_BETWEEN_SCHEMAS_SECONDS if schema else 0)  # noqa: ASYNC251  # It runs without an event loop.
+                with logging_failure(_WHOSE, f"the schema {schema!r}" if schema else source.label):
+                    # A row that stays is due again at once, so that it is not hidden from a worker or relay with more rights.
+                    while await rounds.run(schemas.within(database, schema), cluster, 0) and not self._left:
+                        pass
