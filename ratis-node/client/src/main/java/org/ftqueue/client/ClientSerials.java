@@ -1,6 +1,8 @@
 package org.ftqueue.client;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.ftqueue.api.SentReport;
 import org.ftqueue.env.Randomness;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 final class ClientSerials {
     /** The cluster's latest report; empty below level 7. */
     record Seen(Optional<SentReport> report, long atNanos) {}
+
+    final Map<Class<?>, Object> attachments = new ConcurrentHashMap<>();
 
     volatile @Nullable Seen seen;
 

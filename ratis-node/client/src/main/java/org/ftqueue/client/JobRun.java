@@ -47,6 +47,7 @@ public final class JobRun {
     /** Held while a part is open. */
     private final ReentrantLock effects = new ReentrantLock(true);
 
+    /** By their identities, and by the serials of the commands that they replay. */
     private final Map<Object, PendingOutput.Scope> keptParts = new HashMap<>();
 
     /** The names of earlier effects whose pushes only a further call can send. */
@@ -243,7 +244,7 @@ public final class JobRun {
         steps.boundOwed(owed.guarded(true));
     }
 
-    /** Notes the output in the own row of an earlier effect, as below level 7. {@code identity} is as for {@link #record}. */
+    /** Notes the output in the own row of an earlier effect, as below level 7. {@code identity} is as for {@link #record}, or the serial. */
     public void expectCall(Object identity, String name, Output stored) {
         if (stored.commands().stream().anyMatch(QueueCommand.Push.class::isInstance)
                 && !steps.sentSerials().contains(stored.serial())) {
@@ -443,6 +444,9 @@ public final class JobRun {
         public void keep() {
             synchronized (JobRun.this) {
                 keptParts.put(identity, before.scope());
+                if (replayed.serial() != 0) {
+                    keptParts.put(replayed.serial(), before.scope());
+                }
                 skipped += called ? 0 : 1;
                 owed = isRepeated() ? owed : policy.owedBy(identity, owed);
                 output.bind(before, List.of(new Output(owed, Optional.empty(), 0), replayed));

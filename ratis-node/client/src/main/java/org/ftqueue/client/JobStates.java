@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Label;
@@ -36,6 +37,11 @@ public final class JobStates {
     /** Returns whether the application has closed the client. */
     public boolean isClosed() {
         return client.dispatcher().isClosed();
+    }
+
+    /** Returns the state of this type that another module keeps for the client. */
+    public <T> T attachment(Class<T> type, Supplier<T> first) {
+        return type.cast(shared().attachments.computeIfAbsent(type, absent -> first.get()));
     }
 
     /** Asks which of up to 1,000 serials are sent. Blocks, and throws the client's exceptions. */

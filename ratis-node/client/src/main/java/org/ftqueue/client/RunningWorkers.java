@@ -3,17 +3,30 @@ package org.ftqueue.client;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /** Knows the workers of this JVM, outside test kits. For FTQueue's own libraries, not for applications. Thread-safe. */
 public final class RunningWorkers {
     private static final Map<WorkLoop, Requests> CLIENTS = new ConcurrentHashMap<>();
-    private static volatile Runnable atStart = () -> {};
+    private static volatile Consumer<JobStates> atStart = client -> {};
+    private static volatile Consumer<JobStates> atEnd = client -> {};
 
     private RunningWorkers() {}
 
-    /** Sets what is called after the start of each further worker. It must not block. */
-    public static void afterEachStart(Runnable action) {
-        atStart = action;
+    /**
+     * Sets what is called for the workers from now on.
+     *
+     * @param started after each start; it must not block
+     * @param lastEnds before the last worker of a client reports its end; it may block for a short time
+     */
+    public static void follow(Consumer<JobStates> started, Consumer<JobStates> lastEnds) {
+        atStart = started;
+        atEnd = lastEnds;
+    }
+
+    /** Returns whether a handler runs on this thread. */
+    public static boolean isInHandler() {
+        return HandlerCall.currentItem().isPresent();
     }
 
     /** Returns a reader for each open client that has a worker. */
@@ -30,8 +43,13 @@ public final class RunningWorkers {
         WorkLoop worker = WorkLoop.onOwnThreads(client, options, handler, listener);
         CLIENTS.values().removeIf(each -> each.dispatcher().isClosed());
         CLIENTS.put(worker, client);
-        var unused = worker.ended().whenComplete((nothing, failure) -> CLIENTS.remove(worker));
-        atStart.run();
+        var unused = worker.over().thenRun(() -> {
+            CLIENTS.remove(worker);
+            if (!CLIENTS.containsValue(client)) {
+                worker.tell(told -> atEnd.accept(new JobStates(client)));
+            }
+        });
+        atStart.accept(new JobStates(client));
         return worker;
     }
 }

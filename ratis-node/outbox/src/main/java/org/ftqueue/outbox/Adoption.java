@@ -1,6 +1,7 @@
 package org.ftqueue.outbox;
 
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -28,11 +29,11 @@ final class Adoption {
     /** For each effect whose commit has seemed to fail, the name of its row of pushes; the oldest first. */
     private final Map<OnceTable.Id, String> inDoubt = new LinkedHashMap<>();
 
-    private final IdentityHashMap<DataSource, Progress> databases = new IdentityHashMap<>();
+    private final IdentityHashMap<DataSource, Map<TablePlace, Progress>> databases = new IdentityHashMap<>();
 
-    private record Found(OnceTable.Id effect, DataSource database) {}
+    private record Found(OnceTable.Id effect, DataSource database, TablePlace place) {}
 
-    /** What the run has read of one database. */
+    /** What the run has read of one table. */
     private static final class Progress {
         /** The last row of an earlier run; null before the first reading. */
         @Nullable
@@ -64,51 +65,61 @@ final class Adoption {
     }
 
     /** Notes that a call has found this job's effect. Its commit may have ended only while that call waited. */
-    void foundCommitted(OnceTable.Id effect, DataSource database) {
-        found.add(new Found(effect, database));
+    void foundCommitted(OnceTable.Id effect, DataSource database, TablePlace place) {
+        found.add(new Found(effect, database, place));
     }
 
-    /** Reads what the run may lack of this database, if anything. Blocks and throws as {@link OwedPushes}. */
-    void catchUp(DataSource database, OnceTransactions reading, boolean mayBeRepeat) throws Exception {
+    /** Returns whether {@link #catchUp} can find anything even in the first run of a job. */
+    boolean hasOpenQuestions() {
+        lock.lock();
+        try {
+            return !inDoubt.isEmpty() || !found.isEmpty() || !databases.isEmpty();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Reads what the run may lack of this table, if anything. Blocks and throws as {@link OwedPushes}. */
+    void catchUp(DataSource database, TablePlace place, OnceTransactions reading, boolean mayBeRepeat)
+            throws Exception {
         lock.lock();
         try {
             for (Found each = found.poll(); each != null; each = found.poll()) {
-                progressOf(each.database).mayHaveNewer = true;
-                progressOf(each.database).sought.remove(inDoubt.get(each.effect));
+                progressOf(each.database, each.place).mayHaveNewer = true;
+                progressOf(each.database, each.place).sought.remove(inDoubt.get(each.effect));
             }
-            if (!mayBeRepeat && inDoubt.isEmpty() && !databases.containsKey(database)) {
-                return;
-            }
-            Progress progress = progressOf(database);
+            Progress progress = progressOf(database, place);
             for (String name : inDoubt.values()) {
                 if (!progress.sought.contains(name)) {
-                    new OwedPushes(reading, run.states())
+                    new OwedPushes(reading, place.schema(), run.states())
                             .forEach(
                                     Once.keyOf(item), name.substring(0, name.length() - 1), name + "!", run::adoptLate);
                     progress.sought.add(name);
                 }
             }
             if (progress.mayHaveNewer || (mayBeRepeat && progress.through == null)) {
-                readEarlierRuns(progress, reading);
+                readEarlierRuns(progress, place, reading);
             }
         } finally {
             lock.unlock();
         }
     }
 
-    private Progress progressOf(DataSource database) {
-        return databases.computeIfAbsent(database, absent -> new Progress());
+    private Progress progressOf(DataSource database, TablePlace place) {
+        return databases
+                .computeIfAbsent(database, absent -> new HashMap<>())
+                .computeIfAbsent(place, absent -> new Progress());
     }
 
-    private void readEarlierRuns(Progress progress, OnceTransactions reading) throws Exception {
+    private void readEarlierRuns(Progress progress, TablePlace place, OnceTransactions reading) throws Exception {
         String after = progress.through;
         String before = new OwedName(run.takenMillis(), item.lease().delivery(), 0, 0).toString();
         if (after == null) {
-            reading.commit(connection -> showReplayable(new OnceTable(connection)));
+            reading.commit(connection -> showReplayable(new OnceTable(connection, place.schema())));
             after = OwedName.FIRST;
             before = OwedName.LAST;
         }
-        progress.through = new OwedPushes(reading, run.states())
+        progress.through = new OwedPushes(reading, place.schema(), run.states())
                 .forEach(Once.keyOf(item), after, before, progress.mayHaveNewer ? run::adoptLate : run::adopt);
         progress.mayHaveNewer = false;
     }

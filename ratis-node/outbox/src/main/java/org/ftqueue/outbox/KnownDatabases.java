@@ -1,91 +1,195 @@
 package org.ftqueue.outbox;
 
 import java.lang.ref.WeakReference;
+import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.ftqueue.client.JobRun;
 import org.ftqueue.client.RunningWorkers;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.env.Clock;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The databases that this program has given to {@link Once}. A repeated run first adopts its job's owed pushes from them, since its
- * committed effects may keep it from calling once again. A failure of a database fails no job here: the sweep sends what is left. Thread-safe.
+ * The databases that this program has given to {@link Once}, whose methods have no client. A repeated run first adopts its job's owed
+ * pushes from them, since its committed effects may keep it from calling once again. A failure of a database fails no job here: the
+ * {@link Sweeper} sends what is left. Thread-safe.
  */
 final class KnownDatabases {
-    private static final int MOST = 8;
-    private static final RareWarning FAILURES = new RareWarning(Duration.ofMinutes(1));
-    private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** A database that hangs or has no table must not slow the jobs that do not use it. */
-    private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
-    /** The one that was used last is at the end. Guarded by itself. */
-    private static final List<Known> KNOWN = new ArrayList<>();
+    /** An application may make a DataSource for each job. There is no limit for those that it names outside its jobs. */
+    private static final int MOST_FROM_JOBS = 64;
 
-    /** Weak, since an application may make a DataSource for each job. Compared by identity, since a proxy may have no hash code. */
-    private record Known(WeakReference<DataSource> database, long usableFromNanos) {}
+    private static final RareWarning FAILURES = new RareWarning(Duration.ofMinutes(1));
+    private static final RareWarning FORGOTTEN = new RareWarning(Duration.ofHours(1));
+    private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** A database that hangs must not slow the jobs that do not use it. */
+    private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** Additions hold its monitor. */
+    private static final List<Known> KNOWN = new CopyOnWriteArrayList<>();
+
+    /** One DataSource. It is compared by identity, since a proxy may have no hash code. */
+    static final class Known {
+        private final WeakReference<DataSource> reference;
+        private final Set<String> patterns = ConcurrentHashMap.newKeySet();
+        private volatile @Nullable DataSource held;
+        private volatile boolean named;
+        private volatile long usableFromNanos = Clock.system().monotonicNanos();
+
+        private Known(DataSource database) {
+            this.reference = new WeakReference<>(database);
+        }
+
+        /** Returns empty if the application has let go of it. */
+        Optional<OnceDatabase> database() {
+            return Optional.ofNullable(held)
+                    .or(() -> Optional.ofNullable(reference.get()))
+                    .map(OnceDatabase::new);
+        }
+
+        /** Returns whether the program's next start will know it too, before any job. */
+        boolean isNamed() {
+            return named;
+        }
+
+        /** Returns the named schemas that have the table. Blocks. */
+        List<String> schemas(OnceDatabase database) throws SQLException {
+            Pattern any = Pattern.compile(patterns.stream()
+                    .map(each ->
+                            Stream.of(each.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")))
+                    .collect(Collectors.joining("|")));
+            return patterns.isEmpty() ? List.of() : database.schemas(any.asMatchPredicate());
+        }
+    }
 
     static {
         JobRun.beginEachWith(KnownDatabases::adopt);
-        RunningWorkers.afterEachStart(WorkerSweep::start);
-        WorkerSweep.start();
+        RunningWorkers.follow(
+                client -> Sweeper.of(client).soon(),
+                client -> Sweeper.of(client).atTheEnd());
     }
 
     private KnownDatabases() {}
 
-    /** Adds a database, in place of the one that has been unused for longest if there are too many. */
-    static void add(DataSource database) {
-        put(database, 0);
+    /** Adds a database for as long as the application refers to it. */
+    static Known add(DataSource database) {
+        synchronized (KNOWN) {
+            Known known = KNOWN.stream()
+                    .filter(each -> each.reference.refersTo(database))
+                    .findAny()
+                    .orElse(null);
+            if (known == null) {
+                makeSpace();
+                known = new Known(database);
+                KNOWN.add(known);
+                RunningWorkers.clusters().forEach(client -> Sweeper.of(client).start());
+            }
+            if (!RunningWorkers.isInHandler()) {
+                known.named = true;
+            }
+            return known;
+        }
     }
 
-    private static void put(DataSource database, long pauseNanos) {
+    /** Adds a database until it is removed. */
+    static void name(DataSource database, List<String> schemas) {
+        Known known = add(database);
+        known.patterns.addAll(schemas);
+        known.held = database;
+        known.named = true;
+    }
+
+    static void remove(DataSource database) {
         synchronized (KNOWN) {
-            KNOWN.removeIf(known -> known.database.refersTo(database) || known.database.refersTo(null));
-            if (KNOWN.size() == MOST) {
-                KNOWN.remove(0);
-            }
-            KNOWN.add(new Known(new WeakReference<>(database), Clock.system().monotonicNanos() + pauseNanos));
+            KNOWN.removeIf(each -> each.reference.refersTo(database));
         }
+    }
+
+    private static void makeSpace() {
+        List<Known> fromJobs = all().stream().filter(each -> !each.named).toList();
+        if (fromJobs.size() >= MOST_FROM_JOBS) {
+            KNOWN.remove(fromJobs.get(0));
+            FORGOTTEN.accept("jobs have given once more than " + MOST_FROM_JOBS
+                    + " DataSources, so repeated runs no longer look into the"
+                    + " oldest at their start; call Once.addDatabase for each database before the worker starts");
+        }
+    }
+
+    static List<Known> all() {
+        for (Known known : List.copyOf(KNOWN)) {
+            if (known.reference.refersTo(null) && KNOWN.remove(known) && known.named) {
+                Sweeper.LOG.log(
+                        System.Logger.Level.INFO,
+                        "once forgets a DataSource that the program no longer refers to; Once.addDatabase would keep it");
+            }
+        }
+        return List.copyOf(KNOWN);
     }
 
     private static void adopt(WorkItem item) {
         JobRun run = JobRun.of(item);
-        for (DataSource database : run.hasReliableKey() ? usable() : List.<DataSource>of()) {
-            long beganNanos = Clock.system().monotonicNanos();
-            try {
-                if (run.mayBeRepeat(run.states().recentReport())) {
-                    Adoption.of(item).catchUp(database, new JdbcTransactions(database), true);
-                }
-            } catch (OwedPushes.LevelTooLow wouldLoseThem) {
-                throw wouldLoseThem;
-            } catch (WorkerFaultException withoutTable) {
-                put(database, PAUSE_NANOS);
-            } catch (Exception e) {
-                if (Clock.system().monotonicNanos() - beganNanos > SLOW_NANOS) {
-                    put(database, PAUSE_NANOS);
-                }
-                FAILURES.accept(
-                        "any pushes that item " + item.id() + " owes wait for the cleanup of once: " + e.getMessage());
-                CleanupThread.watch(database, run.states(), Once.DEFAULT_KEEP);
+        attempt(item, () -> {
+            if (!KNOWN.isEmpty()
+                    && run.hasReliableKey()
+                    && run.mayBeRepeat(run.states().recentReport())) {
+                all().forEach(known -> known.database().ifPresent(database -> adopt(item, known, database)));
             }
+        });
+    }
+
+    private static void adopt(WorkItem item, Known known, OnceDatabase database) {
+        long beganNanos = Clock.system().monotonicNanos();
+        boolean failed = beganNanos - known.usableFromNanos >= 0
+                && !attempt(item, () -> {
+                    for (String schema : database.withRow(known.schemas(database), "job_key = ?", Once.keyOf(item))) {
+                        attempt(item, () -> catchUp(item, new OnceDatabase(database.source(), schema)));
+                    }
+                    if (database.autoCommitted(OnceTable::exists)) {
+                        catchUp(item, database);
+                    }
+                });
+        long nowNanos = Clock.system().monotonicNanos();
+        if (failed && nowNanos - beganNanos > SLOW_NANOS) {
+            known.usableFromNanos = nowNanos + PAUSE_NANOS;
         }
     }
 
-    /** Returns those that have not failed lately. */
-    static List<DataSource> usable() {
-        synchronized (KNOWN) {
-            long nowNanos = Clock.system().monotonicNanos();
-            List<DataSource> usable = new ArrayList<>();
-            for (Known known : KNOWN) {
-                DataSource database = known.database.get();
-                if (database != null && nowNanos - known.usableFromNanos >= 0) {
-                    usable.add(database);
-                }
-            }
-            return usable;
+    private static void catchUp(WorkItem item, OnceDatabase database) throws Exception {
+        Adoption.of(item)
+                .catchUp(
+                        database.source(),
+                        database.autoCommitted(OnceTable::exactPlace),
+                        new JdbcTransactions(database.source()),
+                        true);
+    }
+
+    private interface Look {
+        void run() throws Exception;
+    }
+
+    /** Returns whether it has succeeded. */
+    private static boolean attempt(WorkItem item, Look look) {
+        try {
+            look.run();
+            return true;
+        } catch (OwedPushes.LevelTooLow wouldLoseThem) {
+            throw wouldLoseThem;
+        } catch (WorkerFaultException notForOnce) {
+            return false;
+        } catch (Exception e) {
+            FAILURES.accept(
+                    "any pushes that item " + item.id() + " owes wait for the sweep of once: " + e.getMessage());
+            return false;
         }
     }
 }

@@ -5,7 +5,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.ftqueue.api.Label;
 import org.ftqueue.client.JobRun;
@@ -52,6 +54,11 @@ public final class Once {
     /** Returns the default settings for a database. From now on, repeated jobs look there for pushes that they owe. Does not block. */
     public static Once in(DataSource database) {
         KnownDatabases.add(database);
+        return inNamed(database);
+    }
+
+    /** As {@link #in}, for a DataSource whose targets {@link #addDatabase} has got. For FTQueue's own libraries, not for applications. */
+    public static Once inNamed(DataSource database) {
         return new Once(database, new JdbcTransactions(database), null, DEFAULT_KEEP, false);
     }
 
@@ -114,7 +121,7 @@ public final class Once {
                 throw new IllegalStateException(
                         "once '" + name + "' is called twice in one run; give each effect its own name");
             }
-            String value = new OnceCall(
+            return new OnceCall(
                             item,
                             part,
                             database,
@@ -123,16 +130,45 @@ public final class Once {
                             key == null || pushOnce ? OnceCall.Pushes.FIRST_JOB : OnceCall.Pushes.EACH_JOB,
                             effect)
                     .commitIn(transactions);
-            if (run.policy().commitsAreShared()) {
-                CleanupThread.watch(database, run.states(), keep);
-            }
-            return value;
         }
+    }
+
+    /**
+     * Returns whether an earlier delivery of this job has committed the effect. For FTQueue's own libraries, not for applications. Blocks.
+     */
+    public boolean hasCommitted(WorkItem item, String name) throws Exception {
+        JobRun run = JobRun.of(item);
+        AtomicBoolean found = new AtomicBoolean();
+        if (run.hasReliableKey() && run.mayBeRepeat(run.states().recentReport())) {
+            OnceTable.Id row = new OnceTable.Id(key == null ? keyOf(item) : key, name);
+            transactions.commit(connection -> {
+                OnceTable table = new OnceTable(connection);
+                found.set(table.exists() && table.wasUsedBy(row, item.idempotencyKey()));
+            });
+        }
+        return found.get();
+    }
+
+    /**
+     * Names a database in which this program's workers look for the pushes that a crash has left. Call it before they start. It needs no
+     * right to create tables, and does not block.
+     *
+     * @param schemas further schemas with their own {@code ftq_once}, or databases of MySQL; {@code *} stands for any text
+     */
+    public static void addDatabase(DataSource database, String... schemas) {
+        KnownDatabases.name(
+                database,
+                Stream.of(schemas).map(each -> checked("schema", each)).toList());
+    }
+
+    /** Undoes {@link #addDatabase}, as before its pool is closed. Does not block. */
+    public static void removeDatabase(DataSource database) {
+        KnownDatabases.remove(database);
     }
 
     /** Creates {@code ftq_once}, unless it exists. Several instances may do so at once. Blocks. */
     public static void createTable(DataSource database) throws SQLException {
-        OnceTable.autoCommitted(database, OnceTable::create);
+        new OnceDatabase(database).autoCommitted(OnceTable::create);
         KnownDatabases.add(database);
     }
 

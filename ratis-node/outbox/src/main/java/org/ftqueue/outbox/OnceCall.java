@@ -18,6 +18,7 @@ import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.wire.WireException;
+import org.jspecify.annotations.Nullable;
 
 /** One call of {@link Once} in a worker. Confined to the caller's thread. */
 final class OnceCall implements OnceTransactions.Steps {
@@ -41,6 +42,10 @@ final class OnceCall implements OnceTransactions.Steps {
     /** The row of pushes, from its insertion until its commit is durable. */
     private Optional<OwedName> unconfirmed = Optional.empty();
 
+    /** The table of this call, which a tenant's connection decides; null until a transaction has told it. */
+    private @Nullable TablePlace place;
+
+    private boolean owes;
     private boolean postgres;
     /** An earlier run of this job has committed the effect. */
     private boolean ofEarlierRun;
@@ -92,16 +97,28 @@ final class OnceCall implements OnceTransactions.Steps {
     String commitIn(OnceTransactions transactions) throws Exception {
         cluster = run.hasReliableKey() ? run.states().namedReport() : Optional.empty();
         OnceTransactions reading = run.policy().commitsAreShared() ? new JdbcTransactions(database) : transactions;
-        adoption.catchUp(database, reading, run.hasReliableKey() && run.mayBeRepeat(cluster));
+        boolean mayBeRepeat = run.hasReliableKey() && run.mayBeRepeat(cluster);
+        if (mayBeRepeat || adoption.hasOpenQuestions()) {
+            transactions.commit(connection -> place = new OnceTable(connection).exactPlace());
+            adoption.catchUp(database, place(), reading, mayBeRepeat);
+        }
         try {
             commitWhenFree(transactions);
         } finally {
             unconfirmed.ifPresent(name -> adoption.doubt(row, name));
+            if (place != null && run.policy().commitsAreShared()) {
+                Sweeper.of(run.states()).used(database, place, keep, owes);
+            }
         }
         if (ofEarlierRun) {
-            adoption.catchUp(database, reading, false);
+            adoption.catchUp(database, place(), reading, false);
         }
+        Sweeper.of(run.states()).sweepHereIfNeeded(place());
         return value;
+    }
+
+    private TablePlace place() {
+        return Objects.requireNonNull(place);
     }
 
     private void commitWhenFree(OnceTransactions transactions) throws Exception {
@@ -159,6 +176,7 @@ final class OnceCall implements OnceTransactions.Steps {
             value = callEffect(connection);
             return;
         }
+        place = place == null ? table.exactPlace() : place;
         OnceOutcome outcome = decode(stored.get().outcome());
         value = outcome.value();
         if (!part.isRepeated()) {
@@ -253,7 +271,9 @@ final class OnceCall implements OnceTransactions.Steps {
             rowLost = true;
             throw new SQLException(rolledBack());
         }
-        if (output.owed().isPresent()) {
+        place = place == null ? table.place() : place;
+        owes = output.owed().isPresent();
+        if (owes) {
             JobRun.Output owed = output.owed().get();
             OwedName name = new OwedName(
                     run.takenMillis(),
@@ -268,6 +288,9 @@ final class OnceCall implements OnceTransactions.Steps {
                             keep,
                             new OnceOutcome("null", Optional.empty(), owed, false).encode());
         } else if (output.replayed().commands().stream().anyMatch(QueueCommand.Push.class::isInstance)) {
+            if (run.hasReliableKey() && !row.key().equals(Once.keyOf(item))) {
+                new ReplayableRows(table).addNote(item, row.key(), keep, output.replayed());
+            }
             NOT_OWED.accept("after a crash, the pushes of " + this + " arrive only if the next run calls it again; "
                     + (cluster.isEmpty()
                             ? "run 'ftq cluster upgrade' for level 7"
@@ -285,7 +308,7 @@ final class OnceCall implements OnceTransactions.Steps {
         unconfirmed = Optional.empty();
         if (ofEarlierRun && run.hasReliableKey()) {
             // Before the effect of another thread can begin.
-            adoption.foundCommitted(row, database);
+            adoption.foundCommitted(row, database, place());
         }
         part.keep();
     }
@@ -294,8 +317,8 @@ final class OnceCall implements OnceTransactions.Steps {
     private void awaitStandby() throws SQLException {
         try {
             new JdbcTransactions(database)
-                    .commit(other ->
-                            new OnceTable(other).touch(row, "current_setting('synchronous_standby_names') <> ''"));
+                    .commit(other -> new OnceTable(other, place().schema())
+                            .touch(row, "current_setting('synchronous_standby_names') <> ''"));
         } catch (Exception e) {
             throw e instanceof SQLException failure ? failure : new SQLException(e);
         }

@@ -1,6 +1,7 @@
 package org.ftqueue.outbox;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
-import javax.sql.DataSource;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueuedItem;
@@ -23,11 +23,13 @@ import org.ftqueue.wire.queue.JobOps;
  *
  * @param problems gets the reason for each row whose jobs cannot be looked up; such a row stays
  */
-record OnceCleanup(DataSource database, JobStates states, Consumer<String> problems) {
+record OnceCleanup(OnceDatabase database, JobStates states, Consumer<String> problems) {
     private static final int ROUND_ROWS = 500;
 
     /** An answer has the job's body, and shares its connection with the worker's acknowledgements. */
     private static final int MAX_IN_FLIGHT = 64;
+
+    private static final RareWarning SECOND_CLUSTER = new RareWarning(Duration.ofHours(1));
 
     private enum State {
         ENDED,
@@ -37,7 +39,8 @@ record OnceCleanup(DataSource database, JobStates states, Consumer<String> probl
 
     /** Checks some due rows. Returns whether more are due, and no other worker is checking the same ones. Blocks. */
     boolean round() throws SQLException {
-        List<OnceTable.Due> due = OnceTable.autoCommitted(database, table -> table.due(ROUND_ROWS));
+        List<OnceTable.Due> due = database.autoCommitted(table -> table.due(ROUND_ROWS));
+        warnOfSecondCluster(due);
         Semaphore window = new Semaphore(MAX_IN_FLIGHT);
         List<CompletableFuture<State>> answers =
                 due.stream().map(row -> ask(row.jobs(), window)).toList();
@@ -53,9 +56,23 @@ record OnceCleanup(DataSource database, JobStates states, Consumer<String> probl
         }
         int changed = 0;
         for (Map.Entry<OnceTable.Verdict, List<OnceTable.Due>> change : changes.entrySet()) {
-            changed += OnceTable.autoCommitted(database, table -> table.apply(change.getKey(), change.getValue()));
+            changed += database.autoCommitted(table -> table.apply(change.getKey(), change.getValue()));
         }
         return due.size() == ROUND_ROWS && changed >= ROUND_ROWS / 2;
+    }
+
+    /** Only the rows of pushes name their cluster. */
+    private void warnOfSecondCluster(List<OnceTable.Due> rows) {
+        OwedRows.Head.among(rows).stream()
+                .filter(head -> states.recentReport()
+                        .filter(own -> own.setId() != head.name().setId())
+                        .isPresent())
+                .findAny()
+                .ifPresent(
+                        head -> SECOND_CLUSTER.accept(
+                                "ftq_once has rows of another cluster, such as of job "
+                                        + head.row().id().key()
+                                        + "; they are deleted as ended, so their effects can repeat. If that cluster still runs, give it its own schema"));
     }
 
     private static Optional<OnceTable.Verdict> verdict(OnceTable.Due row, State state) {

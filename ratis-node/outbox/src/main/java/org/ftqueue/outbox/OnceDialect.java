@@ -65,6 +65,21 @@ enum OnceDialect {
         };
     }
 
+    /** Returns a query for the schemas that have the table. */
+    String schemasWithTable() {
+        return switch (this) {
+            case POSTGRESQL -> "SELECT schemaname FROM pg_tables WHERE tablename = 'ftq_once'";
+            case MYSQL -> "SELECT table_schema FROM information_schema.tables WHERE table_name = 'ftq_once'";
+            case H2 -> "SELECT table_schema FROM information_schema.tables WHERE lower(table_name) = 'ftq_once'";
+            case SQLITE -> "SELECT '' WHERE FALSE";
+        };
+    }
+
+    String tableIn(String schema) {
+        String quote = this == MYSQL ? "`" : "\"";
+        return quote + schema.replace(quote, quote + quote) + quote + ".ftq_once";
+    }
+
     /** Returns whether a statement needs a timeout to stop waiting for a lock. The embedded databases have a short one of their own. */
     boolean waitsLong() {
         return this == POSTGRESQL || this == MYSQL;

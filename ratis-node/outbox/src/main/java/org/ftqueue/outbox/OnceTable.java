@@ -11,8 +11,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import javax.sql.DataSource;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.ftqueue.client.WorkerFaultException;
+import org.jspecify.annotations.Nullable;
 
 /** The statements on {@code ftq_once}, for one connection. All methods block. */
 final class OnceTable {
@@ -27,13 +29,22 @@ final class OnceTable {
     private static final String ABORTED = "25P02";
     private static final String ONE_ROW = " WHERE job_key = ? AND name = ?";
 
+    private static final Pattern TABLE = Pattern.compile("(?<=FROM |INTO |UPDATE |DELETE )ftq_once");
+    private static final String SCHEMA_ON_POSTGRES =
+            "(pg_identify_object_as_address('pg_class'::regclass, %s, 0)).object_names[1]";
+
     /** At SERIALIZABLE an UPDATE would lock the index page on which other jobs insert, and make them fail. An upsert takes no such lock. */
     private static final String COMPLETE_ON_POSTGRES = """
             INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) VALUES (?, ?, '', 0, 0)
-            ON CONFLICT (job_key, name) DO UPDATE SET outcome = ? WHERE ftq_once.outcome IS NULL RETURNING outcome IS NOT NULL""";
+            ON CONFLICT (job_key, name) DO UPDATE SET outcome = ? WHERE ftq_once.outcome IS NULL RETURNING outcome IS NOT NULL,""" + SCHEMA_ON_POSTGRES.formatted("tableoid");
 
     private final Connection connection;
     private final OnceDialect dialect;
+    /** Empty for the table that the connection finds by itself. */
+    private final String schema;
+
+    /** Where {@link #complete} has found the table, which saves {@link #place} a query. */
+    private @Nullable String foundIn;
 
     /** The primary key. */
     record Id(String key, String name) {}
@@ -62,13 +73,42 @@ final class OnceTable {
     }
 
     OnceTable(Connection connection) throws SQLException {
+        this(connection, "");
+    }
+
+    OnceTable(Connection connection, String schema) throws SQLException {
+        this.schema = schema;
         this.connection = connection;
         this.dialect = OnceDialect.of(connection);
     }
 
-    /** Each statement commits by itself, so a worker that freezes holds no lock. */
-    static <T> T autoCommitted(DataSource database, Work<T> work) throws SQLException {
-        return Statements.autoCommitted(database, connection -> work.on(new OnceTable(connection)));
+    /** Returns where the table is. Without a table, the schema may be empty. */
+    TablePlace place() throws SQLException {
+        String found = schema.isEmpty() ? foundIn : schema;
+        if (found == null) {
+            found = switch (dialect) {
+                case POSTGRESQL ->
+                    query(
+                                    "SELECT coalesce(" + SCHEMA_ON_POSTGRES.formatted("to_regclass('ftq_once')")
+                                            + ", '')",
+                                    row -> row.getString(1))
+                            .get(0);
+                // The drivers have an option that calls a database a schema.
+                case MYSQL -> connection.getSchema() == null ? connection.getCatalog() : connection.getSchema();
+                case H2 -> connection.getSchema();
+                case SQLITE -> "";
+            };
+        }
+        return new TablePlace(String.valueOf(connection.getMetaData().getURL()), Objects.requireNonNullElse(found, ""));
+    }
+
+    /** As {@link #place}, and asks the server: a driver of MySQL may not have seen a USE. */
+    TablePlace exactPlace() throws SQLException {
+        if (dialect == OnceDialect.MYSQL) {
+            foundIn = query("SELECT coalesce(DATABASE(), '')", row -> row.getString(1))
+                    .get(0);
+        }
+        return place();
     }
 
     OnceDialect dialect() {
@@ -145,7 +185,15 @@ final class OnceTable {
     boolean complete(Id id, byte[] outcome) throws SQLException {
         try {
             if (dialect == OnceDialect.POSTGRESQL) {
-                return query(COMPLETE_ON_POSTGRES, row -> row.getBoolean(1), id.key(), id.name(), outcome)
+                return query(
+                                COMPLETE_ON_POSTGRES,
+                                row -> {
+                                    foundIn = row.getString(2);
+                                    return row.getBoolean(1);
+                                },
+                                id.key(),
+                                id.name(),
+                                outcome)
                         .contains(true);
             }
             return update(
@@ -164,6 +212,26 @@ final class OnceTable {
             }
             throw e;
         }
+    }
+
+    /** Adds a complete row beside that of the effect. {@code checkAt} is an expression. */
+    void insertBeside(Id id, RowJobs job, Duration keep, byte[] outcome, String checkAt) throws SQLException {
+        update(
+                0,
+                "INSERT INTO ftq_once (job_key, name, jobs, keep_ms, outcome, check_at_ms) VALUES (?, ?, ?, ?, ?, "
+                        + checkAt + ")",
+                id.key(),
+                id.name(),
+                job.text(),
+                keep.toMillis(),
+                outcome);
+    }
+
+    /** Returns whether the job with this idempotency key has committed the row's effect, or has found it committed. */
+    boolean wasUsedBy(Id id, String idempotencyKey) throws SQLException {
+        return query("SELECT jobs FROM ftq_once" + ONE_ROW, row -> row.getString(1), id.key(), id.name()).stream()
+                .flatMap(String::lines)
+                .anyMatch(line -> new RowJobs(line).beginsWith(idempotencyKey));
     }
 
     /** Writes the row if the condition holds. As with {@link #reuse}, this transaction's commit then covers the one that has added it. */
@@ -298,17 +366,23 @@ final class OnceTable {
 
     /** A timeout of 0 is none. */
     int update(int timeoutSeconds, String sql, Object... parameters) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+        try (PreparedStatement statement = connection.prepareStatement(inSchema(sql))) {
             execute(statement, timeoutSeconds, parameters);
             return statement.getUpdateCount();
         }
     }
 
     <T> List<T> query(String sql, Statements.Reader<T> reader, Object... parameters) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+        try (PreparedStatement statement = connection.prepareStatement(inSchema(sql))) {
             execute(statement, Statements.TIMEOUT_SECONDS, parameters);
             return Statements.rows(statement, reader);
         }
+    }
+
+    private String inSchema(String sql) {
+        return schema.isEmpty()
+                ? sql
+                : TABLE.matcher(sql).replaceAll(Matcher.quoteReplacement(dialect.tableIn(schema)));
     }
 
     private void execute(PreparedStatement statement, int timeoutSeconds, Object... parameters) throws SQLException {

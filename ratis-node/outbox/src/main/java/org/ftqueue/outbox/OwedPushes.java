@@ -15,7 +15,7 @@ import org.ftqueue.outbox.OwedRows.Head;
  * Finds the pushes that the effects of a job have committed and the cluster lacks. It holds no lock and no connection while it waits for
  * the cluster. Methods block, and throw the exceptions of the database and of the client.
  */
-record OwedPushes(OnceTransactions transactions, JobStates cluster) {
+record OwedPushes(OnceTransactions transactions, String schema, JobStates cluster) {
     /** Each has up to 1 MiB. */
     private static final int CLAIMED_AT_ONCE = 16;
 
@@ -48,7 +48,7 @@ record OwedPushes(OnceTransactions transactions, JobStates cluster) {
     private List<OnceTable.Due> page(String jobKey, String after, String before) throws Exception {
         List<OnceTable.Due> rows = new ArrayList<>();
         transactions.commit(connection -> {
-            OnceTable table = new OnceTable(connection);
+            OnceTable table = new OnceTable(connection, schema);
             try {
                 rows.addAll(new OwedRows(table).ofJob(jobKey, after, before));
             } catch (SQLException e) {
@@ -76,10 +76,11 @@ record OwedPushes(OnceTransactions transactions, JobStates cluster) {
                 .toList();
     }
 
-    private List<JobRun.Output> claim(List<Head> heads) throws Exception {
+    /** Returns the commands of the rows that still exist, once they are durable. */
+    List<JobRun.Output> claim(List<Head> heads) throws Exception {
         List<JobRun.Output> claimed = new ArrayList<>();
         transactions.commit(connection -> {
-            OwedRows rows = new OwedRows(new OnceTable(connection));
+            OwedRows rows = new OwedRows(new OnceTable(connection, schema));
             for (Head head : heads) {
                 rows.claim(head).ifPresent(claimed::add);
             }

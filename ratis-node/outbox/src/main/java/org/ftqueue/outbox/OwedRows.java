@@ -45,15 +45,7 @@ record OwedRows(OnceTable table) {
 
     /** Adds a row in the transaction of its effect. */
     void insert(OnceTable.Id id, RowJobs job, Duration keep, byte[] outcome) throws SQLException {
-        table.update(
-                0,
-                "INSERT INTO ftq_once (job_key, name, jobs, keep_ms, outcome, check_at_ms) VALUES (?, ?, ?, ?, ?, "
-                        + now() + ")",
-                id.key(),
-                id.name(),
-                job.text(),
-                keep.toMillis(),
-                outcome);
+        table.insertBeside(id, job, keep, outcome, now());
     }
 
     /** Returns the next page of the rows of one job, in their order. */
@@ -81,6 +73,17 @@ record OwedRows(OnceTable table) {
                 after.key(),
                 after.name(),
                 OwedName.patternOf(setId));
+    }
+
+    /** Returns the next page of the unconfirmed rows of all clusters. */
+    List<OnceTable.Due> unconfirmed(OnceTable.Id after) throws SQLException {
+        return table.select(
+                now(),
+                "check_at_ms >= " + UNCONFIRMED
+                        + " AND (job_key > ? OR job_key = ? AND name > ?) ORDER BY job_key, name LIMIT " + PAGE_ROWS,
+                after.key(),
+                after.key(),
+                after.name());
     }
 
     /** Returns the commands of a row; empty if it is gone. They may be sent when this transaction has committed: see {@link OnceTable#touch}. */

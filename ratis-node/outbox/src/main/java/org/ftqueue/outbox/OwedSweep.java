@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import javax.sql.DataSource;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.OutcomeUnknownException;
@@ -27,7 +26,7 @@ import org.ftqueue.wire.queue.JobOps;
  * @param pauseMillis until a row that stays is looked at again
  * @param problems gets a line for each job whose pushes cannot be sent
  */
-record OwedSweep(DataSource database, JobStates cluster, long pauseMillis, Consumer<String> problems) {
+record OwedSweep(OnceDatabase database, JobStates cluster, long pauseMillis, Consumer<String> problems) {
     private static final System.Logger LOG = System.getLogger(Once.class.getName());
     /** So long after its take, a job whose status cannot be read is no longer waited for. */
     private static final long UNKNOWN_JOB_MILLIS = TimeUnit.MINUTES.toMillis(10);
@@ -47,9 +46,8 @@ record OwedSweep(DataSource database, JobStates cluster, long pauseMillis, Consu
     /** Checks some due rows. Returns whether more are due. Blocks, and also throws the client's exceptions. */
     boolean round() throws SQLException {
         long setId = cluster.recentReport().map(SentReport::setId).orElse(0L);
-        List<Head> due = setId == 0
-                ? List.of()
-                : Head.among(OnceTable.autoCommitted(database, table -> new OwedRows(table).due(setId)));
+        List<Head> due =
+                setId == 0 ? List.of() : Head.among(database.autoCommitted(table -> new OwedRows(table).due(setId)));
         if (due.isEmpty()) {
             return false;
         }
@@ -79,9 +77,9 @@ record OwedSweep(DataSource database, JobStates cluster, long pauseMillis, Consu
                     System.Logger.Level.ERROR,
                     "the cluster no longer knows whether it has the pushes of " + undecided.size()
                             + " rows of ftq_once, such as of job "
-                            + undecided.get(0).id().key() + "; they stay with check_at_ms = " + OwedRows.UNDECIDED);
+                            + undecided.get(0).id().key() + "; send or drop them with 'ftq outbox unsent'");
         }
-        return OnceTable.autoCommitted(database, table -> {
+        return database.autoCommitted(table -> {
             OwedRows rows = new OwedRows(table);
             rows.postpone(waiting, pauseMillis);
             return rows.markUndecided(undecided) + rows.confirm(settled) >= OwedRows.PAGE_ROWS / 2
@@ -93,9 +91,9 @@ record OwedSweep(DataSource database, JobStates cluster, long pauseMillis, Consu
     private boolean settle(Head head) {
         String key = head.row().id().key();
         try {
-            Job job = jobOf(head);
+            Job job = jobOf(cluster, head);
             if (job == Job.OVER || job == Job.UNKNOWN_FOR_LONG) {
-                new OwedPushes(new JdbcTransactions(database), cluster)
+                new OwedPushes(new JdbcTransactions(database.source()), database.schema(), cluster)
                         .forEach(key, OwedName.FIRST, OwedName.LAST, owed -> cluster.send(owed, job == Job.OVER));
             } else if (job == Job.NOT_IN_BACKUP) {
                 RestoreScan.warnOfDropped(List.of(head.row()));
@@ -104,7 +102,8 @@ record OwedSweep(DataSource database, JobStates cluster, long pauseMillis, Consu
         } catch (UnavailableException | OutcomeUnknownException away) {
             throw away;
         } catch (Exception e) {
-            problems.accept("the pushes of job " + key + " wait in ftq_once: " + e.getMessage());
+            problems.accept(
+                    "the pushes of job " + key + " wait in ftq_once: " + e.getMessage() + "; see 'ftq outbox unsent'");
             return false;
         }
     }
@@ -120,7 +119,13 @@ record OwedSweep(DataSource database, JobStates cluster, long pauseMillis, Consu
         throw new UnavailableException("the cluster does not tell the status of jobs");
     }
 
-    private Job jobOf(Head head) {
+    /** Returns whether the row's job is known never to run again. Blocks and throws as {@link #statusOf}. */
+    static boolean isOver(JobStates cluster, Head head) {
+        Job job = jobOf(cluster, head);
+        return job == Job.OVER || job == Job.NOT_IN_BACKUP;
+    }
+
+    private static Job jobOf(JobStates cluster, Head head) {
         Outcome outcome = statusOf(cluster, head);
         if (outcome instanceof Outcome.Applied applied) {
             ItemState state = JobOps.STATUS.decodeReply(applied.reply()).state();

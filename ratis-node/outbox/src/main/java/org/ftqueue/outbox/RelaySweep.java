@@ -20,7 +20,10 @@ final class RelaySweep {
 
     RelaySweep(DataSource database, FtqClient client, Clock clock) {
         this.sweep = new OwedSweep(
-                database, RelayAccess.statesOf(client), PAUSE.toMillis(), new RareWarning(Duration.ofMinutes(1)));
+                new OnceDatabase(database),
+                RelayAccess.statesOf(client),
+                PAUSE.toMillis(),
+                new RareWarning(Duration.ofMinutes(1)));
         this.clock = clock;
         this.dueNanos = clock.monotonicNanos();
     }

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
-import javax.sql.DataSource;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail;
@@ -18,7 +17,7 @@ import org.ftqueue.outbox.OwedRows.Head;
  * Reads the confirmed rows of owed pushes once after each restore, and gives those that the backup lacks back to the {@link OwedSweep}.
  * Its position has a row of its own, so all workers continue one scan.
  */
-record RestoreScan(DataSource database, JobStates cluster) {
+record RestoreScan(OnceDatabase database, JobStates cluster) {
     private static final System.Logger LOG = System.getLogger(Once.class.getName());
     private static final String KEY = "ftq.restore";
 
@@ -36,15 +35,15 @@ record RestoreScan(DataSource database, JobStates cluster) {
         OnceTable.Id id = new OnceTable.Id(
                 KEY,
                 HexFormat.of().toHexDigits(known.setId()) + " " + HexFormat.of().toHexDigits(known.era()));
-        String position = OnceTable.autoCommitted(database, table -> table.outcome(id))
+        String position = database.autoCommitted(table -> table.outcome(id))
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .orElse(START);
         if (position.equals(END)) {
             return false;
         }
         String[] last = position.split(" ", 2);
-        List<Head> page = Head.among(OnceTable.autoCommitted(
-                database, table -> new OwedRows(table).confirmed(known.setId(), new OnceTable.Id(last[0], last[1]))));
+        List<Head> page = Head.among(database.autoCommitted(
+                table -> new OwedRows(table).confirmed(known.setId(), new OnceTable.Id(last[0], last[1]))));
         SentReport report = cluster.sent(Head.serialsOf(page));
         List<OnceTable.Due> lost = new ArrayList<>();
         List<OnceTable.Due> dropped = new ArrayList<>();
@@ -55,7 +54,7 @@ record RestoreScan(DataSource database, JobStates cluster) {
             }
         }
         return report.setId() == known.setId()
-                && OnceTable.autoCommitted(database, table -> {
+                && database.autoCommitted(table -> {
                     if (new OwedRows(table).postpone(lost, 0) < lost.size()) {
                         return false;
                     }

@@ -140,9 +140,9 @@ public abstract class OnceCases {
     @Test
     void aMissingTableIsNoErrorForTheSweep() throws SQLException {
         OnceScenario.prepare(database());
-        boolean before = OnceTable.autoCommitted(database(), OnceTable::exists);
+        boolean before = new OnceDatabase(database()).autoCommitted(OnceTable::exists);
         Sql.run(database(), "DROP TABLE ftq_once");
-        boolean after = OnceTable.autoCommitted(database(), OnceTable::exists);
+        boolean after = new OnceDatabase(database()).autoCommitted(OnceTable::exists);
         assertThat(List.of(before, after)).containsExactly(true, false);
     }
 

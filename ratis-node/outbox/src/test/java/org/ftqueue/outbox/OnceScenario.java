@@ -33,6 +33,7 @@ import org.ftqueue.api.QueuedItem;
 import org.ftqueue.client.JobRun;
 import org.ftqueue.client.JobStates;
 import org.ftqueue.client.PermanentFailureException;
+import org.ftqueue.client.RunningWorkers;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.WorkOptions;
@@ -95,14 +96,14 @@ public final class OnceScenario {
     public static List<String> age(DataSource database, JobStates states, long days) throws SQLException {
         Sql.run(database, "UPDATE ftq_once SET check_at_ms = check_at_ms - " + TimeUnit.DAYS.toMillis(days));
         List<String> problems = new ArrayList<>();
-        new OwedSweep(database, states, 0, refusal -> {}).round();
-        new OnceCleanup(database, states, problems::add).round();
+        new OwedSweep(new OnceDatabase(database), states, 0, refusal -> {}).round();
+        new OnceCleanup(new OnceDatabase(database), states, problems::add).round();
         return problems;
     }
 
     /** Does what the workers of this JVM do each minute. */
     public static void sweepAsWorkers() {
-        WorkerSweep.round();
+        RunningWorkers.clusters().forEach(client -> Sweeper.of(client).round().join());
     }
 
     public void run(DataSource source, Implementation implementation) throws SQLException {
@@ -185,7 +186,7 @@ public final class OnceScenario {
     }
 
     private void load(String release) throws SQLException {
-        OnceDialect dialect = OnceTable.autoCommitted(database, OnceTable::dialect);
+        OnceDialect dialect = new OnceDatabase(database).autoCommitted(OnceTable::dialect);
         boolean h2 = dialect == OnceDialect.H2;
         String vendor = h2 ? "postgresql" : dialect.name().toLowerCase(Locale.ROOT);
         String fixture = Schema.resource("released-once-" + release + "-" + vendor + ".sql")

@@ -6,5 +6,11 @@ import picocli.CommandLine.Command;
 
 /** {@code ftq outbox}: for applications that push with an INSERT. */
 @Command(name = "outbox", description = "Push jobs that commit with a database transaction.")
-@Subcommands({RelayCommand.class, CreateTablesCommand.class, SchemaCommand.class, CheckpointQueueCommand.class})
+@Subcommands({
+    RelayCommand.class,
+    CreateTablesCommand.class,
+    SchemaCommand.class,
+    CheckpointQueueCommand.class,
+    UnsentCommand.class
+})
 public final class OutboxCommands extends CommandGroup {}

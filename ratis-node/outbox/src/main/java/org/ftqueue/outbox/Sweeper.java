@@ -1,0 +1,285 @@
+package org.ftqueue.outbox;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import javax.sql.DataSource;
+import org.ftqueue.api.OutcomeUnknownException;
+import org.ftqueue.api.SentReport;
+import org.ftqueue.api.UnavailableException;
+import org.ftqueue.client.JobStates;
+import org.ftqueue.client.RunningWorkers;
+import org.ftqueue.client.WorkerFaultException;
+import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.wire.OneLine;
+
+/**
+ * Sends the pushes that no run will send, for one client: when a worker starts, each minute, and when the last worker ends. It visits the
+ * {@link KnownDatabases}, and each table that a call of once has used. It deletes old rows only in the latter, since only a call tells to
+ * which cluster a table belongs. Thread-safe.
+ */
+final class Sweeper {
+    static final System.Logger LOG = System.getLogger(Once.class.getName());
+
+    private static final long SHORTEST_PAUSE_MILLIS = 1_000;
+    private static final long LONGEST_PAUSE_MILLIS = 60_000;
+    /** Less than a JVM that exits waits for a worker's listener. */
+    private static final long AT_THE_END_MILLIS = 1_500;
+
+    private static final long BETWEEN_TABLES_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final int MOST_USED = 20_000;
+
+    private final JobStates cluster;
+    private final ScheduledThreadPoolExecutor thread =
+            new ScheduledThreadPoolExecutor(1, DaemonThreads.named("ftq-once-sweep"));
+    private final Map<TablePlace, Used> used = new ConcurrentHashMap<>();
+    private final AtomicBoolean started = new AtomicBoolean();
+    private final AtomicBoolean roundWaits = new AtomicBoolean();
+    private final RareWarning unsent = new RareWarning(Duration.ofMinutes(1));
+    private final RareWarning undeleted = new RareWarning(Duration.ofHours(1));
+    private final RareWarning failures = new RareWarning(Duration.ofHours(1));
+
+    // Confined to the thread.
+    private final Set<String> logged = new HashSet<>();
+    private final Set<TablePlace> named = new HashSet<>();
+    private boolean warnedOfUnnamed;
+
+    /** A table that a call has used. */
+    private static final class Used {
+        volatile OnceDatabase database;
+        volatile long pauseMillis = LONGEST_PAUSE_MILLIS;
+        final AtomicBoolean hasPushes = new AtomicBoolean();
+        /** The sweeper's thread has no tenant, and has not reached the table. */
+        final AtomicBoolean needsCaller = new AtomicBoolean();
+
+        Used(OnceDatabase database) {
+            this.database = database;
+        }
+    }
+
+    private interface Visit {
+        /** Returns whether more rows are due. */
+        boolean run() throws SQLException;
+    }
+
+    private Sweeper(JobStates cluster) {
+        this.cluster = cluster;
+        thread.setKeepAliveTime(1, TimeUnit.SECONDS);
+        thread.allowCoreThreadTimeOut(true);
+    }
+
+    static Sweeper of(JobStates client) {
+        return client.attachment(Sweeper.class, () -> new Sweeper(client));
+    }
+
+    // ---- when
+
+    /** Begins the rounds of each minute, unless they run. Does not block. */
+    void start() {
+        if (started.compareAndSet(false, true)) {
+            repeat(LONGEST_PAUSE_MILLIS, () -> hasWorker() && visitKnown(), () -> LONGEST_PAUSE_MILLIS);
+        }
+    }
+
+    /** As {@link #start}, with a round now. */
+    void soon() {
+        start();
+        if (roundWaits.compareAndSet(false, true)) {
+            thread.execute(() -> {
+                roundWaits.set(false);
+                if (visitKnown()) {
+                    soon();
+                }
+            });
+        }
+    }
+
+    /** Blocks for a bounded time. Without this round, a short-lived worker would leave its rows unconfirmed. */
+    void atTheEnd() {
+        round().completeOnTimeout(null, AT_THE_END_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    /** Visits all tables until no rows are due. */
+    CompletableFuture<Void> round() {
+        return CompletableFuture.runAsync(
+                () -> {
+                    boolean more = true;
+                    while (more) {
+                        more = false;
+                        for (Map.Entry<TablePlace, Used> each : used.entrySet()) {
+                            Used table = each.getValue();
+                            more |= table.hasPushes.get()
+                                    && reaches(each.getKey(), table)
+                                    && attempt(() -> sweep(table.database));
+                        }
+                        more |= visitKnown();
+                    }
+                },
+                thread);
+    }
+
+    /** Notes the table of a call, and the {@code keep} of its row. Does not block. */
+    void used(DataSource source, TablePlace place, Duration keep, boolean pushes) {
+        if (used.size() >= MOST_USED && !used.containsKey(place)) {
+            failures.accept(
+                    "once has used more than " + MOST_USED + " tables, so " + place + " is swept only if it is named");
+            return;
+        }
+        Used fresh = new Used(new OnceDatabase(source, place.schema()));
+        Used table = Objects.requireNonNullElse(used.putIfAbsent(place, fresh), fresh);
+        table.database = fresh.database;
+        long pause = Math.min(table.pauseMillis, keep.toMillis() / OnceTable.CHECKS_PER_KEEP);
+        table.pauseMillis = Math.max(SHORTEST_PAUSE_MILLIS, pause);
+        if (table.equals(fresh)) {
+            repeat(0, () -> reaches(place, table) && clean(table), () -> table.pauseMillis);
+        }
+        if (pushes && !table.hasPushes.getAndSet(true)) {
+            thread.execute(() -> warnIfUnnamed(place));
+        }
+    }
+
+    /** Does a due round on the thread of a call, if only that thread gets connections to the table. Blocks then. */
+    void sweepHereIfNeeded(TablePlace place) {
+        Used table = used.get(place);
+        if (table != null && table.needsCaller.compareAndSet(true, false)) {
+            table.needsCaller.set(clean(table));
+        }
+    }
+
+    private void repeat(long delayMillis, BooleanSupplier hasMore, LongSupplier pauseMillis) {
+        if (!cluster.isClosed()) {
+            var unused = thread.schedule(
+                    () -> repeat(hasMore.getAsBoolean() ? 0 : pauseMillis.getAsLong(), hasMore, pauseMillis),
+                    delayMillis,
+                    TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private boolean hasWorker() {
+        return RunningWorkers.clusters().stream().map(Sweeper::of).anyMatch(this::equals);
+    }
+
+    // ---- where
+
+    private boolean reaches(TablePlace place, Used table) {
+        boolean reached;
+        try {
+            reached = !cluster.isClosed()
+                    && table.database.autoCommitted(
+                            found -> found.place().equals(place) && found.due(0).isEmpty());
+        } catch (SQLException | RuntimeException reportedByTheCaller) {
+            reached = false;
+        }
+        table.needsCaller.set(!reached);
+        return reached;
+    }
+
+    /** Connects to no database if the cluster has seen no once. */
+    private boolean visitKnown() {
+        List<KnownDatabases.Known> all = KnownDatabases.all();
+        return !all.isEmpty()
+                && attempt(() -> {
+                    SentReport report = cluster.recentReport()
+                            .filter(each -> each.setId() != 0)
+                            .orElse(null);
+                    boolean more = false;
+                    for (KnownDatabases.Known known : all) {
+                        OnceDatabase database = known.database().orElse(null);
+                        if (report != null && database != null) {
+                            more |= attempt(() -> visit(known, database, report.era() != 0));
+                        }
+                    }
+                    return more;
+                });
+    }
+
+    private boolean visit(KnownDatabases.Known known, OnceDatabase database, boolean restored) throws SQLException {
+        TablePlace own = database.autoCommitted(OnceTable::place);
+        List<String> schemas = known.schemas(database);
+        boolean exists = database.autoCommitted(OnceTable::exists);
+        if (known.isNamed()) {
+            named.add(own);
+            schemas.forEach(schema -> named.add(new TablePlace(own.url(), schema)));
+        }
+        String line = "once sweeps " + own + (schemas.isEmpty() ? "" : ", and " + schemas.size() + " named schemas");
+        if ((exists || !schemas.isEmpty()) && logged.size() < MOST_USED && logged.add(line)) {
+            LOG.log(System.Logger.Level.INFO, line);
+        }
+        boolean more = exists && attempt(() -> sweep(database));
+        Set<String> due = new LinkedHashSet<>(database.withRow(schemas, "check_at_ms >= ?", OwedRows.UNCONFIRMED));
+        due.addAll(restored ? schemas : List.of());
+        for (String schema : due) {
+            more |= attempt(() -> sweep(new OnceDatabase(database.source(), schema)));
+        }
+        return more;
+    }
+
+    private void warnIfUnnamed(TablePlace place) {
+        if (warnedOfUnnamed || named.contains(place)) {
+            return;
+        }
+        visitKnown();
+        if (!named.contains(place) && !cluster.isClosed()) {
+            warnedOfUnnamed = true;
+            String schema = OneLine.of(place.schema());
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "once stores pushes in " + place + ", where a new worker would not look after a crash;"
+                            + " before the worker starts, call Once.addDatabase(dataSource"
+                            + (schema.isEmpty()
+                                    ? ")"
+                                    : ", \"" + schema + "\"), or in Spring set ftqueue.once.schemas=" + schema)
+                            + ". This is logged once");
+        }
+    }
+
+    // ---- what
+
+    /** A row that stays is due again at once, so that it is not hidden from a worker or relay with more rights. */
+    private boolean sweep(OnceDatabase database) throws SQLException {
+        LockSupport.parkNanos(BETWEEN_TABLES_NANOS);
+        boolean scansOn = new RestoreScan(database, cluster).round();
+        return new OwedSweep(database, cluster, 0, unsent).round() || scansOn;
+    }
+
+    private boolean clean(Used table) {
+        boolean more = attempt(() -> sweep(table.database));
+        return attempt(new OnceCleanup(
+                        table.database,
+                        cluster,
+                        reason -> warn(undeleted, "old rows of ftq_once are not deleted for now: " + reason))::round)
+                || more;
+    }
+
+    private boolean attempt(Visit visit) {
+        try {
+            return !cluster.isClosed() && visit.run();
+        } catch (UnavailableException | OutcomeUnknownException | WorkerFaultException e) {
+            // The worker reports an outage, and a database that once does not support owes nothing.
+            LOG.log(System.Logger.Level.DEBUG, "no pushes of ended jobs are sent", e);
+        } catch (SQLException | RuntimeException e) {
+            warn(failures, "old rows, and any pushes that ended jobs owe, wait in ftq_once: " + e.getMessage());
+        }
+        return false;
+    }
+
+    private void warn(RareWarning warning, String line) {
+        if (!cluster.isClosed()) {
+            warning.accept(line);
+        }
+    }
+}
