@@ -45,7 +45,9 @@ record FtqProperties(
 
     record Once(
             @DefaultValue("7d") @DurationUnit(ChronoUnit.DAYS)
-            Duration keep) {}
+            Duration keep,
+
+            @DefaultValue List<String> schemas) {}
 
     FtqProperties {
         if (timeout.toMillis() < 1 || timeout.compareTo(Duration.ofDays(1)) > 0) {

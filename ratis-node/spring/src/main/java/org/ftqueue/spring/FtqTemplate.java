@@ -29,6 +29,7 @@ import org.ftqueue.client.WorkItem;
 import org.ftqueue.outbox.Outbox;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.transaction.annotation.Isolation;
 
 /** Pushes jobs, runs batches and steps, and reads results. Thread-safe. For all other operations, inject the {@link FtqClient}. */
 public class FtqTemplate {
@@ -247,6 +248,18 @@ public class FtqTemplate {
     /** As {@link #once(WorkItem, String, Work)}. Returns the value of the run that has committed, as it is read from its JSON. */
     public <T> @Nullable T once(WorkItem item, String name, Class<T> type, Callable<? extends @Nullable T> work)
             throws Exception {
+        return once(item, name, Isolation.DEFAULT, type, work);
+    }
+
+    /** As {@link #once(WorkItem, String, Work)}, in a transaction with this isolation level. */
+    public void once(WorkItem item, String name, Isolation level, Work work) throws Exception {
+        once(item, name, level, Object.class, withoutValue(work));
+    }
+
+    /** As {@link #once(WorkItem, String, Class, Callable)}, in a transaction with this isolation level. */
+    public <T> @Nullable T once(
+            WorkItem item, String name, Isolation level, Class<T> type, Callable<? extends @Nullable T> work)
+            throws Exception {
         if (AfterCommit.isEnding() || RunningJob.inOwnTransaction()) {
             throw new IllegalStateException("once '" + name
                     + "' commits a transaction of its own; call it outside @Transactional and once = true");
@@ -257,7 +270,8 @@ public class FtqTemplate {
                 .getIfAvailable(() -> {
                     throw new IllegalStateException("once needs spring-jdbc and a DataSource");
                 });
-        String json = guard.run(RunningJob.followingTransactions(item), name, () -> bodies.writeValue(work.call()));
+        String json =
+                guard.run(RunningJob.followingTransactions(item), name, level, () -> bodies.writeValue(work.call()));
         return readValue(name, json, ParameterizedTypeReference.<T>forType(type));
     }
 

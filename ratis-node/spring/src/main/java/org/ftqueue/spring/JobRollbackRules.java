@@ -68,9 +68,10 @@ final class JobRollbackRules implements BeanPostProcessor, PriorityOrdered {
             }
             String name = ClassUtils.getQualifiedMethodName(method, type);
             InJob inJob = new InJob(rules, name);
-            OnceAttempts.ofThisTransaction()
-                    .ifPresent(
-                            once -> once.begins(name, thrown -> !rules.rollbackOn(thrown) && inJob.isExempt(thrown)));
+            OnceAttempts.ofThisTransaction().ifPresent(once -> {
+                once.joins(name, rules);
+                once.begins(name, thrown -> !rules.rollbackOn(thrown) && inJob.isExempt(thrown));
+            });
             return inJob;
         }
     }

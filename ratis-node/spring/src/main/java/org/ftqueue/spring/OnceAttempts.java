@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.commons.logging.Log;
@@ -12,6 +13,7 @@ import org.ftqueue.client.WorkItem;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -28,10 +30,12 @@ final class OnceAttempts implements TransactionSynchronization {
     private final WorkItem item;
     private final TransactionStatus transaction;
     private final boolean plainJdbc;
+    private final BiConsumer<String, TransactionDefinition> isolationCheck;
     /** The transactional methods whose checked exception has left their writes in the transaction. */
     private final Set<String> failedMethods = new HashSet<>();
 
     private @Nullable IllegalStateException failure;
+    private @Nullable IllegalStateException tooWeak;
     private @Nullable Undone undone;
     private @Nullable Begun lastBegun;
 
@@ -41,7 +45,12 @@ final class OnceAttempts implements TransactionSynchronization {
     /** An attempt that was rolled back to its savepoint. */
     private record Undone(String method, Throwable thrown) {}
 
-    OnceAttempts(WorkItem item, TransactionStatus transaction, boolean plainJdbc) {
+    OnceAttempts(
+            WorkItem item,
+            TransactionStatus transaction,
+            boolean plainJdbc,
+            BiConsumer<String, TransactionDefinition> isolationCheck) {
+        this.isolationCheck = isolationCheck;
         this.item = item;
         this.transaction = transaction;
         this.plainJdbc = plainJdbc;
@@ -122,7 +131,25 @@ final class OnceAttempts implements TransactionSynchronization {
         }
     }
 
+    /** Throws, and fails the whole transaction, if this method needs a stricter isolation level. */
+    void joins(String method, TransactionDefinition asked) {
+        try {
+            isolationCheck.accept(method, asked);
+        } catch (IllegalStateException e) {
+            tooWeak = e;
+            throw e;
+        }
+    }
+
+    /** Throws an exception that the method has not seen, so that the delivery fails with it whatever an aspect catches. */
+    void throwIfTooWeak() {
+        if (tooWeak != null) {
+            throw new IllegalStateException(tooWeak.getMessage());
+        }
+    }
+
     void throwIfFailed() {
+        throwIfTooWeak();
         if (failure != null) {
             throw failure;
         }

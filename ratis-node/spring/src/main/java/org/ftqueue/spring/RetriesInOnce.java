@@ -14,7 +14,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.annotation.MergedAnnotations;
 
 /**
- * Keeps the failed attempts of a retried method out of the transaction of once, which begins outside all proxies. Its advice is the
+ * Keeps the failed attempts of a retried method out of the transaction of once, if that has begun outside the retry. Its advice is the
  * innermost, so it sees each attempt. Thread-safe.
  */
 final class RetriesInOnce implements BeanPostProcessor {
@@ -39,7 +39,7 @@ final class RetriesInOnce implements BeanPostProcessor {
     }
 
     @SuppressWarnings("serial") // No proxy of a worker is serialized.
-    private static final class EachAttempt extends StaticMethodMatcherPointcutAdvisor {
+    static final class EachAttempt extends StaticMethodMatcherPointcutAdvisor {
         EachAttempt() {
             super((MethodInterceptor) RetriesInOnce::attempt);
         }

@@ -1,32 +1,44 @@
 package org.ftqueue.spring;
 
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.apache.commons.logging.LogFactory;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.outbox.Once;
 import org.ftqueue.testing.InMemoryFtq;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.expression.Expression;
 import org.springframework.expression.ExpressionException;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.expression.spel.support.StandardEvaluationContext;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 
 /** Wraps the worker methods that have {@link FtqWorker#once}, and runs {@link FtqTemplate#once}. Thread-safe. */
-final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton {
+final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton, DisposableBean {
     /** The name of a row with the idempotency key. It is not the method's or the queue's, since a job outlasts both. */
     private static final String WHOLE_JOB = "job";
 
@@ -37,45 +49,83 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
 
     private final BeanFactory beans;
     private final FtqProperties properties;
+    private final Map<Part, OnceIsolation> isolations = new ConcurrentHashMap<>();
+    private final List<DataSource> named = new CopyOnWriteArrayList<>();
     private @Nullable DataSource prepared;
+
+    /** The calls of {@link FtqTemplate#once} that share what they learn of their services. */
+    private record Part(QueueRef queue, Isolation level) {}
 
     SpringOnce(BeanFactory beans, FtqProperties properties) {
         this.beans = beans;
         this.properties = properties;
     }
 
-    /** Makes the database known, since the first job after a crash may owe pushes and call no once. */
+    /** Makes the databases known, since the first job after a crash may owe pushes and call no once. */
     @Override
     public void afterSingletonsInstantiated() {
-        beans.getBeanProvider(DataSource.class).ifUnique(database -> Once.in(OpenTransactions.target(database)));
+        beans.getBeanProvider(DataSource.class)
+                .ifUnique(database -> named.addAll(targetsOf(OpenTransactions.target(database))));
+        named.forEach(each -> Once.addDatabase(each, properties.once().schemas().toArray(String[]::new)));
     }
 
     @Override
-    public WorkerMethod.Call around(WorkerMethod worker, Class<?> beanClass, WorkerMethod.Call call) {
+    public void destroy() {
+        named.forEach(Once::removeDatabase);
+    }
+
+    /** Returns the targets of a DataSource that routes, or else the DataSource itself. */
+    private static List<DataSource> targetsOf(DataSource database) {
+        DataSource inner = database;
+        while (inner instanceof DelegatingDataSource proxy) {
+            inner = proxy.getTargetDataSource();
+        }
         try {
-            TransactionAttribute declared =
-                    new AnnotationTransactionAttributeSource(false).getTransactionAttribute(worker.method(), beanClass);
-            return inTransaction(worker, declared == null ? new DefaultTransactionAttribute() : declared, call);
+            if (inner instanceof AbstractRoutingDataSource routing
+                    && !routing.getResolvedDataSources().isEmpty()) {
+                return Stream.concat(
+                                Stream.ofNullable(routing.getResolvedDefaultDataSource()),
+                                routing.getResolvedDataSources().values().stream())
+                        .flatMap(each -> targetsOf(each).stream())
+                        .toList();
+            }
+        } catch (IllegalStateException unresolved) {
+            // A subclass finds its targets in another way.
+        }
+        return List.of(database);
+    }
+
+    @Override
+    public WorkerMethod.Call around(WorkerMethod worker, Object bean, WorkerMethod.Call call) {
+        try {
+            TransactionAttribute declared = new AnnotationTransactionAttributeSource(false)
+                    .getTransactionAttribute(worker.method(), AopUtils.getTargetClass(bean));
+            return inTransaction(worker, bean, declared, call);
         } catch (SQLException | BeansException | ExpressionException | IllegalArgumentException e) {
             throw new IllegalStateException(worker + " cannot use once: " + e.getMessage(), e);
         }
     }
 
     @Override
-    public String run(WorkItem item, String name, Callable<String> effect) throws Exception {
+    public String run(WorkItem item, String name, Isolation level, Callable<String> effect) throws Exception {
+        OnceIsolation isolation = isolations.computeIfAbsent(new Part(item.queue(), level), part -> {
+            DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
+            definition.setIsolationLevel(level.value());
+            return new OnceIsolation(
+                    definition, level != Isolation.DEFAULT, stricter -> "pass " + stricter + " to FtqTemplate.once");
+        });
         DataSource database = database();
-        return Once.in(database)
+        return Once.inNamed(database)
                 .withKeep(properties.once().keep())
                 .through(new SpringTransactions(
-                        beans.getBean(PlatformTransactionManager.class),
-                        TransactionDefinition.withDefaults(),
-                        database,
-                        item))
+                        beans.getBean(PlatformTransactionManager.class), isolation, database, item))
                 .run(item, name, connection -> effect.call());
     }
 
-    private WorkerMethod.Call inTransaction(WorkerMethod worker, TransactionAttribute declared, WorkerMethod.Call call)
+    private WorkerMethod.Call inTransaction(
+            WorkerMethod worker, Object bean, @Nullable TransactionAttribute annotation, WorkerMethod.Call call)
             throws SQLException {
+        TransactionAttribute declared = annotation == null ? new DefaultTransactionAttribute() : annotation;
         if (declared.isReadOnly() || !JOINING.contains(declared.getPropagationBehavior())) {
             throw new IllegalArgumentException(
                     "it must write in the transaction of once; remove propagation and readOnly from its @Transactional");
@@ -85,20 +135,37 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
         PlatformTransactionManager manager = qualifier == null || qualifier.isEmpty()
                 ? beans.getBean(PlatformTransactionManager.class)
                 : BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans, PlatformTransactionManager.class, qualifier);
-        DefaultTransactionDefinition definition = new DefaultTransactionDefinition(declared);
-        definition.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRED);
+        OnceIsolation isolation = new OnceIsolation(
+                declared,
+                annotation != null,
+                stricter -> "add @Transactional(isolation = " + stricter + ") to " + worker);
         Optional<Expression> key =
                 worker.onceKey().filter(text -> !text.isEmpty()).map(new SpelExpressionParser()::parseExpression);
         String name = key.isPresent() ? worker.queue().toString() : WHOLE_JOB;
-        Once kept = Once.in(database).withKeep(properties.once().keep());
+        Once kept = Once.inNamed(database).withKeep(properties.once().keep());
         Once settings = worker.pushOnce() ? kept.withPushOnce() : kept;
-        return (item, body) -> key.map(expression -> settings.withKey(evaluate(expression, item, body.get())))
-                .orElse(settings)
-                .through(new SpringTransactions(manager, definition, database, item))
-                .run(item, name, connection -> {
-                    call.run(item, body);
-                    return null;
-                });
+        OnceAdvice advice = OnceAdvice.of(worker, name, bean);
+        return (item, body) -> advice.deliver(
+                item,
+                key.map(expression -> settings.withKey(evaluate(expression, item, body.get())))
+                        .orElse(settings)
+                        .through(new SpringTransactions(manager, isolation, database, item)),
+                () -> call.run(item, body));
+    }
+
+    /** One target may be a replica, or down. A job that needs its table reports that itself. */
+    private static void createTables(List<DataSource> targets) throws SQLException {
+        for (DataSource target : targets) {
+            try {
+                Once.createTable(target);
+            } catch (SQLException e) {
+                if (targets.size() == 1) {
+                    throw e;
+                }
+                LogFactory.getLog(FtqWorker.class)
+                        .warn("cannot create ftq_once in a target of the routing DataSource: " + e.getMessage());
+            }
+        }
     }
 
     private synchronized DataSource database() throws SQLException {
@@ -107,10 +174,11 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
         }
         DataSource database = OpenTransactions.target(beans.getBean(DataSource.class));
         if (properties.outbox().createTables()) {
-            Once.createTable(database);
+            createTables(targetsOf(database));
         }
         if (properties.inMemory()) {
-            beans.getBean(InMemoryFtq.class).beforePurge(() -> SpringOutbox.deleteRows(database, "ftq_once"));
+            beans.getBean(InMemoryFtq.class)
+                    .beforePurge(() -> targetsOf(database).forEach(each -> SpringOutbox.deleteRows(each, "ftq_once")));
         }
         prepared = database;
         return database;

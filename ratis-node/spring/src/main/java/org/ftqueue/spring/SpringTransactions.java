@@ -8,13 +8,12 @@ import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.outbox.OnceTransactions;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Runs the once of a job in a transaction of Spring, which JdbcTemplate, JPA and the outbox join. Confined to the job's thread. */
 record SpringTransactions(
-        PlatformTransactionManager manager, TransactionDefinition definition, DataSource database, WorkItem item)
+        PlatformTransactionManager manager, OnceIsolation isolation, DataSource database, WorkItem item)
         implements OnceTransactions {
     @Override
     public void commit(Steps steps) throws Exception {
@@ -22,15 +21,21 @@ record SpringTransactions(
             inTransactionOfTest(steps);
             return;
         }
-        TransactionStatus transaction = manager.getTransaction(definition);
+        TransactionStatus transaction = manager.getTransaction(isolation.definition());
         try {
+            Connection connection = connection();
             OnceAttempts attempts = new OnceAttempts(
                     item,
                     transaction,
-                    manager instanceof DataSourceTransactionManager jdbc && jdbc.isNestedTransactionAllowed());
-            Connection connection = connection();
+                    manager instanceof DataSourceTransactionManager jdbc && jdbc.isNestedTransactionAllowed(),
+                    (method, asked) -> isolation.check(method, asked, connection));
             TransactionSynchronizationManager.registerSynchronization(attempts);
-            new OnceCommit(item, steps, connection).work(transaction);
+            try {
+                new OnceCommit(item, steps, connection).work(transaction);
+            } catch (Exception thrown) {
+                attempts.throwIfTooWeak();
+                throw thrown;
+            }
             attempts.throwIfFailed();
         } catch (Exception | Error failure) {
             try {

@@ -30,6 +30,7 @@ import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Isolation;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -55,10 +56,10 @@ record WorkerMethod(
     /** Implements {@link FtqWorker#once}. It is a bean only with spring-jdbc. */
     interface Guard {
         /** Returns a call that commits once. Throws {@link IllegalStateException} if the method cannot have one. */
-        Call around(WorkerMethod worker, Class<?> beanClass, Call call);
+        Call around(WorkerMethod worker, Object bean, Call call);
 
         /** Runs a part of a job in a new transaction that commits once, and returns its JSON text. */
-        String run(WorkItem item, String name, Callable<String> effect) throws Exception;
+        String run(WorkItem item, String name, Isolation level, Callable<String> effect) throws Exception;
     }
 
     /** Finds those of all beans, without creating any. Throws {@link IllegalStateException} for one that cannot work. */
@@ -187,7 +188,7 @@ record WorkerMethod(
                         .getIfAvailable(() -> {
                             throw new IllegalStateException(this + ": once needs spring-jdbc and a DataSource");
                         })
-                        .around(this, AopUtils.getTargetClass(target), plain);
+                        .around(this, target, plain);
         Optional<Type> type =
                 parameters.stream().filter(each -> !each.equals(WorkItem.class)).findFirst();
         return item -> call.run(

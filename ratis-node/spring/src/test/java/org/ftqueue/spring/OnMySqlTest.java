@@ -86,4 +86,7 @@ class OnMySqlTest {
 
     @Nested
     class Retries extends RetriesInOnceTest {}
+
+    @Nested
+    class Deployments extends OnceLikeATransactionTest {}
 }

@@ -168,7 +168,7 @@ class RetriesInOnceTest {
             ftq.push(queue, failure);
 
             ftq.runDueJobs();
-            if (jpa && !failure.equals("web")) {
+            if (jpa && queue.equals("client") && !failure.equals("web")) {
                 assertThat(ftq.items(queue).get(0).failure().orElseThrow().reason())
                         .contains("nothing is committed");
                 ftq.advance(Duration.ofMinutes(1));

@@ -1,0 +1,208 @@
+package org.ftqueue.spring;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.ftqueue.client.WorkItem;
+import org.ftqueue.outbox.Once;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.PointcutAdvisor;
+import org.springframework.aop.aspectj.AspectJPrecedenceInformation;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Begins the once of a worker method where Spring would begin its transaction: inside the aspects that lock, retry or choose a tenant.
+ * Without such aspects, once surrounds the whole call, which is the same. Other callers of the method get no once. Thread-safe.
+ */
+final class OnceAdvice implements MethodInterceptor {
+    private static final Log LOG = LogFactory.getLog(FtqWorker.class);
+
+    @SuppressWarnings("ThreadLocalUsage") // Each method has its own, since one worker method may call another.
+    private final ThreadLocal<Delivery> waiting = new ThreadLocal<>();
+
+    private final WorkerMethod worker;
+    private final String name;
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+    private volatile boolean inProxy;
+
+    /** One call by the worker. Confined to its thread. */
+    private static final class Delivery {
+        final WorkItem item;
+        final Once once;
+        boolean arrived;
+        boolean inOuterTransaction;
+
+        @Nullable
+        Throwable ofMethod;
+        /** The failure of the last attempt, if the method has not thrown it. An aspect must not hide it. */
+        @Nullable
+        Exception ofOnce;
+
+        Delivery(WorkItem item, Once once) {
+            this.item = item;
+            this.once = once;
+        }
+    }
+
+    private OnceAdvice(WorkerMethod worker, String name) {
+        this.worker = worker;
+        this.name = name;
+    }
+
+    /** Adds the advice to the bean's proxy if it is needed there, and warns of the aspects that once does not cover. */
+    static OnceAdvice of(WorkerMethod worker, String name, Object bean) {
+        OnceAdvice advice = new OnceAdvice(worker, name);
+        int unproxied = Modifier.PRIVATE | Modifier.STATIC | (AopUtils.isCglibProxy(bean) ? Modifier.FINAL : 0);
+        if (bean instanceof Advised proxy && (worker.method().getModifiers() & unproxied) == 0) {
+            advice.join(proxy, AopProxyUtils.ultimateTargetClass(bean), new ArrayList<>());
+        }
+        return advice;
+    }
+
+    private void join(Advised proxy, Class<?> type, List<String> outer) {
+        Advisor[] chain = proxy.getAdvisors();
+        int place = 0;
+        for (; place < chain.length; place++) {
+            Advisor each = chain[place];
+            if (each instanceof PointcutAdvisor advisor
+                    && advisor.getPointcut().getClassFilter().matches(type)
+                    && advisor.getPointcut().getMethodMatcher().matches(worker.method(), type)) {
+                if (each.getAdvice() instanceof TransactionInterceptor || each instanceof RetriesInOnce.EachAttempt) {
+                    break;
+                } else if (!(each.getAdvice() instanceof ExposeInvocationInterceptor
+                        || each.getAdvice() instanceof OnceAdvice)) {
+                    outer.add(
+                            each instanceof AspectJPrecedenceInformation aspect
+                                    ? aspect.getAspectName()
+                                    : each.getAdvice().getClass().getName());
+                }
+            }
+        }
+        if (place == chain.length && AopProxyUtils.getSingletonTarget(proxy) instanceof Advised inner) {
+            join(inner, type, outer);
+        } else if ((place == chain.length && !proxy.getTargetSource().isStatic())
+                || (proxy.isFrozen() && !outer.isEmpty())) {
+            warn(
+                    "has a scoped or frozen proxy, so once begins before any aspect can lock or choose a tenant; with such an aspect, call FtqTemplate.once in the method");
+        } else if (!outer.isEmpty()) {
+            proxy.addAdvisor(place, new OnMethod());
+            inProxy = true;
+            outer.stream()
+                    .filter(aspect -> !WorkerMethod.isOfSpring(aspect))
+                    .forEach(
+                            aspect -> warn(
+                                    "runs its once inside the aspect " + aspect
+                                            + ", so a retry can repeat or skip any writes and pushes of that aspect; make those in the method"));
+        }
+    }
+
+    /** Makes the worker's call of the method, through its proxy. */
+    void deliver(WorkItem item, Once once, FtqTemplate.Work call) throws Exception {
+        if (!inProxy || hasCommitted(item, once) || !callThroughAspects(new Delivery(item, once), call)) {
+            once.run(item, name, connection -> {
+                call.run();
+                return null;
+            });
+        }
+    }
+
+    /** A repeated delivery then skips the aspects too. The row of a tenant is only found inside them. */
+    private boolean hasCommitted(WorkItem item, Once once) {
+        try {
+            return once.hasCommitted(item, name);
+        } catch (Exception withoutTenant) {
+            LOG.debug("once cannot look for its row outside the aspects", withoutTenant);
+            return false;
+        }
+    }
+
+    /** Returns false if an aspect has begun a transaction; the method was not called then. */
+    private boolean callThroughAspects(Delivery delivery, FtqTemplate.Work call) throws Exception {
+        Exception thrown = null;
+        waiting.set(delivery);
+        try {
+            call.run();
+        } catch (Exception e) {
+            thrown = e;
+        } finally {
+            waiting.remove();
+        }
+        if (delivery.inOuterTransaction) {
+            inProxy = false;
+            warn(
+                    "has an aspect that begins a transaction, so once begins before all aspects; if one locks or chooses a tenant, use @Transactional instead");
+            return false;
+        } else if (delivery.ofOnce != null) {
+            throw delivery.ofOnce;
+        } else if (thrown != null) {
+            throw thrown;
+        } else if (!delivery.arrived) {
+            warn("was skipped by an aspect, or called on another thread, where once does not cover it");
+        }
+        return true;
+    }
+
+    @Override
+    public @Nullable Object invoke(MethodInvocation call) throws Throwable {
+        Delivery delivery = waiting.get();
+        if (delivery == null) {
+            return call.proceed();
+        } else if (RunningJob.inOwnTransaction()) {
+            delivery.inOuterTransaction = true;
+            throw new IllegalStateException("once must begin this transaction, so the call starts again");
+        }
+        delivery.arrived = true;
+        delivery.ofOnce = null;
+        waiting.remove();
+        try {
+            delivery.once.run(delivery.item, name, connection -> {
+                try {
+                    call.proceed();
+                } catch (Throwable thrown) {
+                    delivery.ofMethod = thrown;
+                    ReflectionUtils.rethrowException(thrown);
+                }
+                return null;
+            });
+            return null;
+        } catch (Exception e) {
+            delivery.ofOnce = e.equals(delivery.ofMethod) ? null : e;
+            throw e;
+        } finally {
+            waiting.set(delivery);
+        }
+    }
+
+    private void warn(String problem) {
+        if (logged.add(problem)) {
+            LOG.warn(worker + " " + problem);
+        }
+    }
+
+    @SuppressWarnings("serial") // No proxy of a worker is serialized.
+    private final class OnMethod extends StaticMethodMatcherPointcutAdvisor {
+        OnMethod() {
+            super(OnceAdvice.this);
+        }
+
+        @Override
+        public boolean matches(Method method, Class<?> type) {
+            return AopUtils.getMostSpecificMethod(method, type)
+                    .equals(AopUtils.getMostSpecificMethod(worker.method(), type));
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package org.ftqueue.spring;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+
+/** The isolation level of one worker's once. Spring would ignore the level of a service that joins that transaction. Thread-safe. */
+final class OnceIsolation {
+    private static final Log LOG = LogFactory.getLog(FtqWorker.class);
+    private static final Set<Integer> JOINING =
+            Set.of(TransactionDefinition.PROPAGATION_REQUIRED, TransactionDefinition.PROPAGATION_NESTED);
+
+    private final TransactionDefinition definition;
+    private final boolean declared;
+    private final UnaryOperator<String> remedy;
+    private final AtomicInteger level;
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Begins with the level of the definition.
+     *
+     * @param declared whether the user has chosen the definition, so that it holds
+     * @param remedy says where the user writes a level
+     */
+    OnceIsolation(TransactionDefinition definition, boolean declared, UnaryOperator<String> remedy) {
+        this.definition = definition;
+        this.declared = declared;
+        this.remedy = remedy;
+        this.level = new AtomicInteger(definition.getIsolationLevel());
+    }
+
+    /** Returns the definition of the next transaction. */
+    TransactionDefinition definition() {
+        DefaultTransactionDefinition next = new DefaultTransactionDefinition(definition);
+        next.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRED);
+        next.setIsolationLevel(level.get());
+        return next;
+    }
+
+    /** Throws {@link IllegalStateException} if the connection's transaction is too weak for this method, and must not commit. Blocks. */
+    void check(String method, TransactionDefinition asked, Connection connection) {
+        int wanted = asked.getIsolationLevel();
+        if (wanted == TransactionDefinition.ISOLATION_DEFAULT
+                || !JOINING.contains(asked.getPropagationBehavior())
+                || wanted <= levelOf(connection)) {
+            return;
+        }
+        String name = "Isolation."
+                + Stream.of(Isolation.values())
+                        .filter(each -> each.value() == wanted)
+                        .findAny()
+                        .orElseThrow();
+        String problem = method + " asks for " + name + ", but joins the weaker transaction of once";
+        if (!declared) {
+            level.accumulateAndGet(wanted, Math::max);
+            throw new IllegalStateException(
+                    problem + "; nothing is committed, and later deliveries to this process use that level; "
+                            + remedy.apply(name));
+        } else if (logged.add(method)) {
+            LOG.warn(problem + "; " + remedy.apply(name) + ". This is logged once");
+        }
+    }
+
+    private static int levelOf(Connection connection) {
+        try {
+            return connection.getTransactionIsolation();
+        } catch (SQLException e) {
+            throw new IllegalStateException("cannot read the isolation level of once: " + e.getMessage(), e);
+        }
+    }
+}
