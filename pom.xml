@@ -74,6 +74,8 @@
     <hikari.version>7.0.2</hikari.version>
     <jspecify.version>1.0.0</jspecify.version>
     <jol.version>0.17</jol.version>
+    <jazzer.version>0.30.0</jazzer.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
@@ -99,6 +101,8 @@
     <test.hidden.variables>LANGUAGE,JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,NO_COLOR,COLUMNS,FTQ_ACCESS_KEY,FTQ_AUTHORITY,FTQ_CERTIFICATE,FTQ_CLI_OPTS,FTQ_CLUSTER_NAME,FTQ_CONNECT,FTQ_DATA,FTQ_DATABASE_PASSWORD,FTQ_DATABASE_URL,FTQ_NODE_OPTS,FTQ_PASSWORD,FTQ_PRIVATE_KEY,FTQ_PROFILE,FTQ_TOKEN</test.hidden.variables>
     <!-- Options that bin/ftq, too, gives to a newer JVM; a profile sets them. -->
     <test.jvm.access/>
+    <!-- The profile "coverage" sets it. -->
+    <test.jvm.agent/>
     <!-- Decides which ports are a test JVM's own; Surefire and Failsafe put the number in. -->
     <test.jvm.number>-Dftq.jvm=${surefire.forkNumber}</test.jvm.number>
     <!-- How many JVMs run unit tests, and integration tests, at once. Each must warm up; in the later tiers many tests wait. -->
@@ -437,7 +441,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${test.jvm.options} ${test.jvm.locale} ${test.jvm.access} ${test.jvm.number}</argLine>
+            <argLine>${test.jvm.options} ${test.jvm.locale} ${test.jvm.access} ${test.jvm.number} @{test.jvm.agent}</argLine>
             <environmentVariables>
               <LC_ALL>C.UTF-8</LC_ALL>
               <TZ>UTC</TZ>
@@ -707,6 +711,40 @@
               <!-- Of test classes. The property maven.test.skip would skip running them, too. -->
               <skip>true</skip>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Shows what the unit tests do not reach, in target/site/jacoco of each module. There is no threshold. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>test.jvm.agent</propertyName>
+                  <includes>
+                    <include>org.ftqueue.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>report</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

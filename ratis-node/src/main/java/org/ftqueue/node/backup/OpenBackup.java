@@ -7,12 +7,15 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Objects;
 import org.ftqueue.env.BlockReader;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.ChunkSink;
+import org.ftqueue.ordering.NewerVersionException;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.statemachine.Replica;
+import org.ftqueue.text.StackTraces;
 
 /**
  * A backup whose snapshot is loaded and whose chunks are still to be read. The file is read once, from start to end, so it may be a
@@ -34,14 +37,23 @@ public final class OpenBackup implements Closeable {
         DataInputStream in = new DataInputStream(bytes);
         this.header = BackupHeader.read(in);
         this.blocks = new BlockReader(in, header.encode().length, header.bytes());
-        state.restore(blocks);
-        ReplicatedStateMachine.Frozen frozen = state.freeze();
-        this.chunks = frozen.chunks();
-        if (chunks.names().isEmpty()) {
-            blocks.expectEnd();
-        }
-        if (frozen.index() != header.index() || !Arrays.equals(frozen.contentDigest(), header.content())) {
-            throw new IOException("holds a state that does not match its header");
+        try {
+            state.restore(blocks);
+            ReplicatedStateMachine.Frozen frozen = state.freeze();
+            this.chunks = frozen.chunks();
+            if (chunks.names().isEmpty()) {
+                blocks.expectEnd();
+            }
+            if (frozen.index() != header.index() || !Arrays.equals(frozen.contentDigest(), header.content())) {
+                throw new IOException("holds a state that does not match its header");
+            }
+        } catch (NewerVersionException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            throw new IOException(
+                    "holds a state that this version cannot load (" + StackTraces.origin(e)
+                            + "); use another backup, or the version that wrote it",
+                    e);
         }
     }
 
@@ -105,8 +117,9 @@ public final class OpenBackup implements Closeable {
     }
 
     private static IOException named(Path file, IOException e) {
-        String message = e.getMessage();
-        return message == null || message.startsWith(file.toString()) ? e : new IOException(file + ": " + message, e);
+        String message =
+                Objects.requireNonNullElse(e.getMessage(), "holds a state that ends too early; use another backup");
+        return message.startsWith(file.toString()) ? e : new IOException(file + ": " + message, e);
     }
 
     @Override

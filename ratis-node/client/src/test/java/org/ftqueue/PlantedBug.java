@@ -7,6 +7,10 @@ import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import javax.tools.ToolProvider;
 
 /**
@@ -16,17 +20,49 @@ import javax.tools.ToolProvider;
  * @param right text that the file has exactly once
  */
 public record PlantedBug(String file, String right, String wrong) {
+    /** The message of the exception that {@link #throwing} plants. */
+    public static final String MESSAGE = "a planted bug";
+
+    /** Returns a bug that throws after this text, if a Java expression is true there. */
+    public static PlantedBug throwing(String file, String after, String condition) {
+        return new PlantedBug(
+                file,
+                after,
+                after + " if (" + condition + ") { throw new IllegalStateException(\"" + MESSAGE + "\"); }");
+    }
+
+    /** Returns the same bug for a file of another module, whose directory is relative to that of the test's module. */
+    public PlantedBug inModule(String module) {
+        return new PlantedBug(
+                Path.of(module, "src/main/java/org/ftqueue", file)
+                        .toAbsolutePath()
+                        .toString(),
+                right,
+                wrong);
+    }
+
     /** Returns a new directory below this one with the changed classes. */
     public Path compile(Path directory) throws IOException {
-        Path original = Path.of("src/main/java/org/ftqueue").resolve(file);
-        String source = Files.readString(original);
-        assertThat(source).containsOnlyOnce(right);
-        Path changed = Files.writeString(directory.resolve(original.getFileName()), source.replace(right, wrong));
+        return compile(List.of(this), directory);
+    }
+
+    /** Returns a new directory below this one with the classes that these bugs change. */
+    public static Path compile(List<PlantedBug> bugs, Path directory) throws IOException {
+        Map<Path, String> sources = new TreeMap<>();
+        for (PlantedBug bug : bugs) {
+            Path original = Path.of("src/main/java/org/ftqueue").resolve(bug.file);
+            String source = sources.getOrDefault(original, Files.readString(original));
+            assertThat(source).containsOnlyOnce(bug.right);
+            sources.put(original, source.replace(bug.right, bug.wrong));
+        }
         Path classes = Files.createDirectory(directory.resolve("classes"));
-        String[] arguments = {
-            "-proc:none", "-cp", System.getProperty("java.class.path"), "-d", classes.toString(), changed.toString()
-        };
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
+        List<String> arguments = new ArrayList<>(
+                List.of("-proc:none", "-cp", System.getProperty("java.class.path"), "-d", classes.toString()));
+        for (Map.Entry<Path, String> source : sources.entrySet()) {
+            arguments.add(Files.writeString(directory.resolve(source.getKey().getFileName()), source.getValue())
+                    .toString());
+        }
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
                 .isZero();
         return classes;
     }

@@ -1,0 +1,43 @@
+package org.ftqueue.fuzz;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ftqueue.PlantedBug;
+
+/** Code that reads outside input, prepared for a fuzzer. An implementation has a public constructor without parameters. */
+public interface FuzzTarget {
+    /** Runs one input. Returns if the input is accepted or properly refused; any exception is a finding. */
+    void run(byte[] input) throws Exception;
+
+    /** Returns the inputs from which the fuzzer starts. */
+    List<byte[]> seeds() throws Exception;
+
+    /** Returns a bug that no seed shows, and that the fuzzer must find. */
+    PlantedBug bug();
+
+    /** Returns whether the fuzzer should learn from comparisons. That finds magic values, and makes each run several times slower. */
+    default boolean tracesComparisons() {
+        return true;
+    }
+
+    /** Returns the trimmed cells of the tables in a test's source file that match a regular expression. */
+    static List<String> cellsOf(Class<?> test, String regex) throws IOException {
+        String source = Files.readString(Path.of("src/test/java", test.getName().replace('.', '/') + ".java"));
+        return Arrays.stream(source.split("[|\n]"))
+                .map(String::strip)
+                .filter(cell -> cell.matches(regex))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the UTF-8 bytes of each text. */
+    static List<byte[]> bytesOf(Stream<String> texts) {
+        return texts.map(text -> text.getBytes(UTF_8)).toList();
+    }
+}
