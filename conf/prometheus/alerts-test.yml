@@ -17,6 +17,19 @@ tests:
       - {eval_time: 14m, alertname: FtqueueLogNotRead, exp_alerts: []}
   - interval: 1m
     input_series:
+      - {series: 'ftqueue_internal_errors_total{job="ftqueue", instance="n1:7301"}', values: '0x2 1x12'}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: FtqueueInternalError
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', instance: 'n1:7301', severity: 'warning'}
+            exp_annotations:
+              summary: 'Node n1:7301 has met a bug in FTQueue'
+              description: 'No data has changed. Its log has the stack trace, and operating/halts.md says what fails meanwhile.'
+      - {eval_time: 2m, alertname: FtqueueInternalError, exp_alerts: []}
+      - {eval_time: 14m, alertname: FtqueueInternalError, exp_alerts: []}
+  - interval: 1m
+    input_series:
       - {series: 'ftqueue_clock_offset_seconds{job="ftqueue", instance="n1:7301"}', values: '0.1x2 -60x3 0x3'}
     alert_rule_test:
       - eval_time: 5m

@@ -63,6 +63,13 @@ groups:
           summary: The clock of {{ $labels.instance }} differs from those of other nodes
           description: Synchronize it; a second wrong clock would make dated jobs early or late, as reference/time.md says.
 
+      - alert: FtqueueInternalError
+        expr: increase(ftqueue_internal_errors_total[10m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.instance }} has met a bug in FTQueue
+          description: No data has changed. Its log has the stack trace, and operating/halts.md says what fails meanwhile.
+
       - alert: FtqueueLogNotRead
         expr: increase(ftqueue_output_lines_dropped_total[10m]) > 0
         labels: {severity: warning}

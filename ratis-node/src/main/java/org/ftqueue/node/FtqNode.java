@@ -53,7 +53,7 @@ import org.ftqueue.node.Listeners.Stage;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.observe.Health;
 import org.ftqueue.observe.NodeMetrics;
-import org.ftqueue.ordering.NewerVersionException;
+import org.ftqueue.ordering.BugGuard;
 import org.ftqueue.ordering.leader.MajorityClock;
 import org.ftqueue.ordering.leader.ScheduleRunner;
 import org.ftqueue.ordering.raft.RaftEngine;
@@ -86,6 +86,8 @@ public final class FtqNode implements AutoCloseable {
     private final DirectoryLock lock;
     private final Storage storage;
     private final EventLog events;
+    private final BugGuard bugs;
+    private final Halts halts;
     private final NodeMetrics metrics;
     private final AtomicBoolean closing = new AtomicBoolean();
     private final CompletableFuture<Integer> stopped = new CompletableFuture<>();
@@ -178,10 +180,12 @@ public final class FtqNode implements AutoCloseable {
             }
             return node;
         } catch (IOException | RuntimeException e) {
+            Optional<String> bug = node == null ? Optional.empty() : node.halts.explainFailedStart();
             release(node, lock, sockets);
             throw e instanceof NodeStartException refusal
                     ? refusal
-                    : new NodeStartException("node " + id + " cannot start: " + FileErrors.line(e), e);
+                    : new NodeStartException(
+                            "node " + id + " cannot start: " + bug.orElseGet(() -> FileErrors.line(e)), e);
         }
     }
 
@@ -219,6 +223,9 @@ public final class FtqNode implements AutoCloseable {
         this.storage = new Storage(directory, identity.get());
         ChunkStore chunks = ChunkStore.at(storage.raftDirectory().chunks(), events, this::halt);
         Replica replica = new Replica(background, clock::monotonicNanos, chunks);
+        this.bugs = new BugGuard(events.bugs()::report);
+        this.halts = new Halts(directory, replica, events);
+        replica.confineBugs(bugs);
         this.metrics = new NodeMetrics(directory);
         this.engine = new RaftEngine(
                 config.raft(),
@@ -265,7 +272,7 @@ public final class FtqNode implements AutoCloseable {
                 new ClusterOperator(view, engine.changes(), new LevelChange(view, engine, sockets), binary, sockets);
         this.founder = new ClusterFounder(engine, view, config.limits());
         ChatConnections chats = new ChatConnections(router, replica, passwords, Randomness.system(), clock);
-        this.queues = new QueueWatch(view, replica, patience, clock, timer, background);
+        this.queues = new QueueWatch(view, replica, patience, clock, timer, background, bugs);
         this.schedules = new ScheduleRunner(engine, replica::schedules, clock, events::warning);
         HttpServer http = new HttpServer(
                 () -> Health.of(view.state(), patience),
@@ -286,6 +293,7 @@ public final class FtqNode implements AutoCloseable {
         metrics.show(view::state, patience);
         metrics.showDroppedLines(LogOutput.standard()::dropped);
         metrics.showClock(clock::ownOffsetMillis, clock::spreadMillis);
+        metrics.showBugs(events.bugs());
         metrics.showQueues(queues::counted);
         metrics.showJobTimes(replica.jobMeter()::histograms, replica.jobMeter()::heldBytes);
         metrics.showHistory(queues::historyBytes);
@@ -322,6 +330,7 @@ public final class FtqNode implements AutoCloseable {
         if (!founding && identity.get().clusterId().isEmpty()) {
             identity.recall(storage.stopped());
         }
+        halts.begin();
         engine.start();
         guard.ifPresent(CertificateGuard::begin);
         compareAddresses();
@@ -329,7 +338,7 @@ public final class FtqNode implements AutoCloseable {
         listeners.open(Stage.LAST);
         view.portsAreOpen();
         queues.begin();
-        schedules.start(this::halt);
+        schedules.start(bugs);
         events.started(
                 config.name(),
                 self.endpoints(),
@@ -407,8 +416,7 @@ public final class FtqNode implements AutoCloseable {
     }
 
     private void halt(String why, Throwable cause) {
-        // The state or the disk cannot be trusted any more: nothing may be answered, so nothing is closed in order.
-        events.halt(why, cause, cause instanceof NewerVersionException ? EXIT_CANNOT_START : EXIT_HALTED);
+        halts.halt(why, cause);
     }
 
     /** Leaves nothing of a node behind that did not start. */

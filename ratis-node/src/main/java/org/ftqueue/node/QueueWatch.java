@@ -9,6 +9,7 @@ import org.ftqueue.env.Clock;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.observe.Health;
 import org.ftqueue.observe.NodeState;
+import org.ftqueue.ordering.BugGuard;
 import org.ftqueue.statemachine.Replica;
 
 /**
@@ -35,6 +36,7 @@ final class QueueWatch {
     private final Clock clock;
     private final EventThread timer;
     private final Executor background;
+    private final BugGuard bugs;
     private final QueueHistory history = new QueueHistory();
     private volatile boolean closed;
 
@@ -54,7 +56,15 @@ final class QueueWatch {
      * @param patience   as for {@link Health#of}
      * @param background takes a moment for each queue now and then
      */
-    QueueWatch(NodeView view, Replica replica, Duration patience, Clock clock, EventThread timer, Executor background) {
+    QueueWatch(
+            NodeView view,
+            Replica replica,
+            Duration patience,
+            Clock clock,
+            EventThread timer,
+            Executor background,
+            BugGuard bugs) {
+        this.bugs = bugs;
         this.view = view;
         this.replica = replica;
         this.patience = patience;
@@ -70,7 +80,16 @@ final class QueueWatch {
     /** Any thread; once. */
     void begin() {
         if (!closed) {
-            background.execute(this::mark);
+            background.execute(() -> {
+                try {
+                    mark();
+                } catch (RuntimeException bug) {
+                    if (!closed) {
+                        bugs.caught("the meter of queues", bug);
+                        timer.schedule(MARK_MILLIS, this::begin);
+                    }
+                }
+            });
         }
     }
 
@@ -127,7 +146,12 @@ final class QueueWatch {
 
     /** The same once its counts do not fall any more, as programs expect that compare them. */
     Optional<QueueOverview> counted() {
-        return counting ? Optional.of(overview()) : Optional.empty();
+        try {
+            return counting ? Optional.of(overview()) : Optional.empty();
+        } catch (RuntimeException bug) {
+            bugs.caught("the meter of queues", bug);
+            return Optional.empty();
+        }
     }
 
     /** What {@code /console.json} says. */

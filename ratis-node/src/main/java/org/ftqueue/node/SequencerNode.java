@@ -24,7 +24,9 @@ import org.ftqueue.env.Datagrams;
 import org.ftqueue.env.MulticastGroup;
 import org.ftqueue.env.NameResolver;
 import org.ftqueue.env.Randomness;
+import org.ftqueue.observe.BugLog;
 import org.ftqueue.observe.GroupLog;
+import org.ftqueue.ordering.BugGuard;
 import org.ftqueue.ordering.OrderingEngine;
 import org.ftqueue.ordering.sequencer.GroupSettings;
 import org.ftqueue.ordering.sequencer.Growth;
@@ -129,6 +131,7 @@ public final class SequencerNode implements AutoCloseable {
     private SequencerNode(GroupSettings group, Datagrams socket, QueueLimits limits, Instruments instruments) {
         this.log = new GroupLog(group.self());
         Replica replica = new Replica(background);
+        replica.confineBugs(new BugGuard(new BugLog()::report));
         OwnRequests requests = new OwnRequests(group);
         this.member = new SequencerMember(
                 group,

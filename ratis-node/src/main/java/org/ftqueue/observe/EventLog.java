@@ -22,6 +22,7 @@ public final class EventLog {
 
     private final NodeId self;
     private final IntConsumer exit;
+    private final BugLog bugs = new BugLog();
     private Leadership last = Leadership.NONE;
 
     public EventLog(NodeId self) {
@@ -129,6 +130,22 @@ public final class EventLog {
         LOG.error("node {} halts: {}{}", self, why, cause == null ? "" : ": " + root(cause));
         LOG.debug("node {} halts", self, cause);
         exit.accept(exitCode);
+    }
+
+    /** Logs the report of a halt at an exception. The cause's messages may quote a body, so they are for debugging only. */
+    public void haltReport(String why, String report, Throwable cause) {
+        LOG.error("node {} halts: {}\n{}", self, why, report);
+        LOG.debug("node {} halts", self, cause);
+    }
+
+    /** Ends the node at once. */
+    public void exit(int exitCode) {
+        exit.accept(exitCode);
+    }
+
+    /** Returns the log of the exceptions that the node survives. */
+    public BugLog bugs() {
+        return bugs;
     }
 
     /** Ratis wraps what the disk said in what it was doing. */

@@ -79,6 +79,14 @@ public final class NodeMetrics implements AutoCloseable {
                 .register(registry);
     }
 
+    /** Adds the number of exceptions that the node has survived. */
+    public void showBugs(BugLog bugs) {
+        FunctionCounter.builder("ftqueue_internal_errors", this, any -> (double) bugs.count())
+                .description(
+                        "Reads, meters and checks of the leader that met a bug in FTQueue; the log has the stack trace")
+                .register(registry);
+    }
+
     /** Adds the heap that the charts of the console take; {@code bytes} is called by any thread. */
     public void showHistory(Supplier<Number> bytes) {
         Gauge.builder("ftqueue_console_history_bytes", bytes)

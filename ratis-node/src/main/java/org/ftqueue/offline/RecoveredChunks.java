@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
@@ -56,12 +57,18 @@ final class RecoveredChunks implements Chunks, AutoCloseable {
 
     @Override
     public CompletableFuture<byte[]> read(ChunkName name) {
-        return store.read(name);
+        return finished(store.read(name));
     }
 
     @Override
     public CompletableFuture<byte[]> read(ChunkName name, int offset, int length, int crc) {
-        return store.read(name, offset, length, crc);
+        return finished(store.read(name, offset, length, crc));
+    }
+
+    /** Waits here, because a reader of items gives a slow disk only the time that a running node can spare. */
+    private static CompletableFuture<byte[]> finished(CompletableFuture<byte[]> read) {
+        read.orTimeout(1, TimeUnit.MINUTES).handle((bytes, failure) -> true).join();
+        return read;
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.api.Member;
@@ -21,16 +22,21 @@ import org.ftqueue.env.FileAccess;
 import org.ftqueue.env.FileErrors;
 import org.ftqueue.env.FileTree;
 import org.ftqueue.node.DirectoryLock;
+import org.ftqueue.node.HaltFile;
 import org.ftqueue.node.NodeIdentity;
 import org.ftqueue.node.NodeStartException;
 import org.ftqueue.node.RecoveryLeftovers;
+import org.ftqueue.ordering.BugGuard;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.ordering.raft.StoppedLog;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
+import org.ftqueue.ordering.raft.disk.SnapshotFile;
 import org.ftqueue.ordering.raft.disk.StorageVerifier;
+import org.ftqueue.statemachine.BrokenState;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.text.ShellWord;
+import org.ftqueue.text.StackTraces;
 
 /**
  * What can be done when a majority of a cluster is lost for good: one of the survivors becomes a new cluster. Holds the
@@ -43,6 +49,7 @@ public final class Recovery implements AutoCloseable {
     private final List<DirectoryLock> locks = new ArrayList<>();
     private final List<Survivor> survivors = new ArrayList<>();
     private final List<Path> chunkSources = new ArrayList<>();
+    private Optional<Survivor> chosen = Optional.empty();
 
     /**
      * A directory that is there, and how far its node had come.
@@ -70,6 +77,18 @@ public final class Recovery implements AutoCloseable {
      * @param lostChunks that it needs, and of which no survivor has a good copy
      */
     public record Recovered(UUID clusterId, long index, Path kept, List<ChunkName> lostChunks) {}
+
+    /** Makes the state of the new cluster. */
+    interface Steps {
+        /** Replays the log into a new state. */
+        Replica replay(Chunks chunks) throws IOException;
+
+        /** Changes that state, whose chunks can be read now. The directory {@code work} is deleted at the end. */
+        default void change(Replica state, Chunks chunks, Path work) throws IOException {}
+
+        /** Runs last before the new data directory {@code prepared} replaces the old data. */
+        default void finish(Path prepared, Path work) throws IOException {}
+    }
 
     private Recovery() {}
 
@@ -169,6 +188,15 @@ public final class Recovery implements AutoCloseable {
 
     /** The one to go on with. By Raft's rule no other trusted one can have an acknowledged entry that this one lacks. */
     public Survivor newest() {
+        return chosen.orElseGet(this::withNewestLog);
+    }
+
+    /** Goes on with this survivor, because the entries that it lacks are dropped anyway. */
+    void choose(Survivor survivor) {
+        chosen = Optional.of(survivor);
+    }
+
+    Survivor withNewestLog() {
         return trusted()
                 .max(Comparator.comparingLong(
                                 (Survivor survivor) -> survivor.log().term())
@@ -230,7 +258,11 @@ public final class Recovery implements AutoCloseable {
      */
     public List<ChunkName> findLostChunks() throws IOException {
         ReplayedChunks replayed = new ReplayedChunks();
-        List<ChunkName> stored = replay(replayed).freeze().chunks().names().stream()
+        return lostChunksOf(replay(replayed), replayed);
+    }
+
+    List<ChunkName> lostChunksOf(Replica state, ReplayedChunks replayed) throws IOException {
+        List<ChunkName> stored = state.freeze().chunks().names().stream()
                 .filter(name -> !replayed.contains(name))
                 .toList();
         List<Path> directories = new ArrayList<>(List.of(chunksOf(newest())));
@@ -239,7 +271,13 @@ public final class Recovery implements AutoCloseable {
     }
 
     private Replica replay(Chunks chunks) throws IOException {
+        return replay(chunks, Long.MAX_VALUE, SnapshotFile::isIntact);
+    }
+
+    Replica replay(Chunks chunks, long before, Predicate<SnapshotFile> usable) throws IOException {
         Replica state = new Replica(task -> {}, () -> 0, chunks);
+        // The nodes have survived and reported the reads that throw.
+        state.confineBugs(new BugGuard((work, bug) -> {}));
         try {
             newest().log()
                     .replay(
@@ -247,9 +285,21 @@ public final class Recovery implements AutoCloseable {
                             trusted()
                                     .filter(other -> !other.equals(newest()))
                                     .map(Survivor::log)
-                                    .toList());
+                                    .toList(),
+                            before,
+                            usable);
         } catch (IOException e) {
             throw newest().damage().isPresent() ? unusable(newest().directory(), e) : e;
+        } catch (RuntimeException | StackOverflowError | AssertionError e) {
+            BrokenState broken = state.broken().filter(BrokenState::isBug).orElse(null);
+            if (broken == null) {
+                throw e;
+            }
+            String bug = " meets a bug in FTQueue (" + StackTraces.origin(e) + "); use a version without the bug";
+            throw new IOException(
+                    broken.index() == BrokenState.NO_ENTRY
+                            ? "reading the snapshot" + bug
+                            : "entry " + broken.index() + bug + ", or give '--before " + broken.index() + "'");
         }
         return state;
     }
@@ -279,15 +329,26 @@ public final class Recovery implements AutoCloseable {
      * @throws LostChunksException if the new cluster would lack chunks
      */
     public Recovered apply(UUID origin) throws IOException {
-        return apply(origin, false);
+        return apply(origin, false, this::replay);
     }
 
     /** As {@link #apply(UUID)}, but goes on without the chunks of which no survivor has a good copy. */
     public Recovered applyDespiteLostChunks(UUID origin) throws IOException {
-        return apply(origin, true);
+        return apply(origin, true, this::replay);
     }
 
-    private Recovered apply(UUID origin, boolean mayLoseChunks) throws IOException {
+    Recovered apply(UUID origin, boolean mayLoseChunks, Steps steps) throws IOException {
+        Path work = newest().directory().toRealPath().resolve(RecoveryLeftovers.PREPARED);
+        Path prepared = work.resolve("node");
+        Recovered recovered = prepare(origin, mayLoseChunks, steps, work, prepared);
+        steps.finish(prepared, work);
+        exchange(newest(), prepared, recovered.kept());
+        FileTree.delete(work);
+        return recovered;
+    }
+
+    private Recovered prepare(UUID origin, boolean mayLoseChunks, Steps steps, Path work, Path prepared)
+            throws IOException {
         Survivor survivor = newest();
         Member self = survivor.log().members().stream()
                 .filter(member -> member.id().equals(survivor.id()))
@@ -295,18 +356,17 @@ public final class Recovery implements AutoCloseable {
                 .map(member -> new Member(member.id(), 1, member.endpoints()))
                 .orElseThrow(() -> new NodeStartException(survivor.directory() + " does not record the address of "
                         + survivor.id() + ", which never took part in the cluster"));
-        Path work = survivor.directory().toRealPath().resolve(RecoveryLeftovers.PREPARED);
         if (Files.exists(work)) {
             ClusterSeed.clear(work);
         }
         FileAccess.createDirectory(work);
         Path collected = work.resolve("chunks");
-        Path prepared = work.resolve("node");
         ClusterSeed cluster;
         List<ChunkName> lostChunks;
         try (RecoveredChunks chunks = new RecoveredChunks(chunksOf(survivor), collected)) {
-            Replica state = replay(chunks);
+            Replica state = steps.replay(chunks);
             lostChunks = chunks.complete(state.freeze().chunks(), otherChunks(), state.heldBytes());
+            steps.change(state, chunks, work);
             cluster = new ClusterSeed(
                     survivor.cluster(), origin, List.of(self), state, only -> move(collected, only.get(0)));
         } catch (UncheckedIOException e) {
@@ -317,8 +377,7 @@ public final class Recovery implements AutoCloseable {
             throw new LostChunksException(lostChunks);
         }
         cluster.writeTo(prepared, survivor.id());
-        Path kept = exchange(survivor, prepared);
-        FileTree.delete(work);
+        Path kept = unused(survivor.directory().toRealPath(), KEPT);
         return new Recovered(cluster.clusterId(), cluster.index(), kept, lostChunks);
     }
 
@@ -338,10 +397,9 @@ public final class Recovery implements AutoCloseable {
      * what {@code node.json} says, so that one file decides it; a node puts aside at its start what an interruption has left of
      * the other.
      */
-    private static Path exchange(Survivor survivor, Path prepared) throws IOException {
+    private static void exchange(Survivor survivor, Path prepared, Path kept) throws IOException {
         Path directory = survivor.directory().toRealPath();
         Path identity = directory.resolve(NodeIdentity.FILE);
-        Path kept = unused(directory, KEPT);
         Path keptLogs = kept.resolve(RAFT);
         Files.createDirectories(keptLogs);
         Files.createLink(kept.resolve(NodeIdentity.FILE), identity);
@@ -353,7 +411,9 @@ public final class Recovery implements AutoCloseable {
         Files.move(prepared.resolve(NodeIdentity.FILE), identity, StandardCopyOption.ATOMIC_MOVE);
         DurableFiles.forceDirectory(directory);
         survivor.log().directory().moveInto(keptLogs);
-        return kept;
+        if (Files.exists(directory.resolve(HaltFile.NAME))) {
+            Files.move(directory.resolve(HaltFile.NAME), kept.resolve(HaltFile.NAME));
+        }
     }
 
     /** Returns the first name of the form prefix and number that the directory does not have. */

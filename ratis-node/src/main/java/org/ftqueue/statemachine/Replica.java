@@ -34,6 +34,7 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.WaitState;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.ordering.BugGuard;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.OrderedEntry;
@@ -83,6 +84,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     private final ChatStateMachine chat;
     private final TrafficMeter traffic;
     private final Backlog backlog;
+
+    private volatile BugGuard bugs = BugGuard.NONE;
+    private volatile Optional<BrokenState> broken = Optional.empty();
+    private long awaitedIndex = Long.MAX_VALUE;
+    private Runnable atAwaitedIndex = () -> {};
 
     /** What the node knows about the time before it was started. Called on any thread, never under the replica's lock. */
     public interface Restart {
@@ -143,15 +149,61 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         this.backlog = new LockedBacklog(host.backlog(), this);
     }
 
+    // ---- Bugs
+
+    /** From now on, a read or a meter that throws fails alone. Without this call its exception passes, so that tests see it. */
+    public synchronized void confineBugs(BugGuard guard) {
+        bugs = guard;
+        host.confineBugs(guard);
+    }
+
+    /** Returns why the state is half changed, if it is. It then gives no snapshot and no stale read. Any thread; never blocks. */
+    public Optional<BrokenState> broken() {
+        return broken;
+    }
+
+    /** Runs the task once, under the lock, when the state has reached this index, and before that entry is answered. */
+    public synchronized void whenApplied(long index, Runnable task) {
+        awaitedIndex = index;
+        atAwaitedIndex = task;
+    }
+
+    private void noteIndex() {
+        if (host.deliveredIndex() >= awaitedIndex) {
+            awaitedIndex = Long.MAX_VALUE;
+            atAwaitedIndex.run();
+        }
+    }
+
+    /** Ends the session or removes the schedule that would repeat this request. For a replica that no engine drives. */
+    public synchronized void endSourceOf(Envelope request) {
+        host.endSourceOf(request);
+    }
+
+    /** See {@link RestoredQueues#keepUniqueKeys}. Call it before {@link #refound}. */
+    public synchronized void keepUniqueKeys(int random) {
+        queues.restored().keepUniqueKeys(host.deliveredIndex() / StateMachineHost.ERA, random);
+    }
+
     // ---- Delivery
 
     @Override
     public synchronized void deliver(OrderedEntry entry, Answers answers) {
         boolean own = answers != Answers.IGNORED;
         queues.jobEvents().collect(jobMeter().measures(own));
-        host.deliver(entry, answers);
-        JobMeter.Entry applied = new JobMeter.Entry(host.stampNanos(), host.dayMillis(), own);
-        jobMeter().record(applied, queues.jobEvents().finish());
+        try {
+            host.deliver(entry, answers);
+        } catch (RuntimeException | Error e) {
+            broken = Optional.of(host.brokenAt(entry, own, e));
+            throw e;
+        }
+        noteIndex();
+        try {
+            JobMeter.Entry applied = new JobMeter.Entry(host.stampNanos(), host.dayMillis(), own);
+            jobMeter().record(applied, queues.jobEvents().finish());
+        } catch (RuntimeException bug) {
+            bugs.caught("the meter of job times", bug);
+        }
         noteLevel();
         waiters.entryApplied(host.deliveredIndex());
         ends.entryApplied();
@@ -286,12 +338,22 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
 
     @Override
     public synchronized Frozen freeze() {
+        if (broken.isPresent()) {
+            throw new IllegalStateException("the state is half changed, and must not be stored");
+        }
         return host.freeze();
     }
 
     @Override
     public synchronized void restore(InputStream snapshot) throws IOException {
-        host.restore(snapshot);
+        try {
+            host.restore(snapshot);
+        } catch (RuntimeException e) {
+            broken = Optional.of(BrokenState.outsideEntry(e));
+            throw e;
+        }
+        broken = Optional.empty();
+        noteIndex();
         noteLevel();
         waiters.restored(host.deliveredIndex());
         ends.restored();
@@ -423,10 +485,14 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         StateMachine.Reading reading;
         long index;
         synchronized (this) {
+            if (broken.isPresent()) {
+                return Outcome.rejected(Reason.STOPPING, "this node halts");
+            }
             reading = host.readNow(machine, query, Optional.of(caller));
             index = host.deliveredIndex();
             if (reading instanceof StateMachine.Reading.Now now && now.outcome() == Backlog.NOT_LOADED) {
-                return queues.topOnDisk(new Position(index, 0), query);
+                Position at = new Position(index, 0);
+                return bugs.around(at, () -> queues.topOnDisk(at, query)).get();
             }
         }
         if (!(reading instanceof StateMachine.Reading.Later later)) {
@@ -530,7 +596,7 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     }
 
     private void rememberDigest(Supplier<Digest> computation) {
-        background.execute(() -> {
+        background.execute(() -> bugs.run("a digest", () -> {
             Digest digest = computation.get();
             synchronized (digests) {
                 digests.put(digest.position().index(), digest);
@@ -538,7 +604,7 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
                     digests.remove(digests.keySet().iterator().next());
                 }
             }
-        });
+        }));
     }
 
     // ---- figures

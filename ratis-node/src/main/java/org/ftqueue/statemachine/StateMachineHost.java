@@ -22,15 +22,18 @@ import org.ftqueue.api.Machine;
 import org.ftqueue.api.MemoryFigures;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.SetLimits;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.ordering.BugGuard;
 import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.NewerVersionException;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.SpaceOwner;
+import org.ftqueue.schedule.Step;
 import org.ftqueue.statemachine.access.AccessStateMachine;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.chat.ChatStateMachine;
@@ -79,6 +82,11 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     private long stampNanos;
     private DigestChain chain = DigestChain.start();
 
+    /** The ordinal of the envelope that is being applied; -1 while the timers run. No part of the state, as the next. */
+    private int applying;
+
+    private BugGuard bugs = BugGuard.NONE;
+
     /** @param digests gets each digest that an entry asked for, to be computed on another thread */
     public StateMachineHost(QueueStateMachine queues, ChatStateMachine chat, Consumer<Supplier<Digest>> digests) {
         this.queues = queues;
@@ -88,6 +96,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
 
     @Override
     public void deliver(OrderedEntry entry, Answers answers) {
+        applying = -1;
         if (entry.index() <= index) {
             throw new IllegalStateException("entry " + entry.index() + " is delivered after " + index);
         }
@@ -105,6 +114,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         Outcome last = null;
         answers.begin();
         for (int ordinal = 0; ordinal < envelopes.size(); ordinal++) {
+            applying = ordinal;
             Position at = new Position(index, ordinal);
             Envelope envelope = envelopes.get(ordinal);
             if (envelope.kind() == Envelope.Kind.READ) {
@@ -124,6 +134,29 @@ public final class StateMachineHost implements ReplicatedStateMachine {
             answers.now(ordinal, link.add(last));
         }
         chain = link.close();
+    }
+
+    /** Says where {@link #deliver} has just thrown. */
+    BrokenState brokenAt(OrderedEntry entry, boolean ordered, Throwable cause) {
+        Optional<Envelope> request =
+                applying < 0 ? Optional.empty() : Optional.of(entry.envelopes().get(applying));
+        List<Label> concerned =
+                queues.interruptedQueues(request.map(NamedQueues::of).orElse(List.of()));
+        return new BrokenState(entry.index(), ordered, request, queues.interruptedTimer(), concerned, cause);
+    }
+
+    void confineBugs(BugGuard guard) {
+        bugs = guard;
+    }
+
+    /** See {@link Replica#endSourceOf}. */
+    void endSourceOf(Envelope request) {
+        if (request.kind() == Envelope.Kind.SCHEDULE) {
+            String name = Step.decode(request.command()).name();
+            queues.apply(Position.NONE, stampNanos, QueueOps.encode(new QueueCommand.RemoveSchedule(name)));
+        } else {
+            sessions.close(Position.NONE, Envelope.close(request.session()));
+        }
     }
 
     private Outcome execute(Position at, Envelope envelope) {
@@ -193,8 +226,19 @@ public final class StateMachineHost implements ReplicatedStateMachine {
                 : new StateMachine.Reading.Now(refused);
     }
 
-    /** Switches over machines, here and below, so that adding one shows every place that must know it. */
     private StateMachine.Reading read(Position at, Machine machine, byte[] query, Optional<Identity> caller) {
+        try {
+            StateMachine.Reading reading = readMachine(at, machine, query, caller);
+            return reading instanceof StateMachine.Reading.Later later
+                    ? new StateMachine.Reading.Later(bugs.around(at, later.evaluation()))
+                    : reading;
+        } catch (RuntimeException bug) {
+            return new StateMachine.Reading.Now(bugs.failedRead(at, bug));
+        }
+    }
+
+    /** Switches over machines, here and below, so that adding one shows every place that must know it. */
+    private StateMachine.Reading readMachine(Position at, Machine machine, byte[] query, Optional<Identity> caller) {
         Outcome badKey = keyRefusal(at, caller);
         if (badKey != null) {
             return new StateMachine.Reading.Now(badKey);

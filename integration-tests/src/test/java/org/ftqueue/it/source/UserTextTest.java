@@ -39,6 +39,7 @@ class UserTextTest {
             "shell/invocation/ParserWords: command.substring(1).toLowerCase(Locale.ROOT)",
             // an option with a number
             "shell/command/cluster/ClusterUpgrade: items",
+            "offline/DroppedEntries: index",
             // quoted before
             "shell/command/cert/CertificateDirectory: option()",
             // in quotes already, and a replicated answer, which must not change below level 3
@@ -62,6 +63,7 @@ class UserTextTest {
             "lab/causal/log/PeerLogs",
             "lab/causal/record/RunRecord",
             "lab/clock/process/MachineProgram",
+            "node/HaltFile",
             "ordering/raft/disk/",
             "shell/bench/multicast/MemberProgram",
             "shell/local/LocalProcess",

@@ -5,6 +5,7 @@ import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 import org.ftqueue.env.Clock;
+import org.ftqueue.ordering.BugGuard;
 
 /**
  * The time and the threads of the leader's services.
@@ -15,6 +16,7 @@ import org.ftqueue.env.Clock;
  * @param afterNanos runs a task that does not block after a delay
  * @param parkNanos  pauses the submitter until it is unparked, at most so long; may return at once
  * @param fatal      told of a bug after which the node cannot go on
+ * @param bugs       confines the bugs after which it can
  */
 public record LeaderRuntime(
         Clock clock,
@@ -23,4 +25,17 @@ public record LeaderRuntime(
         Executor background,
         ObjLongConsumer<Runnable> afterNanos,
         LongConsumer parkNanos,
-        BiConsumer<String, Throwable> fatal) {}
+        BiConsumer<String, Throwable> fatal,
+        BugGuard bugs) {
+    /** Creates a runtime that confines no bug. */
+    public LeaderRuntime(
+            Clock clock,
+            Executor submitter,
+            Executor pager,
+            Executor background,
+            ObjLongConsumer<Runnable> afterNanos,
+            LongConsumer parkNanos,
+            BiConsumer<String, Throwable> fatal) {
+        this(clock, submitter, pager, background, afterNanos, parkNanos, fatal, BugGuard.NONE);
+    }
+}

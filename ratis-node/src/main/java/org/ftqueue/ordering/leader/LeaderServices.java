@@ -13,10 +13,12 @@ import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.OutputBudget;
 import org.ftqueue.observe.EventLog;
+import org.ftqueue.ordering.BugGuard;
 import org.ftqueue.ordering.OrderingEngine;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.leader.admission.AdmissionControl;
 import org.ftqueue.ordering.leader.admission.AnnouncingAdmission;
+import org.ftqueue.ordering.leader.admission.GuardedAdmission;
 import org.ftqueue.ordering.leader.admission.SkipLostGuard;
 import org.ftqueue.ordering.leader.paging.Pager;
 import org.ftqueue.ordering.leader.paging.PagerThread;
@@ -92,8 +94,10 @@ public final class LeaderServices {
                 new EntryTimes(stamps, state, clock),
                 engine::accepting,
                 AnnouncingAdmission.of(
-                        new SkipLostGuard(admission, state::skippedBy, log::search, this::retryStalled, clock),
-                        state::admitted),
+                        GuardedAdmission.of(
+                                new SkipLostGuard(admission, state::skippedBy, log::search, this::retryStalled, clock),
+                                runtime.bugs()),
+                        request -> announce(request, runtime.bugs())),
                 () -> latest != null && BulkEntries.fit(latest),
                 new ReadTurns(output, clock, task -> runtime.afterNanos().accept(task, READ_LOOK_NANOS)),
                 new LoadShedder(clock),
@@ -110,6 +114,14 @@ public final class LeaderServices {
                         batcher::addUrgent,
                         fault -> runtime.fatal().accept("it cannot move items between heap and disk", fault)));
         this.expiry = new SessionExpiry(self, heap, state, engine, runtime.background());
+    }
+
+    private void announce(Envelope request, BugGuard bugs) {
+        try {
+            state.admitted(request);
+        } catch (RuntimeException bug) {
+            bugs.caught("the search for a waiting take", bug);
+        }
     }
 
     private boolean canSpill() {

@@ -6,7 +6,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.ftqueue.api.Envelope;
@@ -14,6 +13,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.ordering.BugGuard;
 import org.ftqueue.ordering.OrderingEngine;
 import org.ftqueue.schedule.Planner;
 import org.ftqueue.schedule.Step;
@@ -57,14 +57,14 @@ public final class ScheduleRunner implements AutoCloseable {
         this.planner = new Planner(warnings);
     }
 
-    /** Starts its thread. {@code fatal} hears of a bug here, after which no schedule would run. */
-    public void start(BiConsumer<String, Throwable> fatal) {
+    /** Starts its thread. A round that throws is tried again, so that an operator can remove the schedule. */
+    public void start(BugGuard bugs) {
         Runnable look = () -> {
             try {
                 look();
             } catch (RuntimeException e) {
                 if (!thread.isShutdown()) {
-                    fatal.accept("it cannot run schedules", e);
+                    bugs.caught("the planning of schedules", e);
                 }
             }
         };
@@ -75,8 +75,11 @@ public final class ScheduleRunner implements AutoCloseable {
     public void look() {
         if (engine.accepting() && unanswered.get() == 0) {
             List<Step> steps = planner.steps(schedules.get(), clock.timeOfDayMillis());
-            unanswered.set(steps.size());
-            steps.forEach(step -> engine.submit(Envelope.schedule(step.encode()), outcome -> answered(step, outcome)));
+            for (Step step : steps) {
+                Envelope request = Envelope.schedule(step.encode());
+                unanswered.incrementAndGet();
+                engine.submit(request, outcome -> answered(step, outcome));
+            }
         }
     }
 

@@ -44,6 +44,7 @@ import org.ftqueue.observe.EventLog;
 import org.ftqueue.observe.Progress;
 import org.ftqueue.observe.RaftFigures;
 import org.ftqueue.observe.RaftMetrics;
+import org.ftqueue.ordering.BugGuard;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.OrderingEngine;
 import org.ftqueue.ordering.ReplicatedStateMachine;
@@ -98,7 +99,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private final ScheduledExecutorService termsWriter =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-terms"));
     private final AppliedTerms terms = new AppliedTerms();
-    private final ExecutorService submitter = Executors.newSingleThreadExecutor(DaemonThreads.named("raft-submit"));
+    private final ExecutorService submitter = Executors.newSingleThreadExecutor(this::submitterThread);
     private final ExecutorService paging = Executors.newSingleThreadExecutor(DaemonThreads.named("pager"));
     private final AtomicBoolean closing = new AtomicBoolean();
     private final LeadershipWatch watch;
@@ -181,7 +182,8 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 background,
                 (task, nanos) -> timer.schedule(task, nanos, TimeUnit.NANOSECONDS),
                 LockSupport::parkNanos,
-                this::halt);
+                this::halt,
+                new BugGuard(events.bugs()::report));
         this.services = new LeaderServices(
                 self.id(),
                 config,
@@ -245,6 +247,13 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         watch.onChange(this::askFollowers);
     }
 
+    /** After an exception on this thread, the node would lead and never order a request again. */
+    private Thread submitterThread(Runnable tasks) {
+        Thread thread = DaemonThreads.unstarted("raft-submit", tasks);
+        thread.setUncaughtExceptionHandler((ended, cause) -> halt("it cannot order requests", cause));
+        return thread;
+    }
+
     private final class Log implements LeaderLog {
         @Override
         public void submit(Batch batch) {
@@ -287,7 +296,8 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 .start(timer, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS);
         new PeriodicTask("hand over its leadership", this::handOverIfUnfit, events::warning)
                 .start(timer, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS);
-        timer.scheduleWithFixedDelay(services::page, 0, LeaderServices.PAGE_MILLIS, TimeUnit.MILLISECONDS);
+        new PeriodicTask("start its pager", services::page, events::warning)
+                .start(timer, 0, LeaderServices.PAGE_MILLIS);
         new PeriodicTask("close idle sessions", services::expireSessions, events::warning)
                 .start(timer, LeaderServices.EXPIRY_MILLIS, LeaderServices.EXPIRY_MILLIS);
         transfers.begin(timer, this::leadsAtLevelThree);

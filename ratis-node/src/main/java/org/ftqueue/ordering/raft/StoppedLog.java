@@ -8,11 +8,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Member;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
+import org.ftqueue.ordering.raft.disk.AppliedMark;
 import org.ftqueue.ordering.raft.disk.DamagedTail;
 import org.ftqueue.ordering.raft.disk.ForgottenMark;
 import org.ftqueue.ordering.raft.disk.LogReader;
@@ -166,13 +169,24 @@ public record StoppedLog(
      * these other nodes of the cluster, provided that the log continues it. A snapshot holds only what is committed.
      */
     public void replay(ReplicatedStateMachine state, List<StoppedLog> others) throws IOException {
-        Optional<SnapshotFile> snapshot = firstState(others);
+        replay(state, others, Long.MAX_VALUE, SnapshotFile::isIntact);
+    }
+
+    /** As {@link #replay(ReplicatedStateMachine, List)}, but ends before an index, and begins only with a snapshot that is usable. */
+    public void replay(
+            ReplicatedStateMachine state, List<StoppedLog> others, long before, Predicate<SnapshotFile> usable)
+            throws IOException {
+        Optional<SnapshotFile> snapshot = firstState(others, each -> each.index() < before && usable.test(each));
+        if (snapshot.isPresent() && snapshot.get().index() >= before) {
+            throw new IOException(
+                    directory.root() + " no longer has the state before entry " + before + "; check the index");
+        }
         if (snapshot.isPresent()) {
             SnapshotFile.load(snapshot.get().path(), state::restore);
         }
         long next = snapshot.map(SnapshotFile::index).orElse(-1L) + 1;
         try (LogReader log = new LogReader(directory.segments(), tail)) {
-            for (Optional<LogRecord> read = log.next(); read.isPresent(); read = log.next()) {
+            for (Optional<LogRecord> read = log.next(); read.isPresent() && next < before; read = log.next()) {
                 LogRecord record = read.get();
                 if (record.index() > next) {
                     throw new IOException(record.file() + " begins with entry " + record.index()
@@ -180,16 +194,17 @@ public record StoppedLog(
                 }
                 if (record.index() == next) {
                     next++;
-                    deliver(record, state);
+                    entryOf(record).ifPresent(entry -> state.deliver(entry, ReplicatedStateMachine.Answers.IGNORED));
                 }
             }
         }
     }
 
     /** Returns the snapshot to begin with; the damaged one if nothing can replace it, and empty to begin with the first entry. */
-    private Optional<SnapshotFile> firstState(List<StoppedLog> others) throws IOException {
+    private Optional<SnapshotFile> firstState(List<StoppedLog> others, Predicate<SnapshotFile> usable)
+            throws IOException {
         Optional<SnapshotFile> newest = directory.newestSnapshot();
-        if (newest.isEmpty() || newest.get().isIntact()) {
+        if (newest.isEmpty() || usable.test(newest.get())) {
             return newest;
         }
         long first = firstEntryLeadingTo(newest.get());
@@ -200,7 +215,7 @@ public record StoppedLog(
         return all.stream()
                 .filter(snapshot -> snapshot.index() >= first - 1 && snapshot.index() <= index)
                 .sorted(Comparator.comparingLong(SnapshotFile::index).reversed())
-                .filter(SnapshotFile::isIntact)
+                .filter(usable)
                 .findFirst()
                 .or(() -> first == 0 ? Optional.empty() : newest);
     }
@@ -219,13 +234,31 @@ public record StoppedLog(
         return snapshot.index() + 1;
     }
 
-    private static void deliver(LogRecord record, ReplicatedStateMachine state) {
-        if (record.body() instanceof LogRecord.Requests requests) {
-            LogEntryCodec.LogEntry entry = LogEntryCodec.decode(requests.entry());
-            state.deliver(
-                    new OrderedEntry(
-                            record.index(), entry.stampNanos(), entry.dayMillis(), entry.envelopes(), entry.crc()),
-                    ReplicatedStateMachine.Answers.IGNORED);
+    /** Passes each entry for the state machine, from this index on, to the action, with its term. */
+    public void forEachEntry(long from, ObjLongConsumer<OrderedEntry> action) throws IOException {
+        try (LogReader log = new LogReader(directory.segments(), tail)) {
+            for (Optional<LogRecord> next = log.next(); next.isPresent(); next = log.next()) {
+                LogRecord record = next.get();
+                if (record.index() >= from) {
+                    entryOf(record).ifPresent(entry -> action.accept(entry, record.term()));
+                }
+            }
         }
+    }
+
+    /** Returns an index that the node has certainly applied, or -1. After a kill, it may have applied more. */
+    public long appliedIndex() throws IOException {
+        return Math.max(
+                AppliedMark.read(directory),
+                directory.newestSnapshot().map(SnapshotFile::index).orElse(-1L));
+    }
+
+    private static Optional<OrderedEntry> entryOf(LogRecord record) {
+        if (!(record.body() instanceof LogRecord.Requests requests)) {
+            return Optional.empty();
+        }
+        LogEntryCodec.LogEntry entry = LogEntryCodec.decode(requests.entry());
+        return Optional.of(new OrderedEntry(
+                record.index(), entry.stampNanos(), entry.dayMillis(), entry.envelopes(), entry.crc()));
     }
 }

@@ -149,7 +149,13 @@ public final class SnapshotWriter {
 
     private void write() {
         long began = clock.monotonicNanos();
-        Cut cut = listener.freeze();
+        Cut cut;
+        try {
+            cut = listener.freeze();
+        } catch (RuntimeException e) {
+            listener.failed("its state cannot be frozen for a snapshot", e);
+            return;
+        }
         schedule.frozen();
         try {
             store.write(cut);

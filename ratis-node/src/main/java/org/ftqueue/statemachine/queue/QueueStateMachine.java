@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -76,6 +77,7 @@ import org.ftqueue.statemachine.queue.state.QueueChanges;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.Spills;
+import org.ftqueue.statemachine.queue.state.Timer;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.statemachine.queue.store.ItemStore;
@@ -611,7 +613,23 @@ public final class QueueStateMachine implements StateMachine {
     }
 
     public RestoredQueues restored() {
-        return new RestoredQueues(queues, nowNanos);
+        return new RestoredQueues(queues, bookkeeping, nowNanos);
+    }
+
+    /** Returns the timer whose step has thrown, if one has. */
+    public Optional<Timer> interruptedTimer() {
+        return bookkeeping.interruptedTimer();
+    }
+
+    /** Returns the labels of these queues, and of those whose change an exception has interrupted. */
+    public List<Label> interruptedQueues(List<QueueRef> named) {
+        return Stream.concat(
+                        named.stream().map(queues::read),
+                        bookkeeping.interruptedQueues().mapToObj(queues::read))
+                .filter(Objects::nonNull)
+                .map(QueueView::label)
+                .distinct()
+                .toList();
     }
 
     /** Sets the replicated time of the snapshot's last entry, by which reads and timers go until the next entry. */

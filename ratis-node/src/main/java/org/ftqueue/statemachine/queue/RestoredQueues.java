@@ -5,19 +5,29 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.statemachine.machine.LevelRule;
+import org.ftqueue.statemachine.queue.items.Pace;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
+import org.ftqueue.statemachine.queue.state.Batch;
+import org.ftqueue.statemachine.queue.state.BatchTable;
+import org.ftqueue.statemachine.queue.state.Bookkeeping;
+import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.NumberJump;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.state.Timer;
+import org.ftqueue.statemachine.queue.view.QueueContents;
 
 /** The queues of a state that was read from a backup, and that no log drives yet. Used by one thread. */
 public final class RestoredQueues {
     private final QueueTable queues;
+    private final Bookkeeping bookkeeping;
     private final long nowNanos;
 
-    RestoredQueues(QueueTable queues, long nowNanos) {
+    RestoredQueues(QueueTable queues, Bookkeeping bookkeeping, long nowNanos) {
+        this.bookkeeping = bookkeeping;
         this.nowNanos = nowNanos;
         this.queues = queues;
     }
@@ -56,6 +66,58 @@ public final class RestoredQueues {
     /** Lets queue ids and item numbers jump, by an amount that follows from these bits. The state keeps the format of its level. */
     public void skipNumbers(int random) {
         queues.skipNumbers(new NumberJump(random));
+    }
+
+    /**
+     * Lets waiting jobs keep their unique keys in the new cluster. A key counts only in the era of its job's id, so that era continues,
+     * and the numbers jump now. Correct only if the state has every confirmed request.
+     */
+    public void keepUniqueKeys(long logEra, int random) {
+        if (queues.follows(LevelRule.RESTORE_FREES_UNIQUE_KEYS)
+                && queues.idEra().continueAfter(logEra)
+                && skipsNumbersItself()) {
+            skipNumbers(random);
+        }
+    }
+
+    /** Returns the labels of the queues in which jobs wait with unique keys. */
+    public List<Label> withUniqueKeys() {
+        return queues.freeze().values().stream()
+                .filter(queue -> !queue.ledger().uniqueKeys().keys().isEmpty())
+                .map(QueueView::label)
+                .toList();
+    }
+
+    /** Returns the jobs of a queue; empty if there is no such queue, or the state is below level 3. */
+    public Optional<QueueContents> contents(Label label) {
+        return Optional.ofNullable(queues.read(QueueRef.of(label)))
+                .filter(queue -> queues.follows(LevelRule.ITEM_RECORDS))
+                .map(queue -> new QueueContents(queues, queue, nowNanos));
+    }
+
+    /**
+     * Purges and pauses a queue that exists. Returns the names of the batches that count some of its jobs as failed now.
+     *
+     * @param failed the timer that has thrown in this queue; if it is that of push keys or done items, these go too
+     */
+    public List<Label> empty(Label label, Optional<Timer> failed) {
+        BatchTable before = queues.batches();
+        bookkeeping.beginCommand();
+        Queue queue = queues.write(queues.existing(QueueRef.of(label)));
+        queue.removeAll(Departure.PURGED);
+        queue.setSettings(queue.settings().withPaused(true));
+        queue.setPace(Pace.FREE);
+        while (failed.equals(Optional.of(Timer.KEY)) && queue.keys().size() > 0) {
+            queue.forgetFirstKey();
+        }
+        if (failed.equals(Optional.of(Timer.DONE))) {
+            queues.write(-queue.id()).removeAll(Departure.PURGED);
+        }
+        bookkeeping.afterChange();
+        return before.after(Optional.empty())
+                .filter(batch -> !batch.equals(queues.batches().get(batch.name())))
+                .map(Batch::name)
+                .toList();
     }
 
     /** Returns the jobs that time ends also in a paused queue, the soonest first. Passes over all tracked items. */

@@ -105,6 +105,7 @@ class ContainerFilesTest {
                 KUBERNETES.resolve("ftqueue.yaml"),
                 KUBERNETES.resolve("backup.yaml"),
                 KUBERNETES.resolve("verify.yaml"),
+                KUBERNETES.resolve("recover.yaml"),
                 KUBERNETES.resolve("restore.yaml"))) {
             assertThat(values(documents(file), "image")).isNotEmpty().containsOnly("ftqueue:" + FtqNode.version());
         }

@@ -2,7 +2,10 @@ package org.ftqueue.statemachine.queue.state;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.statemachine.queue.items.Deadline;
 import org.jspecify.annotations.Nullable;
@@ -146,6 +149,22 @@ public final class Bookkeeping {
     /** Returns the bytes of heap that the timers take. */
     public long heldBytes() {
         return timers.heldBytes();
+    }
+
+    // ---- after an exception
+
+    /** Returns the timer whose step has thrown, if one has. */
+    public Optional<Timer> interruptedTimer() {
+        return Stream.of(Timer.values())
+                .filter(timer -> timers.of(timer).runningId() != 0)
+                .findFirst();
+    }
+
+    /** Returns the id of that timer's queue, or else of the queues that the unfinished operation has written. */
+    public IntStream interruptedQueues() {
+        return interruptedTimer()
+                .map(timer -> IntStream.of(timers.of(timer).runningId()))
+                .orElseGet(() -> IntStream.range(0, written.size()).map(written::get));
     }
 
     // ---- snapshots

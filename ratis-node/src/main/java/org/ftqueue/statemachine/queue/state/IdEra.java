@@ -35,6 +35,15 @@ public final class IdEra {
         return true;
     }
 
+    /** Keeps the era of ids through the log's next era. Returns false, and changes nothing, if an earlier restore has yet to renew it. */
+    public boolean continueAfter(long era) {
+        if (logEra != era) {
+            return false;
+        }
+        logEra++;
+        return true;
+    }
+
     /** Returns the checksum of the entry that is being applied. */
     public int entryCrc() {
         return entryCrc;

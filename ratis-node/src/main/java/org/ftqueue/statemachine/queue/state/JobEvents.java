@@ -7,6 +7,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.TaskName;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects what happens to jobs during one entry, for the node to measure afterwards. No part of the state: commands only add to it, and
@@ -22,6 +23,9 @@ public final class JobEvents {
 
     private List<Event> events = new ArrayList<>();
     private boolean collecting;
+
+    /** Thrown by {@link #finish}, since a meter must not interrupt a command. */
+    private @Nullable RuntimeException bug;
 
     /** Something that happened in one queue. */
     public sealed interface Event {}
@@ -78,6 +82,11 @@ public final class JobEvents {
         events = new ArrayList<>();
         Arrays.fill(arrivedQueues, 0);
         collecting = false;
+        RuntimeException thrown = bug;
+        bug = null;
+        if (thrown != null) {
+            throw thrown;
+        }
         return collected;
     }
 
@@ -112,11 +121,16 @@ public final class JobEvents {
 
     /** The body of a delivered item is retained, so it is not copied. */
     private String taskOf(StoredItem item) {
-        return item.isOnDisk()
-                ? ""
-                : TaskName.of(
-                        store.bytesOf(item.body()),
-                        item.body().length() - item.content().length());
+        try {
+            return item.isOnDisk()
+                    ? ""
+                    : TaskName.of(
+                            store.bytesOf(item.body()),
+                            item.body().length() - item.content().length());
+        } catch (RuntimeException e) {
+            bug = e;
+            return "";
+        }
     }
 
     void destroyed(int queueId) {

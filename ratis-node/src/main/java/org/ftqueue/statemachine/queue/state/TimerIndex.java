@@ -30,6 +30,9 @@ final class TimerIndex {
 
     private final TreeSet<Integer> putOff = new TreeSet<>();
 
+    /** The id of the queue whose step is running or has thrown; otherwise 0. */
+    private int runningId;
+
     private record Due(long atNanos, int queueId) implements Comparable<Due> {
         @Override
         public int compareTo(Due other) {
@@ -105,7 +108,9 @@ final class TimerIndex {
         putOff.clear();
         for (; steps < MAX_STEPS && nextNanos(stampNanos) <= stampNanos; steps++) {
             Queue queue = queues.write(byTime.first().queueId());
+            runningId = queue.id();
             step.accept(queue);
+            runningId = 0;
             int most = timer.mostSteps(queue);
             if (most < MAX_STEPS && stepsByQueue.merge(queue.id(), 1, Integer::sum) == most) {
                 // The caller notes all written queues again.
@@ -122,6 +127,10 @@ final class TimerIndex {
     /** Returns the ids of the queues that reached their own limit in the last run, and had more to do. */
     List<Integer> putOff() {
         return putOff.isEmpty() ? List.of() : List.copyOf(putOff);
+    }
+
+    int runningId() {
+        return runningId;
     }
 
     long heldBytes() {

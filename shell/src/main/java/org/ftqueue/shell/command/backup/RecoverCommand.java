@@ -5,18 +5,23 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.env.FileErrors;
 import org.ftqueue.env.Randomness;
+import org.ftqueue.node.HaltFile;
 import org.ftqueue.offline.LostChunksException;
 import org.ftqueue.offline.Recovery;
+import org.ftqueue.offline.RecoveryPlan;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.jobfile.ExportLines;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
@@ -28,13 +33,19 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "recover",
         description = {
-            "Recover a cluster from one surviving node, after a majority is permanently lost.",
+            "Recover a cluster from one surviving node, after a majority is lost or a bug halts it.",
             "Stop all surviving nodes and pass their data directories. Without --apply this is a dry run: it",
             "shows which node has the newest log, which changes may be lost, and which unconfirmed changes may",
             "take effect. It also reads the backlog, and reports chunks that have no intact copy.",
             "Plain output has five columns, separated by tabs: id, term, index, committed, newest."
         },
-        footer = {"", "Examples:", "  ftq recover /var/lib/ftq/data/n3", "  ftq recover /var/lib/ftq/data/n3 --apply"})
+        footer = {
+            "",
+            "Examples:",
+            "  ftq recover /var/lib/ftq/data/n3",
+            "  ftq recover /var/lib/ftq/data/n3 --apply",
+            "  ftq recover data/n1 data/n2 data/n3 --before 4711"
+        })
 public final class RecoverCommand extends ShellCommand {
     private static final String LOST_CHUNKS_REMEDY =
             "add --chunks-from with any other directory that has chunk files, or add"
@@ -69,36 +80,137 @@ public final class RecoverCommand extends ShellCommand {
                     "Also take backlog chunks from this directory: a damaged or old data directory, or one with chunk files. Repeatable.")
     private List<Path> chunksFrom = new ArrayList<>();
 
+    @Option(
+            names = "--before",
+            paramLabel = "INDEX",
+            description =
+                    "Drop the log entry at which the nodes halt, and all later ones. Needs the directory of every member.")
+    private Optional<Long> before = Optional.empty();
+
+    @Option(
+            names = "--empty-queue",
+            paramLabel = "LABEL",
+            description = "Move the jobs of this queue to files and pause it, if its state triggers a bug. Repeatable.")
+    private List<String> emptied = new ArrayList<>();
+
+    @Option(names = "--paused", description = "Pause all queues of the new cluster.")
+    private boolean paused;
+
+    @Option(
+            names = "--allow-lost-requests",
+            description = "With --before or --empty-queue: continue even if confirmed requests may be lost.")
+    private boolean allowLostRequests;
+
     @Override
     protected ExitCode run(Invocation shell) throws IOException {
+        RecoveryPlan.Changes changes = changes();
         try (Recovery recovery = Recovery.of(directories, chunksFrom)) {
-            if (apply && recovery.majority()) {
-                throw new Failure(ExitCode.REJECTED, majority(recovery));
+            List<String> story = new ArrayList<>();
+            if (!changes.avoidBug()) {
+                Optional<String> halt = halt(recovery);
+                if (apply && recovery.majority()) {
+                    throw new Failure(ExitCode.REJECTED, halt.orElse(majority(recovery)));
+                }
+                if (halt.isEmpty() || !recovery.majority()) {
+                    story.addAll(story(recovery));
+                }
+                halt.ifPresent(line -> warn(line + ".", story, shell));
             }
-            List<String> story = new ArrayList<>(story(recovery));
             recovery.survivors().forEach(survivor -> damagedTail(survivor).ifPresent(story::add));
             recovery.survivors()
                     .forEach(survivor -> uncounted(recovery, survivor).ifPresent(story::add));
-            if (!apply) {
-                if (!recovery.majority()) {
-                    obstacle(recovery).ifPresent(line -> warn(line, story, shell));
-                }
-                print(recovery, story, shell);
-                return ExitCode.APPLIED;
-            }
-            Recovery.Survivor newest = recovery.newest();
-            String abandon = recovery.abandoned().isEmpty() ? "" : "abandon " + names(recovery.abandoned()) + " and ";
-            shell.confirm(abandon + "make " + newest.id() + " the only node of a new cluster");
-            Recovery.Recovered recovered = apply(recovery);
-            story.add(newest.id() + " is cluster " + recovered.clusterId()
-                    + " now. Start it, and add nodes to it. The earlier content of its directory is in "
-                    + recovered.kept()
-                    + ".");
-            if (!recovered.lostChunks().isEmpty()) {
-                warn(loss(recovered.lostChunks()), story, shell);
+            if (changes.avoidBug() || (paused && !recovery.majority())) {
+                runPlan(recovery, changes, story, shell);
+            } else if (apply) {
+                confirm(recovery, shell);
+                report(recovery, apply(recovery), story, shell);
+            } else if (!recovery.majority()) {
+                obstacle(recovery).ifPresent(line -> warn(line, story, shell));
             }
             print(recovery, story, shell);
             return ExitCode.APPLIED;
+        }
+    }
+
+    private RecoveryPlan.Changes changes() {
+        if (before.filter(index -> index < 1).isPresent()) {
+            throw Failure.usage("--before must be at least 1; take the index from " + HaltFile.NAME);
+        }
+        return new RecoveryPlan.Changes(
+                before.map(OptionalLong::of).orElse(OptionalLong.empty()),
+                Invocation.checked(
+                        () -> emptied.stream().map(Label::of).distinct().toList()),
+                paused);
+    }
+
+    private static Optional<String> halt(Recovery recovery) throws IOException {
+        for (Recovery.Survivor survivor : recovery.survivors()) {
+            long index = HaltFile.in(survivor.directory()).map(HaltFile::index).orElse(0L);
+            if (index > Math.max(0, survivor.log().appliedIndex())) {
+                return Optional.of(survivor.id() + " has halted at entry " + index
+                        + "; if no majority gets past that entry, add '--before " + index + "'");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void runPlan(Recovery recovery, RecoveryPlan.Changes changes, List<String> story, Invocation shell)
+            throws IOException {
+        RecoveryPlan plan = new RecoveryPlan(recovery, changes, RestoreNotes::ofPause);
+        Optional<String> refusal = refusal(plan, changes);
+        if (apply && refusal.isPresent()) {
+            throw new Failure(ExitCode.REJECTED, "nothing was changed: " + refusal.get());
+        }
+        plan.lines().forEach(line -> warn(line, story, shell));
+        if (changes.avoidBug() && refusal.isEmpty()) {
+            warn(
+                    plan.doubts().isEmpty() ? "No confirmed request is lost." : "Warning: " + doubts(plan) + ".",
+                    story,
+                    shell);
+            neverStart(recovery).ifPresent(line -> warn(line, story, shell));
+        }
+        if (!apply) {
+            warn(
+                    refusal.map(why -> "--apply would fail: " + why + ".")
+                            .orElse("Nothing was changed; add --apply to make "
+                                    + recovery.newest().id() + " the new cluster."),
+                    story,
+                    shell);
+            return;
+        }
+        confirm(recovery, shell);
+        RecoveryPlan.Applied applied = plan.apply(Randomness.system().uuid(), job -> ExportLines.of(List.of(job)));
+        report(recovery, applied.cluster(), story, shell);
+        applied.lines().forEach(line -> warn(line, story, shell));
+    }
+
+    private Optional<String> refusal(RecoveryPlan plan, RecoveryPlan.Changes changes) {
+        if (changes.avoidBug() && !plan.doubts().isEmpty() && !allowLostRequests) {
+            return Optional.of(
+                    doubts(plan)
+                            + ". Give the directory of every member. If the other nodes or the earlier version get past the bug, run those instead; --allow-lost-requests accepts the loss");
+        } else if (!plan.lostChunks().isEmpty() && !allowLostChunks) {
+            return Optional.of("no survivor has a valid copy of " + LostChunksException.describe(plan.lostChunks())
+                    + "; " + LOST_CHUNKS_REMEDY);
+        }
+        return plan.obstacle();
+    }
+
+    private static String doubts(RecoveryPlan plan) {
+        return "confirmed requests may be lost, because " + String.join(", and ", plan.doubts());
+    }
+
+    private static void confirm(Recovery recovery, Invocation shell) {
+        String abandon = recovery.abandoned().isEmpty() ? "" : "abandon " + names(recovery.abandoned()) + " and ";
+        shell.confirm(abandon + "make " + recovery.newest().id() + " the only node of a new cluster");
+    }
+
+    private static void report(Recovery recovery, Recovery.Recovered recovered, List<String> story, Invocation shell) {
+        story.add(recovery.newest().id() + " is cluster " + recovered.clusterId()
+                + " now. Start it, and add nodes to it. The earlier content of its directory is in " + recovered.kept()
+                + ".");
+        if (!recovered.lostChunks().isEmpty()) {
+            warn(loss(recovered.lostChunks()), story, shell);
         }
     }
 
@@ -195,11 +307,15 @@ public final class RecoverCommand extends ShellCommand {
                     + " on, are not known to be committed. Most were acknowledged; any that were not are"
                     + " applied now.");
         }
-        if (!recovery.abandoned().isEmpty()) {
-            story.add("Never start " + names(recovery.abandoned())
-                    + " with their old data again: they would form the old cluster, beside the new one.");
-        }
+        neverStart(recovery).ifPresent(story::add);
         return story;
+    }
+
+    private static Optional<String> neverStart(Recovery recovery) {
+        return recovery.abandoned().isEmpty()
+                ? Optional.empty()
+                : Optional.of("Never start " + names(recovery.abandoned())
+                        + " with their old data again: they would form the old cluster, beside the new one.");
     }
 
     private static Optional<String> damagedTail(Recovery.Survivor survivor) {

@@ -66,6 +66,14 @@ public final class RestoreNotes {
         return lines;
     }
 
+    /** Returns the lines for a recovered state whose queues are about to be paused. */
+    static List<String> ofPause(Replica state) {
+        List<String> lines = new ArrayList<>(endingJobs(state, true));
+        lines.add("All queues are paused; to let workers continue, run: "
+                + resume(state.restoredQueues().paused()));
+        return lines;
+    }
+
     /** Returns warnings that name the jobs which end during the pause; none for a restore without one. */
     public static List<String> endingJobs(Replica state, boolean paused) {
         List<EndingJobs> all = paused ? state.restoredQueues().endingJobs() : List.of();

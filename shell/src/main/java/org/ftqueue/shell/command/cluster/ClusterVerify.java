@@ -72,6 +72,16 @@ final class ClusterVerify extends ShellCommand {
                 rows,
                 Field.onlyData("position", position),
                 Field.onlyData("equal", !outcomes.contains("DIFFERENT") && !outcomes.contains("behind"))));
+        long contents = verdicts.stream()
+                .flatMap(verdict -> verdict.digest().stream())
+                .map(Digest::contentHex)
+                .distinct()
+                .count();
+        if (outcomes.contains("DIFFERENT") && contents == 1) {
+            shell.output()
+                    .remark(
+                            "ftq: the nodes hold equal data, but have answered an earlier request differently, as when a read meets a bug in only one version; look for 'met a bug' in their logs, and see docs/operating/halts.md");
+        }
         return outcomes.contains("DIFFERENT")
                 ? ExitCode.REJECTED
                 : outcomes.contains("behind") ? ExitCode.EMPTY : ExitCode.APPLIED;

@@ -1,0 +1,98 @@
+package org.ftqueue.it.halt;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ftqueue.PlantedBug;
+import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.terminal.FtqCommand;
+import org.ftqueue.it.terminal.InProcessFtq;
+import org.ftqueue.it.terminal.UserEnvironment;
+
+/** This build with planted bugs. Each waits for its own word in a request, a body or a label. */
+final class FaultyBuild {
+    private static final String MACHINE = "statemachine/queue/QueueStateMachine.java";
+    private static final String SNAPSHOT = "statemachine/queue/QueueSnapshot.java";
+    private static final List<PlantedBug> BUGS = List.of(
+            PlantedBug.throwing(
+                    MACHINE,
+                    "public Reading read(Position at, byte[] query, Permissions caller) {",
+                    has("query", "bad-read")),
+            PlantedBug.throwing(
+                    "statemachine/queue/view/ItemListing.java",
+                    "byte[] page() {",
+                    has("queue.label().utf8()", "bad-listing")),
+            PlantedBug.throwing(
+                    "wire/TaskName.java",
+                    "public static String of(byte[] bytes, int offset) {",
+                    has("bytes", "bad-meter")),
+            PlantedBug.throwing(
+                    "ordering/leader/admission/GuardedAdmission.java",
+                    "try {",
+                    has("envelope.command()", "bad-admission")),
+            PlantedBug.throwing(
+                    "schedule/Planner.java",
+                    "for (StoredSchedule schedule : schedules) {",
+                    has("schedule.definition().item()", "bad-plan")),
+            new PlantedBug(
+                    MACHINE,
+                    "followUps.pushDue(stampNanos, creators);",
+                    "if (" + has("command", "bad-command")
+                            + ") { Integer.parseInt(new String(command)); } followUps.pushDue(stampNanos, creators);"),
+            PlantedBug.throwing(
+                    MACHINE,
+                    "Outcome applyToSchedule(Position at, byte[] step, Function<Identity, Permissions> rights) {",
+                    has("step", "bad-step")),
+            PlantedBug.throwing(
+                    "statemachine/queue/state/TimerIndex.java",
+                    "step.accept(queue);",
+                    has("queue.label().utf8()", "bad-timer")),
+            PlantedBug.throwing(
+                    "statemachine/queue/paging/QueueBacklog.java",
+                    "public View view() {",
+                    "queues.freeze().values().stream().anyMatch(queue -> " + filled("bad-pager") + ")"),
+            PlantedBug.throwing(SNAPSHOT, "out.writeLong(queue.popped());", filled("bad-writer")),
+            PlantedBug.throwing(
+                    "statemachine/queue/state/Bookkeeping.java", "queues.restore(queue);", filled("bad-loader")));
+
+    private final Path classes;
+    private final ClassLoader loader;
+
+    FaultyBuild(Path directory) throws IOException {
+        classes = PlantedBug.compile(
+                BUGS.stream().map(bug -> bug.inModule("../ratis-node")).toList(), directory);
+        loader = new PlantedBug.Replacing(classes);
+    }
+
+    private static String has(String bytes, String word) {
+        return "new String(" + bytes + ").contains(\"" + word + "\")";
+    }
+
+    private static String filled(String label) {
+        return "queue.itemCount() > 0 && " + has("queue.label().utf8()", label);
+    }
+
+    Distribution distribution() {
+        return Distribution.ofSystemProperty().behind(classes);
+    }
+
+    /** Runs {@code ftq recover} of this build in the test's JVM. Returns "exit CODE" and the output. */
+    String recover(Path home, List<String> words) throws ReflectiveOperationException {
+        return (String) loader.loadClass(Recover.class.getName())
+                .getMethod("run", Path.class, List.class)
+                .invoke(null, home, words);
+    }
+
+    /** Loaded with the faulty classes. */
+    public static final class Recover {
+        private Recover() {}
+
+        public static String run(Path home, List<String> words) {
+            FtqCommand.Ended ended = new InProcessFtq(UserEnvironment.at(home))
+                    .run(Stream.concat(Stream.of("recover", "--yes"), words.stream())
+                            .toList());
+            return "exit " + ended.code() + "\n" + ended.out() + ended.err();
+        }
+    }
+}

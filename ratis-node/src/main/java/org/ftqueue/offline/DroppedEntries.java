@@ -1,0 +1,113 @@
+package org.ftqueue.offline;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.edge.OperationName;
+import org.ftqueue.node.HaltFile;
+import org.ftqueue.node.NodeStartException;
+import org.ftqueue.ordering.OrderedEntry;
+import org.ftqueue.text.ShellWord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entries that {@code ftq recover --before} leaves out, and the proof that none of them was confirmed.
+ *
+ * <p>Only the leader that has ordered an entry answers it, after it has applied all earlier entries. So nothing from the index on was
+ * confirmed if the leader that ordered the first entry halted at it, and no leader of a later term has ordered a request. The logs of
+ * all members show the latter. The proof needs neither the members' versions nor their marks of applied entries, which lag after a kill.
+ */
+final class DroppedEntries {
+    private static final int MOST_LISTED = 1_000;
+
+    private final Recovery recovery;
+    private final long index;
+    private final List<String> listed = new ArrayList<>();
+    private long requests;
+    private boolean leaderHalted;
+    private @Nullable OrderedEntry first;
+    private long firstTerm;
+
+    /** Lets the recovery go on with the first directory that has halted at the index: its log is committed up to there. */
+    DroppedEntries(Recovery recovery, long index) throws IOException {
+        this.recovery = recovery;
+        this.index = index;
+        List<Recovery.Survivor> halted = new ArrayList<>();
+        for (Recovery.Survivor survivor : recovery.survivors()) {
+            HaltFile.in(survivor.directory())
+                    .filter(file -> file.index() == index)
+                    .ifPresent(file -> {
+                        halted.add(survivor);
+                        leaderHalted |= file.ordered();
+                    });
+        }
+        halted.stream().findFirst().ifPresent(recovery::choose);
+        recovery.newest().log().forEachEntry(index, (entry, term) -> {
+            if (entry.index() == index) {
+                first = entry;
+                firstTerm = term;
+            }
+        });
+        recovery.withNewestLog().log().forEachEntry(index, (entry, term) -> list(entry));
+    }
+
+    private void list(OrderedEntry entry) {
+        for (Envelope envelope : entry.envelopes()) {
+            if (requests++ < MOST_LISTED) {
+                listed.add("  entry " + entry.index() + ": " + describe(envelope));
+            }
+        }
+    }
+
+    private static String describe(Envelope envelope) {
+        try {
+            StoredEntry.Request request = RequestText.of(envelope, false);
+            return request.what() + request.id().map(id -> " (" + id + ")").orElse("");
+        } catch (RuntimeException | StackOverflowError bugOfTheDecoder) {
+            return OperationName.of(envelope);
+        }
+    }
+
+    /** Returns the entry at the index. */
+    OrderedEntry first() {
+        if (first == null) {
+            throw new NodeStartException("the log of " + recovery.newest().id() + " has no entry " + index
+                    + " that could have failed; take the index from " + HaltFile.NAME);
+        }
+        return first;
+    }
+
+    /** Returns a heading, and a line for each of the first requests. */
+    List<String> lines() {
+        List<String> lines = new ArrayList<>(List.of("Requests that are dropped: " + requests + "."));
+        lines.addAll(listed);
+        if (requests > MOST_LISTED) {
+            lines.add("  'ftq log dump " + ShellWord.of(recovery.withNewestLog().directory()) + " --from " + index
+                    + "' shows the rest.");
+        }
+        return lines;
+    }
+
+    /** Returns each gap in the proof, as far as the given directories show it. */
+    List<String> doubts() throws IOException {
+        Set<String> doubts = new LinkedHashSet<>();
+        for (Recovery.Survivor survivor : recovery.survivors()) {
+            if (survivor.log().appliedIndex() >= index) {
+                doubts.add(survivor.id() + " has applied entry " + index);
+            }
+            survivor.log().forEachEntry(index, (entry, term) -> {
+                if (term > firstTerm && !entry.envelopes().isEmpty()) {
+                    doubts.add("a later leader has accepted requests");
+                }
+            });
+        }
+        if (!leaderHalted) {
+            doubts.add(
+                    "no " + HaltFile.NAME + " shows that the leader halted at entry " + index + " before it answered");
+        }
+        return List.copyOf(doubts);
+    }
+}

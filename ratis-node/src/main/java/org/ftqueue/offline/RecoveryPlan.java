@@ -1,0 +1,304 @@
+package org.ftqueue.offline;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.function.Function;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.env.DurableFiles;
+import org.ftqueue.env.FileAccess;
+import org.ftqueue.node.HaltReport;
+import org.ftqueue.node.NodeStartException;
+import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.Chunks;
+import org.ftqueue.ordering.OrderedEntry;
+import org.ftqueue.ordering.ReplicatedStateMachine;
+import org.ftqueue.ordering.raft.disk.RaftDirectory;
+import org.ftqueue.ordering.raft.disk.SnapshotFile;
+import org.ftqueue.statemachine.BrokenState;
+import org.ftqueue.statemachine.Replica;
+import org.ftqueue.statemachine.queue.state.Timer;
+import org.ftqueue.statemachine.queue.view.QueueContents;
+import org.ftqueue.text.StackTraces;
+
+/**
+ * A {@link Recovery} that changes the state, to get past a bug: it ends before an entry, empties queues, or pauses all. Creating the
+ * plan rehearses the changes in memory. It holds one state at a time, and so replays the log up to three times. For one thread.
+ */
+public final class RecoveryPlan {
+    private static final String EXPORTED = "exported-";
+
+    private final Recovery recovery;
+    private final Changes changes;
+    private final List<String> doubts = new ArrayList<>();
+    private final List<String> lines = new ArrayList<>();
+    private final Map<SnapshotFile, Boolean> readable = new HashMap<>();
+    private Optional<BrokenState> failure = Optional.empty();
+    private Optional<String> obstacle = Optional.empty();
+    private List<ChunkName> lostChunks = List.of();
+
+    /**
+     * How the new cluster differs from the old one.
+     *
+     * @param before the index of the first entry to drop
+     * @param emptied the queues whose jobs go to files, each once
+     */
+    public record Changes(OptionalLong before, List<Label> emptied, boolean paused) {
+        /** Returns whether they remove what triggers a bug, which a majority of the old nodes cannot do. */
+        public boolean avoidBug() {
+            return before.isPresent() || !emptied.isEmpty();
+        }
+    }
+
+    /** The new cluster, and lines about the exported files. */
+    public record Applied(Recovery.Recovered cluster, List<String> lines) {}
+
+    /**
+     * Makes the plan, and changes no file.
+     *
+     * @param pauseNotes returns lines about a state whose queues are about to be paused
+     * @throws NodeStartException if the entry or a queue does not exist
+     * @throws IOException one line, if the state cannot be rebuilt
+     */
+    public RecoveryPlan(Recovery recovery, Changes changes, Function<Replica, List<String>> pauseNotes)
+            throws IOException {
+        this.recovery = recovery;
+        this.changes = changes;
+        Optional<OrderedEntry> failed = changes.before().isPresent()
+                ? Optional.of(examine(changes.before().getAsLong()))
+                : Optional.empty();
+        recovery.lost().forEach(id -> doubts.add("the directory of " + id + " was not given"));
+        recovery.survivors().stream()
+                .filter(survivor ->
+                        survivor.hasForgottenEntries() || survivor.log().tail().isPresent())
+                .forEach(survivor ->
+                        doubts.add("the log of " + survivor.id() + " is damaged, or conflicts with the others"));
+        rehearse(failed, pauseNotes);
+    }
+
+    private OrderedEntry examine(long index) throws IOException {
+        DroppedEntries dropped = new DroppedEntries(recovery, index);
+        OrderedEntry entry = dropped.first();
+        doubts.addAll(dropped.doubts());
+        failure = bugAt(entry, replay(new ReplayedChunks()));
+        lines.add("The new cluster starts from the state before entry " + index + ", in "
+                + recovery.newest().directory() + ".");
+        failure.ifPresentOrElse(
+                this::explain, () -> doubts.add("this version applies entry " + index + " without an error"));
+        lines.addAll(dropped.lines());
+        return entry;
+    }
+
+    private void explain(BrokenState broken) {
+        HaltReport report = new HaltReport(broken);
+        lines.add("That entry fails in " + report.work() + "; queues: " + report.queues() + ".");
+        broken.request().ifPresent(request -> {
+            if (request.kind() == Envelope.Kind.SCHEDULE) {
+                lines.add("Warning: " + report.caller()
+                        + " is removed, since it would run again at once. Add it again when the bug is fixed.");
+            } else if (!request.kind().isOfLeader()) {
+                lines.add(
+                        "Stop its caller before you start the cluster: " + report.caller()
+                                + ". The session ends, and the outcome stays unknown to the caller. But a relay, an SDK or a repeated job can send the request anew.");
+            }
+        });
+    }
+
+    private static Optional<BrokenState> bugAt(OrderedEntry entry, Replica state) {
+        try {
+            state.deliver(entry, ReplicatedStateMachine.Answers.IGNORED);
+        } catch (RuntimeException | StackOverflowError | AssertionError e) {
+            if (state.broken().filter(BrokenState::isBug).isEmpty()) {
+                throw e;
+            }
+        }
+        return state.broken();
+    }
+
+    private void rehearse(Optional<OrderedEntry> failed, Function<Replica, List<String>> pauseNotes)
+            throws IOException {
+        ReplayedChunks chunks = new ReplayedChunks();
+        Replica state = replay(chunks);
+        lostChunks = recovery.lostChunksOf(state, chunks);
+        state.restoredQueues().withUniqueKeys().stream()
+                .filter(label -> !doubts.isEmpty() || changes.emptied().contains(label))
+                .forEach(label -> lines.add("The waiting jobs of queue '" + label + "' lose their unique keys."));
+        lines.addAll(emptyQueues(state));
+        if (changes.paused()) {
+            lines.addAll(pauseNotes.apply(state));
+            pause(state);
+        }
+        obstacle = failed.map(entry ->
+                        new OrderedEntry(entry.index(), entry.stampNanos(), entry.dayMillis(), List.of(), entry.crc()))
+                .flatMap(onlyTime -> bugAt(onlyTime, state))
+                .map(this::haltsAgain)
+                .or(() -> snapshotBug(state));
+    }
+
+    private String haltsAgain(BrokenState broken) {
+        HaltReport report = new HaltReport(broken);
+        return "the new cluster would halt again, in " + report.work() + "; "
+                + (changes.emptied().containsAll(broken.queues())
+                        ? "use a version without the bug"
+                        : "add " + report.emptyOptions());
+    }
+
+    private static Optional<String> snapshotBug(Replica state) {
+        try {
+            state.freeze().contentDigest();
+            return Optional.empty();
+        } catch (RuntimeException bug) {
+            return Optional.of("the new state cannot be written (" + StackTraces.origin(bug)
+                    + "); empty another queue, or use a version without the bug");
+        }
+    }
+
+    /** Once the failure is known, the state lacks the session or schedule that has caused it. */
+    private Replica replay(Chunks chunks) throws IOException {
+        Replica state = recovery.replay(
+                chunks,
+                changes.before().orElse(Long.MAX_VALUE),
+                snapshot -> readable.computeIfAbsent(snapshot, RecoveryPlan::isReadable));
+        failure.flatMap(BrokenState::request).ifPresent(state::endSourceOf);
+        return state;
+    }
+
+    private static boolean isReadable(SnapshotFile snapshot) {
+        try {
+            SnapshotFile.load(snapshot.path(), new Replica(task -> {})::restore);
+            return true;
+        } catch (IOException | RuntimeException damageOrBug) {
+            return false;
+        }
+    }
+
+    /** Returns lines about the emptied queues. */
+    private List<String> emptyQueues(Replica state) {
+        List<String> notes = new ArrayList<>();
+        for (Label label : changes.emptied()) {
+            notes.add("Queue '" + label + "' stays, empty and paused. Jobs that go to files: "
+                    + contents(state, label).size() + ".");
+            Optional<Timer> timer =
+                    failure.filter(broken -> broken.queues().contains(label)).flatMap(BrokenState::timer);
+            timer.filter(Timer.KEY::equals)
+                    .ifPresent(any -> notes.add("It forgets its push keys, so a repeated push is stored again."));
+            timer.filter(Timer.DONE::equals)
+                    .ifPresent(any -> notes.add("Its done items are deleted, with their results."));
+            state.restoredQueues()
+                    .empty(label, timer)
+                    .forEach(batch -> notes.add("Batch '" + batch
+                            + "' counts its jobs in that queue as failed, and its follow-up does not wait for them."));
+        }
+        return notes;
+    }
+
+    private static QueueContents contents(Replica state, Label label) {
+        return state.restoredQueues()
+                .contents(label)
+                .orElseThrow(() -> new NodeStartException("there is no queue '" + label
+                        + "', or the cluster is below level 3; check the label of --empty-queue"));
+    }
+
+    private static void pause(Replica state) {
+        if (!state.restoredQueues().pauseAll()) {
+            throw new NodeStartException(
+                    "the cluster is below level 3, so its queues cannot be paused; stop the workers, and omit --paused");
+        }
+    }
+
+    /** Returns what the plan does, for an operator. */
+    public List<String> lines() {
+        return List.copyOf(lines);
+    }
+
+    /** Returns each reason why the new cluster may lack confirmed requests; none if it has them all. */
+    public List<String> doubts() {
+        return List.copyOf(doubts);
+    }
+
+    /** Returns cause and remedy if the new cluster would still meet the bug. */
+    public Optional<String> obstacle() {
+        return obstacle;
+    }
+
+    /** Returns the chunks of which no directory has a good copy. */
+    public List<ChunkName> lostChunks() {
+        return lostChunks;
+    }
+
+    /**
+     * Carries the plan out, despite its doubts and lost chunks.
+     *
+     * @param origin random
+     * @param line returns a job as a line of an export
+     */
+    public Applied apply(UUID origin, Function<QueuedItem, byte[]> line) throws IOException {
+        Application application = new Application(origin, line);
+        Recovery.Recovered cluster = recovery.apply(origin, !lostChunks.isEmpty(), application);
+        return new Applied(
+                cluster,
+                application.queues.stream()
+                        .flatMap(queue -> queue.lines(application.exported, "recovery-" + cluster.index()).stream())
+                        .toList());
+    }
+
+    private final class Application implements Recovery.Steps {
+        private final UUID origin;
+        private final Function<QueuedItem, byte[]> line;
+        private final Path directory = recovery.newest().directory().toAbsolutePath();
+        private final Path exported = Recovery.unused(directory, EXPORTED);
+        private final List<ExportedQueue> queues = new ArrayList<>();
+
+        Application(UUID origin, Function<QueuedItem, byte[]> line) {
+            this.origin = origin;
+            this.line = line;
+        }
+
+        @Override
+        public Replica replay(Chunks chunks) throws IOException {
+            return RecoveryPlan.this.replay(chunks);
+        }
+
+        @Override
+        public void change(Replica state, Chunks chunks, Path work) throws IOException {
+            FileAccess.createDirectory(work.resolve(EXPORTED));
+            for (Label label : changes.emptied()) {
+                queues.add(new ExportedQueue(label, contents(state, label), chunks, line, work.resolve(EXPORTED)));
+            }
+            emptyQueues(state);
+            if (changes.paused()) {
+                pause(state);
+            }
+            if (doubts.isEmpty()) {
+                state.keepUniqueKeys((int) origin.getLeastSignificantBits());
+            }
+        }
+
+        /** The files are durable before the cluster that lacks their jobs exists. */
+        @Override
+        public void finish(Path prepared, Path work) throws IOException {
+            for (RaftDirectory log : RaftDirectory.in(prepared.resolve("raft"))) {
+                if (!isReadable(log.newestSnapshot().orElseThrow())) {
+                    throw new IOException(
+                            "the new state cannot be read back, so nothing was changed; empty another queue, or use a version without the bug");
+                }
+            }
+            if (!queues.isEmpty()) {
+                FileAccess.give(work.resolve(EXPORTED), directory);
+                DurableFiles.forceDirectory(work.resolve(EXPORTED));
+                Files.move(work.resolve(EXPORTED), exported, StandardCopyOption.ATOMIC_MOVE);
+                DurableFiles.forceDirectory(directory);
+            }
+        }
+    }
+}
