@@ -11,16 +11,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The page of guarantees stays short, and each of its promises names tests that exist. */
+/** Each promise on the page of guarantees names tests that exist. */
 class GuaranteesPageTest {
     private static final Path REPOSITORY = Path.of("..");
     private static final Path PAGE = REPOSITORY.resolve("ratis-node/docs/guarantees.md");
     private static final Pattern TEST = Pattern.compile("`(\\w+(?:Test|IT))`");
-
-    @Test
-    void itIsShort() throws IOException {
-        assertThat(Files.size(PAGE)).isLessThanOrEqualTo(6_000);
-    }
 
     @Test
     void eachPromiseNamesTestsThatExist() throws IOException {

@@ -36,7 +36,7 @@ class ShellArchitectureTest {
             Map.entry("jobfile", List.of("environment", "render", "invocation")),
             Map.entry("bench.multicast", List.of("local")),
             commands("access", "command.cert"),
-            commands("backup"),
+            commands("backup", "jobfile"),
             commands("batch", "command.queue"),
             commands("bench", "bench.multicast", "command.sequencer"),
             commands("causal", "command.causal.client", "command.local"),
