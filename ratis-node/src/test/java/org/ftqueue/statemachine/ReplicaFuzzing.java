@@ -44,15 +44,26 @@ public final class ReplicaFuzzing implements FuzzTarget {
 
     private static byte[] replay(byte[] input) throws IOException {
         FuzzedReplicas replicas = new FuzzedReplicas();
-        for (String step : new String(input, ISO_8859_1).split(SEPARATOR, MOST_STEPS)) {
+        String text = new String(input, ISO_8859_1);
+        Random random = new Random(text.hashCode());
+        for (String step : text.split(SEPARATOR, MOST_STEPS)) {
             if (step.length() >= 2) {
-                replicas.run(
-                        Action.values()[step.charAt(0) % Action.values().length],
-                        step.charAt(1),
-                        step.substring(2).getBytes(ISO_8859_1));
+                Action action = Action.values()[step.charAt(0) % Action.values().length];
+                byte[] bytes = step.substring(2).getBytes(ISO_8859_1);
+                if (text.length() % 2 == 1 && bytes.length > 0 && random.nextBoolean()) {
+                    replicas.run(action, step.charAt(1), variant(bytes, random));
+                }
+                replicas.run(action, step.charAt(1), bytes);
             }
         }
         return replicas.restart();
+    }
+
+    /** The fuzzer changes about one request in a slow run. So an input of odd length also runs variants of half of its requests. */
+    private static byte[] variant(byte[] request, Random random) {
+        byte[] changed = request.clone();
+        changed[random.nextInt(changed.length)] = (byte) (random.nextInt(256) >> random.nextInt(8));
+        return changed;
     }
 
     /** Returns the snapshots after some of the seeds. */
@@ -91,7 +102,7 @@ public final class ReplicaFuzzing implements FuzzTarget {
                 }
             }
         }
-        return out.toByteArray();
+        return out.raw(new byte[out.length() % 2]).toByteArray();
     }
 
     @Override
