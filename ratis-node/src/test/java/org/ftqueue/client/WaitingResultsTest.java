@@ -106,7 +106,7 @@ class WaitingResultsTest extends WorkerFixture {
         }
         assertThat(arrived).containsExactly("old", "large", "large", "small");
         assertThat(handled).containsExactly("large", "small");
-assertThat(backPressure).hasSize(2).anyMatch(line -> line.contains("no more jobs from queue 'jobs'"));
+        assertThat(backPressure).hasSize(2).anyMatch(line -> line.contains("no more jobs from queue 'jobs'"));
     }
 
     @Test

@@ -114,7 +114,8 @@ final class WorkLoop {
         this.requests = new WorkRequests(client, options, this::connection);
         this.holds = new HeldTakes(client, this::endAfter);
         this.faults = new WorkerFaults(thread);
-        this.waiting = new WaitingResults(options, (why, forSpace) -> tell(hearing -> hearing.queueHeldBack(why, forSpace)));
+        this.waiting =
+                new WaitingResults(options, (why, forSpace) -> tell(hearing -> hearing.queueHeldBack(why, forSpace)));
         this.throttle = new WorkThrottle(thread, options.parallel());
         this.left = options.count();
     }

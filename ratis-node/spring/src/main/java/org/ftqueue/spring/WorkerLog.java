@@ -70,10 +70,10 @@ record WorkerLog(String worker, JobScopes scopes, Runnable countReturn, Consumer
     @Override
     public void queueHeldBack(String why, boolean forSpace) {
         if (forSpace) {
-LOG.warn(worker + ": " + why);
-} else {
-LOG.error(worker + ": " + why);
-}
+            LOG.warn(worker + ": " + why);
+        } else {
+            LOG.error(worker + ": " + why);
+        }
     }
 
     @Override
