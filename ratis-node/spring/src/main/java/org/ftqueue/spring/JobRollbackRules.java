@@ -3,8 +3,11 @@ package org.ftqueue.spring;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.ConfigurableTransactionManager;
@@ -22,7 +25,7 @@ import org.springframework.util.ClassUtils;
  * Makes a transaction that begins during a {@link RunningJob} roll back at a checked exception, and while the worker's interrupt is
  * pending. Spring would commit half of the job. Transactions of other threads keep Spring's rules. Thread-safe.
  */
-final class JobRollbackRules implements BeanPostProcessor, PriorityOrdered {
+final class JobRollbackRules implements BeanPostProcessor, PriorityOrdered, BeanFactoryAware {
     private static final TransactionExecutionListener NO_COMMIT_IF_INTERRUPTED = new TransactionExecutionListener() {
         @Override
         public void beforeCommit(TransactionExecution transaction) {
@@ -31,6 +34,13 @@ final class JobRollbackRules implements BeanPostProcessor, PriorityOrdered {
             }
         }
     };
+
+    private @Nullable BeanFactory beans;
+
+    @Override
+    public void setBeanFactory(BeanFactory factory) {
+        beans = factory;
+    }
 
     /** Spring creates its interceptor as soon as it can make proxies, which is before it has the ordinary post-processors. */
     @Override
@@ -43,7 +53,7 @@ final class JobRollbackRules implements BeanPostProcessor, PriorityOrdered {
         if (bean instanceof TransactionAspectSupport interceptor) {
             TransactionAttributeSource source = interceptor.getTransactionAttributeSource();
             if (source != null && !(source instanceof Source)) {
-                interceptor.setTransactionAttributeSource(new Source(source));
+                interceptor.setTransactionAttributeSource(new Source(source, Objects.requireNonNull(beans)));
             }
         } else if (bean instanceof ConfigurableTransactionManager manager) {
             // The manager's own collection may be immutable.
@@ -51,10 +61,12 @@ final class JobRollbackRules implements BeanPostProcessor, PriorityOrdered {
             listeners.add(NO_COMMIT_IF_INTERRUPTED);
             manager.setTransactionExecutionListeners(listeners);
         }
+        JoiningTransactions.watchTemplatesOf(bean, name);
         return bean;
     }
 
-    private record Source(TransactionAttributeSource declared) implements TransactionAttributeSource {
+    private record Source(TransactionAttributeSource declared, BeanFactory beans)
+            implements TransactionAttributeSource {
         @Override
         public boolean isCandidateClass(Class<?> type) {
             return declared.isCandidateClass(type);
@@ -69,7 +81,9 @@ final class JobRollbackRules implements BeanPostProcessor, PriorityOrdered {
             String name = ClassUtils.getQualifiedMethodName(method, type);
             InJob inJob = new InJob(rules, name);
             OnceAttempts.ofThisTransaction().ifPresent(once -> {
-                once.joins(name, rules);
+                if (JoiningTransactions.mayJoin(rules, beans)) {
+                    once.joins(name, rules);
+                }
                 once.begins(name, thrown -> !rules.rollbackOn(thrown) && inJob.isExempt(thrown));
             });
             return inJob;

@@ -10,17 +10,20 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.outbox.Once;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.PointcutAdvisor;
+import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.aspectj.AspectJPrecedenceInformation;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
+import org.springframework.core.Ordered;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.util.ReflectionUtils;
 
@@ -30,6 +33,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class OnceAdvice implements MethodInterceptor {
     private static final Log LOG = LogFactory.getLog(FtqWorker.class);
+    private static final String DELIVERY = Delivery.class.getName();
 
     @SuppressWarnings("ThreadLocalUsage") // Each method has its own, since one worker method may call another.
     private final ThreadLocal<Delivery> waiting = new ThreadLocal<>();
@@ -39,11 +43,16 @@ final class OnceAdvice implements MethodInterceptor {
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
     private volatile boolean inProxy;
 
-    /** One call by the worker. Confined to its thread. */
+    /** One call by the worker. Confined to its thread, except for the volatile field. */
     private static final class Delivery {
         final WorkItem item;
         final Once once;
+        final Thread thread = Thread.currentThread();
+        volatile boolean onOtherThread;
         boolean arrived;
+        /** Once has begun before all aspects. */
+        boolean surrounded;
+
         boolean inOuterTransaction;
 
         @Nullable
@@ -64,27 +73,32 @@ final class OnceAdvice implements MethodInterceptor {
     }
 
     /** Adds the advice to the bean's proxy if it is needed there, and warns of the aspects that once does not cover. */
-    static OnceAdvice of(WorkerMethod worker, String name, Object bean) {
+    static OnceAdvice of(WorkerMethod worker, String name, Object bean, int transactionOrder) {
         OnceAdvice advice = new OnceAdvice(worker, name);
         int unproxied = Modifier.PRIVATE | Modifier.STATIC | (AopUtils.isCglibProxy(bean) ? Modifier.FINAL : 0);
         if (bean instanceof Advised proxy && (worker.method().getModifiers() & unproxied) == 0) {
-            advice.join(proxy, AopProxyUtils.ultimateTargetClass(bean), new ArrayList<>());
+            advice.join(proxy, AopProxyUtils.ultimateTargetClass(bean), transactionOrder, new ArrayList<>());
         }
         return advice;
     }
 
-    private void join(Advised proxy, Class<?> type, List<String> outer) {
+    private void join(Advised proxy, Class<?> type, int transactionOrder, List<String> outer) {
         Advisor[] chain = proxy.getAdvisors();
         int place = 0;
-        for (; place < chain.length; place++) {
+        int end = chain.length;
+        boolean innermost =
+                proxy.getTargetSource().isStatic() && !(AopProxyUtils.getSingletonTarget(proxy) instanceof Advised);
+        while (innermost && end > 0 && chain[end - 1] instanceof Ordered last && last.getOrder() > transactionOrder) {
+            end--;
+        }
+        for (; place < end; place++) {
             Advisor each = chain[place];
             if (each instanceof PointcutAdvisor advisor
                     && advisor.getPointcut().getClassFilter().matches(type)
                     && advisor.getPointcut().getMethodMatcher().matches(worker.method(), type)) {
                 if (each.getAdvice() instanceof TransactionInterceptor || each instanceof RetriesInOnce.EachAttempt) {
                     break;
-                } else if (!(each.getAdvice() instanceof ExposeInvocationInterceptor
-                        || each.getAdvice() instanceof OnceAdvice)) {
+                } else if (!(each.getAdvice() instanceof ExposeInvocationInterceptor || each instanceof OnMethod)) {
                     outer.add(
                             each instanceof AspectJPrecedenceInformation aspect
                                     ? aspect.getAspectName()
@@ -93,30 +107,63 @@ final class OnceAdvice implements MethodInterceptor {
             }
         }
         if (place == chain.length && AopProxyUtils.getSingletonTarget(proxy) instanceof Advised inner) {
-            join(inner, type, outer);
+            join(inner, type, transactionOrder, outer);
         } else if ((place == chain.length && !proxy.getTargetSource().isStatic())
                 || (proxy.isFrozen() && !outer.isEmpty())) {
             warn(
                     "has a scoped or frozen proxy, so once begins before any aspect can lock or choose a tenant; with such an aspect, call FtqTemplate.once in the method");
         } else if (!outer.isEmpty()) {
-            proxy.addAdvisor(place, new OnMethod());
+            proxy.addAdvisor(place, new OnMethod(this));
+            proxy.addAdvisor(0, new OnMethod(this::attachDelivery));
             inProxy = true;
             outer.stream()
                     .filter(aspect -> !WorkerMethod.isOfSpring(aspect))
-                    .forEach(
-                            aspect -> warn(
-                                    "runs its once inside the aspect " + aspect
-                                            + ", so a retry can repeat or skip any writes and pushes of that aspect; make those in the method"));
+                    .forEach(aspect -> warn("runs its once inside the aspect " + aspect
+                            + ", whose SQL, database locks and pushes are outside the transaction; a retry, or a job with the"
+                            + " same onceKey, can repeat or skip them; make those in the method"));
         }
     }
 
     /** Makes the worker's call of the method, through its proxy. */
     void deliver(WorkItem item, Once once, FtqTemplate.Work call) throws Exception {
-        if (!inProxy || hasCommitted(item, once) || !callThroughAspects(new Delivery(item, once), call)) {
-            once.run(item, name, connection -> {
-                call.run();
-                return null;
-            });
+        if (!inProxy || hasCommitted(item, once)) {
+            run(item, once, call);
+            return;
+        }
+        Delivery delivery = new Delivery(item, once);
+        callThroughAspects(delivery, call);
+        if (delivery.inOuterTransaction) {
+            inProxy = false;
+            warn(
+                    "has an aspect that begins a transaction, so once begins before all aspects, and those outside it run twice for"
+                            + " this job; if one writes, locks or chooses a tenant, use @Transactional instead");
+            run(item, once, () -> callAgain(new Delivery(item, once), call));
+        } else if (delivery.onOtherThread && !delivery.arrived) {
+            inProxy = false;
+            warn(
+                    "is called on another thread by an aspect, so once begins before all aspects, and a crash can repeat the method's"
+                            + " writes; remove that aspect");
+            run(item, once, () -> {});
+        } else if (!delivery.arrived) {
+            warn("was skipped by an aspect, or called on another thread, where once does not cover it");
+        }
+    }
+
+    private void run(WorkItem item, Once once, FtqTemplate.Work call) throws Exception {
+        once.run(item, name, connection -> {
+            call.run();
+            return null;
+        });
+    }
+
+    /** An aspect may take the second call for a duplicate, and would do so at each retry. */
+    private void callAgain(Delivery delivery, FtqTemplate.Work call) throws Exception {
+        delivery.surrounded = true;
+        callThroughAspects(delivery, call);
+        if (!delivery.arrived && !delivery.onOtherThread) {
+            throw new PermanentFailureException(
+                    worker + " has not run: an aspect has skipped it when once began the call again;"
+                            + " begin its transaction with @Transactional, not in an aspect");
         }
     }
 
@@ -130,8 +177,8 @@ final class OnceAdvice implements MethodInterceptor {
         }
     }
 
-    /** Returns false if an aspect has begun a transaction; the method was not called then. */
-    private boolean callThroughAspects(Delivery delivery, FtqTemplate.Work call) throws Exception {
+    /** Throws nothing if an aspect has begun a transaction; the method was not called then. */
+    private void callThroughAspects(Delivery delivery, FtqTemplate.Work call) throws Exception {
         Exception thrown = null;
         waiting.set(delivery);
         try {
@@ -141,25 +188,33 @@ final class OnceAdvice implements MethodInterceptor {
         } finally {
             waiting.remove();
         }
-        if (delivery.inOuterTransaction) {
-            inProxy = false;
-            warn(
-                    "has an aspect that begins a transaction, so once begins before all aspects; if one locks or chooses a tenant, use @Transactional instead");
-            return false;
-        } else if (delivery.ofOnce != null) {
-            throw delivery.ofOnce;
-        } else if (thrown != null) {
-            throw thrown;
-        } else if (!delivery.arrived) {
-            warn("was skipped by an aspect, or called on another thread, where once does not cover it");
+        Exception failure = delivery.ofOnce == null ? thrown : delivery.ofOnce;
+        if (failure != null && !delivery.inOuterTransaction) {
+            throw failure;
         }
-        return true;
+    }
+
+    /** Runs before the aspects. An attribute follows the call to another thread, and so tells it from those of other callers. */
+    private @Nullable Object attachDelivery(MethodInvocation call) throws Throwable {
+        Delivery delivery = waiting.get();
+        if (delivery != null && call instanceof ProxyMethodInvocation proxied) {
+            proxied.setUserAttribute(DELIVERY, delivery);
+        }
+        return call.proceed();
     }
 
     @Override
     public @Nullable Object invoke(MethodInvocation call) throws Throwable {
         Delivery delivery = waiting.get();
         if (delivery == null) {
+            if (call instanceof ProxyMethodInvocation proxied
+                    && proxied.getUserAttribute(DELIVERY) instanceof Delivery attached
+                    && !attached.thread.equals(Thread.currentThread())) {
+                attached.onOtherThread = true;
+            }
+            return call.proceed();
+        } else if (delivery.surrounded) {
+            delivery.arrived = true;
             return call.proceed();
         } else if (RunningJob.inOwnTransaction()) {
             delivery.inOuterTransaction = true;
@@ -195,8 +250,8 @@ final class OnceAdvice implements MethodInterceptor {
 
     @SuppressWarnings("serial") // No proxy of a worker is serialized.
     private final class OnMethod extends StaticMethodMatcherPointcutAdvisor {
-        OnMethod() {
-            super(OnceAdvice.this);
+        OnMethod(MethodInterceptor advice) {
+            super(advice);
         }
 
         @Override

@@ -14,6 +14,7 @@ import javax.sql.DataSource;
 import org.apache.commons.logging.LogFactory;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.WorkItem;
+import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.outbox.Once;
 import org.ftqueue.testing.InMemoryFtq;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
+import org.springframework.core.Ordered;
 import org.springframework.expression.Expression;
 import org.springframework.expression.ExpressionException;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
@@ -33,6 +35,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.interceptor.BeanFactoryTransactionAttributeSourceAdvisor;
 import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
@@ -144,7 +147,11 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
         String name = key.isPresent() ? worker.queue().toString() : WHOLE_JOB;
         Once kept = Once.inNamed(database).withKeep(properties.once().keep());
         Once settings = worker.pushOnce() ? kept.withPushOnce() : kept;
-        OnceAdvice advice = OnceAdvice.of(worker, name, bean);
+        int transactionOrder = beans.getBeanProvider(BeanFactoryTransactionAttributeSourceAdvisor.class).stream()
+                .mapToInt(Ordered::getOrder)
+                .max()
+                .orElse(Ordered.LOWEST_PRECEDENCE);
+        OnceAdvice advice = OnceAdvice.of(worker, name, bean, transactionOrder);
         return (item, body) -> advice.deliver(
                 item,
                 key.map(expression -> settings.withKey(evaluate(expression, item, body.get())))
@@ -153,12 +160,12 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
                 () -> call.run(item, body));
     }
 
-    /** One target may be a replica, or down. A job that needs its table reports that itself. */
+    /** One target may be a replica, unsupported, or down. A job that needs its table reports that itself. */
     private static void createTables(List<DataSource> targets) throws SQLException {
         for (DataSource target : targets) {
             try {
                 Once.createTable(target);
-            } catch (SQLException e) {
+            } catch (SQLException | WorkerFaultException e) {
                 if (targets.size() == 1) {
                     throw e;
                 }

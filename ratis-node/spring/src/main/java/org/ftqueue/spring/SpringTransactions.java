@@ -3,6 +3,7 @@ package org.ftqueue.spring;
 import java.sql.Connection;
 import java.sql.Savepoint;
 import javax.sql.DataSource;
+import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.outbox.OnceTransactions;
@@ -18,7 +19,11 @@ record SpringTransactions(
     @Override
     public void commit(Steps steps) throws Exception {
         if (OpenTransactions.of(database).isPresent()) {
-            inTransactionOfTest(steps);
+            if (JobRun.of(item).policy().commitsAreShared()) {
+                throw new IllegalStateException(
+                        "once commits a transaction of its own, but this thread has one open; call it outside that");
+            }
+            atSavepoint(steps);
             return;
         }
         TransactionStatus transaction = manager.getTransaction(isolation.definition());
@@ -48,8 +53,8 @@ record SpringTransactions(
         manager.commit(transaction);
     }
 
-    /** A test that runs jobs on its own thread rolls everything back at its end. */
-    private void inTransactionOfTest(Steps steps) throws Exception {
+    /** Leaves the commit to the owner of the open transaction, which may roll everything back. */
+    private void atSavepoint(Steps steps) throws Exception {
         Connection connection = connection();
         Savepoint start = connection.setSavepoint();
         try {

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -25,8 +26,11 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -50,6 +54,11 @@ class OnceLikeATransactionTest {
                     "UPDATE account SET balance = ?",
                     sql.queryForObject("SELECT balance FROM account", Long.class) + 1);
             jobs.pushResult(item, "jobs", "receipt");
+        }
+
+        @Transactional(transactionManager = "other", isolation = Isolation.SERIALIZABLE)
+        void strictlyElsewhere(WorkItem item) {
+            credit(item);
         }
 
         @Transactional(isolation = Isolation.SERIALIZABLE)
@@ -267,11 +276,7 @@ class OnceLikeATransactionTest {
     void anAspectThatRollsItsOwnTransactionBackLeavesNoPush() {
         AtomicReference<TransactionTemplate> transactions = new AtomicReference<>();
         application(call -> transactions.get().execute(status -> {
-                    try {
-                        call.proceed();
-                    } catch (Throwable thrown) {
-                        throw new IllegalStateException(thrown);
-                    }
+                    proceed(call);
                     if (((WorkItem) call.getArguments()[0]).deliveries() == 1) {
                         throw new IllegalStateException("before the commit");
                     }
@@ -283,6 +288,109 @@ class OnceLikeATransactionTest {
                     assertThat(ftq.texts("jobs")).isEmpty();
                     assertOneCreditAfterARetry(context, ftq);
                 });
+    }
+
+    static class Keyed {
+        private final TransactionTemplate strict;
+
+        @Autowired
+        private Ledger ledger;
+
+        Keyed(PlatformTransactionManager manager) {
+            strict = new TransactionTemplate(manager);
+            strict.setIsolationLevel(Isolation.SERIALIZABLE.value());
+        }
+
+        @FtqWorker(value = "keyed", once = true, onceKey = "'same'")
+        void advised(WorkItem item) {
+            ledger.credit(item);
+        }
+
+        @FtqWorker(value = "template", once = true)
+        void template(WorkItem item) {
+            strict.executeWithoutResult(status -> ledger.credit(item));
+        }
+
+        @FtqWorker(value = "elsewhere", once = true)
+        void elsewhere(WorkItem item) {
+            ledger.strictlyElsewhere(item);
+        }
+    }
+
+    @EnableTransactionManagement(order = -1, proxyTargetClass = true)
+    static class TransactionsFirst {}
+
+    @Test
+    void anAspectThatIsOrderedAfterTransactionsRunsInsideOnce() {
+        application(call -> RunningJob.inOwnTransaction() ? call.proceed() : null)
+                .withUserConfiguration(TransactionsFirst.class)
+                .withBean(Keyed.class)
+                .run(context -> {
+                    afterOneRun(context, "keyed");
+                    assertThat(balance(context)).isOne();
+                });
+    }
+
+    @Test
+    void jobsShareTheirKeyUnderAnAspectThatChangesTheThread() {
+        application(call -> CompletableFuture.supplyAsync(() -> proceed(call), task -> new Thread(task).start())
+                        .get())
+                .withBean(Keyed.class)
+                .run(context -> {
+                    InMemoryFtq ftq = afterOneRun(context, "keyed");
+                    ftq.push("keyed", "b");
+                    ftq.runDueJobs();
+                    assertThat(ftq.items("keyed")).isEmpty();
+                    assertThat(balance(context)).isOne();
+                });
+    }
+
+    @Test
+    void aJobIsNotDoneIfAnAspectSkipsTheCallThatOnceBeginsAgain() {
+        AtomicReference<TransactionTemplate> first = new AtomicReference<>();
+        application(call -> first.get() == null ? null : first.getAndSet(null).execute(status -> proceed(call)))
+                .run(context -> {
+                    first.set(context.getBean(TransactionTemplate.class));
+                    try (LogLines log = new LogLines()) {
+                        afterOneRun(context, "advised-once");
+                        assertThat(log.lines()).anyMatch(line -> line.contains("dead letter"));
+                    }
+                    assertThat(new JdbcTemplate(context.getBean(DataSource.class))
+                                    .queryForList("SELECT name FROM ftq_once"))
+                            .isEmpty();
+                });
+    }
+
+    @Test
+    void aStricterTemplateFailsOneDelivery() {
+        application(MethodInvocation::proceed).withBean(Keyed.class).run(context -> {
+            InMemoryFtq ftq = afterOneRun(context, "template");
+            assertThat(balance(context)).isZero();
+            assertThat(ftq.items("template").get(0).failure().orElseThrow().reason())
+                    .contains("TransactionTemplate");
+            ftq.advance(Duration.ofHours(1));
+            ftq.runDueJobs();
+            assertThat(balance(context)).isOne();
+        });
+    }
+
+    @Test
+    void aStricterServiceOfAnotherDatabaseFailsNothing() {
+        application(MethodInvocation::proceed).withBean(Keyed.class).run(context -> {
+            context.getBeanFactory()
+                    .registerSingleton(
+                            "other", new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
+            afterOneRun(context, "elsewhere");
+            assertThat(balance(context)).isOne();
+        });
+    }
+
+    private static Object proceed(MethodInvocation call) {
+        try {
+            return call.proceed();
+        } catch (Throwable thrown) {
+            throw new IllegalStateException(thrown);
+        }
     }
 
     private static InMemoryFtq afterOneRun(ApplicationContext context, String queue) throws SQLException {
