@@ -6,8 +6,9 @@ from unittest import mock
 
 import ftqueue
 from ftqueue import commands, testing
-from ftqueue._worker import _savepoints
-from ftqueue._worker._once import dialects, outcome, schema
+from ftqueue._wire import _serials
+from ftqueue._worker import _savepoints, _split
+from ftqueue._worker._once import dialects, known, outcome, schema, sources
 from tests import REPOSITORY
 
 
@@ -145,6 +146,23 @@ class OnceTest(unittest.TestCase):
         self.assertEqual(outcome.decode(stored[:-8], None).serial, 0)
         for damaged in (stored + b"x", *(stored[:end] for end in range(len(stored)) if end != len(stored) - 8)):
             self.assertIsNone(outcome.decode(damaged, None))
+
+    def test_a_call_overtakes_a_plain_push_only_if_a_call_is_denied(self):
+        results = [commands.push("a", "x"), *_serials.guarded(1, [commands.push("a", "y")]), commands.push("b", "z")]
+
+        def handle(item):
+            for queue, overtakes in (("a", True), ("b", False)):
+                refusal = ftqueue.RejectedError(ftqueue.Reason.ACCESS_DENIED, f"'bob' needs the right 'push' on queue '{queue}'")
+                self.assertEqual(_split.SplitRequest(item, [], results).split_at(refusal), overtakes)
+
+        testing.call(handle, "")
+
+    def test_a_call_ends_the_pause_of_its_database(self):
+        source = sources.Function(lambda: self.db)
+        source.usable_from = float("inf")
+        with mock.patch.object(known.given, "note", return_value=source):
+            testing.call(self.credit, "")
+        self.assertEqual(source.usable_from, 0)
 
     def test_the_table_is_that_of_ftq(self):
         for vendor in ("postgresql", "mysql", "sqlite"):

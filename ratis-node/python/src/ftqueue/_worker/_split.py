@@ -12,6 +12,7 @@ from typing import Any
 from .. import commands
 from .._connection._engine import Engine
 from .._wire import _checkpoints, _serials, _tracing
+from .._wire._details import missing_right
 from ..commands import Command
 from ..errors import Reason, RejectedError
 from ..items import Item
@@ -60,12 +61,17 @@ class SplitRequest:
         if refusal.reason not in OBSTACLES or 1 in (len(self._ahead), len(self._groups)):
             return False
         # Space comes by itself, so that wait is no reason to overtake the run's plain pushes.
-        overtakes = refusal.reason is Reason.ACCESS_DENIED or never_fit(
+        overtakes = (refusal.reason is Reason.ACCESS_DENIED and not self._denies_only_plain_pushes(refusal)) or never_fit(
             self.pushes, refusal, refused_target(self.command, refusal)
         )
         if calls := self._ahead + self._following or (self._calls() if overtakes else list(takewhile(_is_call, self._groups))):
             self._part(calls, 1)
         return bool(calls)
+
+    def _denies_only_plain_pushes(self, refusal: RejectedError) -> bool:
+        missing = missing_right(refusal.reason, refusal.hint)
+        denied = [group for group in self._groups if missing and any(step.adds[0] == missing[2] for step in group)]
+        return bool(denied) and not any(map(_is_call, denied))
 
     def ask_for_repairs(self, engine: Engine) -> None:
         """The cluster checks rights before serials, so it would go on refusing a call that an operator has sent or dropped."""

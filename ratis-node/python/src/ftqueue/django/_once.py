@@ -92,6 +92,7 @@ def records(backend: Options, queue: str, body: bytes, options: Mapping[str, Any
 
 
 def adopt(run: Run) -> None:
+    _aliases_at_the_start()
     known.adopt(run, _aliases)
 
 
@@ -113,12 +114,17 @@ def _aliases() -> list[Source]:
     return [_source(alias) for alias in list(connections)]
 
 
-class _Alias(Source):
-    named = True
+@cache
+def _aliases_at_the_start() -> frozenset[str]:
+    """Is first called before a job runs. A new worker lacks the aliases that jobs add."""
+    return frozenset(connections)
 
+
+class _Alias(Source):
     def __init__(self, alias: str) -> None:
         super().__init__(f"the database {alias!r}", connections.settings.get(alias, {}).get("NAME"))
         self._alias, self.schemas = alias, named_schemas().get(alias, frozenset())
+        self.named = alias in _aliases_at_the_start()
 
     @contextmanager
     def connect(self, for_sweep: bool) -> Iterator[Any]:
@@ -132,6 +138,8 @@ class _Alias(Source):
                 connection.close()
 
     def how_to_name(self, schema: str) -> str:
+        if not self.named:
+            return f"add {self._alias!r} to DATABASES before the worker starts"
         return f"set FTQUEUE_ONCE_SCHEMAS = {[schema] if self._alias == DEFAULT_DB_ALIAS else {self._alias: [schema]}}"
 
 

@@ -47,7 +47,8 @@ def once(
         raise TypeError("with an engine, the function must take the connection of the transaction as its argument")
     if run:
         run.expect_start(call, "once")
-        known.given.note(source)
+        if noted := known.given.note(source):
+            noted.usable_from = 0.0
     return drivers.finish(source, call.in_turn(run, source) if run else call.without_row(source))
 
 

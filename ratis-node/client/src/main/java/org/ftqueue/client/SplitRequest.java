@@ -11,6 +11,7 @@ import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.SentReport;
 
@@ -89,7 +90,8 @@ final class SplitRequest {
                 .filter(group -> !(group.get(0) instanceof JobCommand.Checkpoint))
                 .toList();
         // Space comes by itself, so that wait is no reason to overtake the run's plain pushes.
-        boolean overtakes = reason == Reason.ACCESS_DENIED || OversizedResults.neverFit(current, refusal);
+        boolean overtakes = (reason == Reason.ACCESS_DENIED && !deniesOnlyPlainPushes(refusal))
+                || OversizedResults.neverFit(current, refusal);
         List<List<QueueCommand>> calls = isPart()
                 ? Stream.concat(ahead.stream(), following.stream()).toList()
                 : overtakes
@@ -100,6 +102,16 @@ final class SplitRequest {
         }
         current = part(calls, 1);
         return true;
+    }
+
+    private boolean deniesOnlyPlainPushes(Outcome.Rejected refusal) {
+        QueueRef queue = MissingRight.of(refusal).map(MissingRight::queue).orElse(null);
+        List<List<QueueCommand>> denied = groups.stream()
+                .filter(group -> group.stream()
+                        .anyMatch(step -> step instanceof QueueCommand.Push push
+                                && push.queue().equals(queue)))
+                .toList();
+        return !denied.isEmpty() && denied.stream().noneMatch(SplitRequest::isCall);
     }
 
     /** Returns the serials of the first calls, as many as one query takes. */

@@ -109,6 +109,15 @@ final class KnownDatabases {
         known.named = true;
     }
 
+    /** Ends the pause after a slow failure. */
+    static void hasAnswered(DataSource database) {
+        for (Known known : KNOWN) {
+            if (known.reference.refersTo(database)) {
+                known.usableFromNanos = Clock.system().monotonicNanos();
+            }
+        }
+    }
+
     static void remove(DataSource database) {
         synchronized (KNOWN) {
             KNOWN.removeIf(each -> each.reference.refersTo(database));

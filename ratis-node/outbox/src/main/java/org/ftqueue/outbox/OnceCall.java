@@ -96,11 +96,10 @@ final class OnceCall implements OnceTransactions.Steps {
     /** Returns the value when its transaction is durable, and the run has all pushes that its job owes. */
     String commitIn(OnceTransactions transactions) throws Exception {
         cluster = run.hasReliableKey() ? run.states().namedReport() : Optional.empty();
-        OnceTransactions reading = run.policy().commitsAreShared() ? new JdbcTransactions(database) : transactions;
         boolean mayBeRepeat = run.hasReliableKey() && run.mayBeRepeat(cluster);
         if (mayBeRepeat || adoption.hasOpenQuestions()) {
             transactions.commit(connection -> place = new OnceTable(connection).exactPlace());
-            adoption.catchUp(database, place(), reading, mayBeRepeat);
+            adoption.catchUp(database, place(), forReading(transactions), mayBeRepeat);
         }
         try {
             commitWhenFree(transactions);
@@ -110,11 +109,26 @@ final class OnceCall implements OnceTransactions.Steps {
                 Sweeper.of(run.states()).used(database, place, keep, owes);
             }
         }
+        KnownDatabases.hasAnswered(database);
         if (ofEarlierRun) {
-            adoption.catchUp(database, place(), reading, false);
+            adoption.catchUp(database, place(), forReading(transactions), false);
         }
         Sweeper.of(run.states()).sweepHereIfNeeded(place());
         return value;
+    }
+
+    /** Prefers plain JDBC, which sees whether a commit has reached the standby. But Hibernate may choose a tenant's database by itself. */
+    private OnceTransactions forReading(OnceTransactions transactions) {
+        if (transactions instanceof JdbcTransactions || !run.policy().commitsAreShared()) {
+            return transactions;
+        }
+        try (Connection connection = database.getConnection()) {
+            return place().url().equals(connection.getMetaData().getURL())
+                    ? new JdbcTransactions(database)
+                    : transactions;
+        } catch (SQLException unreachable) {
+            return transactions;
+        }
     }
 
     private TablePlace place() {
@@ -271,8 +285,10 @@ final class OnceCall implements OnceTransactions.Steps {
             rowLost = true;
             throw new SQLException(rolledBack());
         }
-        place = place == null ? table.place() : place;
         owes = output.owed().isPresent();
+        if (place == null) {
+            place = owes ? table.exactPlace() : table.place();
+        }
         if (owes) {
             JobRun.Output owed = output.owed().get();
             OwedName name = new OwedName(

@@ -210,7 +210,7 @@ final class Sweeper {
     private boolean visit(KnownDatabases.Known known, OnceDatabase database, boolean restored) throws SQLException {
         TablePlace own = database.autoCommitted(OnceTable::place);
         List<String> schemas = known.schemas(database);
-        boolean exists = database.autoCommitted(OnceTable::exists);
+        boolean exists = attempt(() -> database.autoCommitted(OnceTable::exists));
         if (known.isNamed()) {
             named.add(own);
             schemas.forEach(schema -> named.add(new TablePlace(own.url(), schema)));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ftqueue.outbox.OnceScenario.balance;
 import static org.ftqueue.outbox.OnceScenario.book;
 
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -16,6 +17,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.ftqueue.client.JobRun;
+import org.ftqueue.client.RunPolicy;
 import org.ftqueue.testing.InMemoryFtq;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,6 +71,39 @@ class OnceTest extends OnceCases {
         assertThat(ftq.runDueJobsTwice()).isOne();
         assertThat(balance(database())).isEqualTo(205);
         assertThat(ftq.texts("next")).containsExactly("before", "inside");
+    }
+
+    @Test
+    void aRepeatedRunReadsTheDatabaseThatItsFrameworkChooses() throws SQLException {
+        JdbcDataSource withoutTable = new JdbcDataSource();
+        withoutTable.setURL("jdbc:h2:mem:primary");
+        Once once = Once.inNamed(withoutTable).through(new OnceTransactions() {
+            @Override
+            public void commit(Steps steps) throws Exception {
+                new JdbcTransactions(database()).commit(steps);
+            }
+
+            @Override
+            public boolean gatesResults() {
+                return false;
+            }
+        });
+        ftq.push("jobs", "a");
+        ftq.client().work("jobs", item -> {
+            // The kit's policy never reads on a connection of its own.
+            Method setPolicy = JobRun.class.getDeclaredMethod("setPolicy", RunPolicy.class);
+            setPolicy.setAccessible(true);
+            setPolicy.invoke(JobRun.of(item), RunPolicy.OF_A_WORKER);
+            once.run(item, "book", connection -> book(connection, 5));
+            if (item.deliveries() == 1) {
+                throw new IllegalStateException("after the commit");
+            }
+        });
+        ftq.runDueJobs();
+        ftq.advance(Duration.ofHours(1));
+        ftq.runDueJobs();
+        assertThat(ftq.items("jobs")).isEmpty();
+        assertThat(balance(database())).isEqualTo(5);
     }
 
     @Test
