@@ -180,7 +180,7 @@ public final class FtqNode implements AutoCloseable {
             }
             return node;
         } catch (IOException | RuntimeException e) {
-            Optional<String> bug = node == null ? Optional.empty() : node.halts.explainFailedStart();
+            Optional<String> bug = node == null ? Optional.empty() : node.halts.explainFailedStart(e);
             release(node, lock, sockets);
             throw e instanceof NodeStartException refusal
                     ? refusal

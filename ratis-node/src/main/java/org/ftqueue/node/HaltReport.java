@@ -41,7 +41,10 @@ public record HaltReport(BrokenState broken) {
 
     private String nextStep(Path directory) {
         if (!broken.isBug()) {
-            return "this node lacks memory, or its installation is damaged; fix that, and start it again. The cluster needs no recovery";
+            return "this node lacks memory, or its installation is damaged; fix that, and start it again"
+                    + (broken.index() == BrokenState.NO_ENTRY
+                            ? ". The cluster needs no recovery"
+                            : ". If all nodes still halt at entry " + broken.index() + ", see the manual");
         } else if (broken.index() == BrokenState.NO_ENTRY) {
             return "this is a bug in FTQueue, and nothing is lost. Start the node again; if it halts again, see the manual";
         }

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.ftqueue.observe.EventLog;
+import org.ftqueue.ordering.MalformedSnapshotException;
 import org.ftqueue.ordering.NewerVersionException;
 import org.ftqueue.statemachine.BrokenState;
 import org.ftqueue.statemachine.Replica;
+import org.ftqueue.text.StackTraces;
 import org.jspecify.annotations.Nullable;
 
 /** Ends a node whose state or disk cannot be trusted. Nothing may be answered any more, so nothing is closed in order. Thread-safe. */
@@ -47,8 +49,12 @@ final class Halts {
     }
 
     /** Explains a failed start if a bug has caused it, and then returns one line about it. */
-    Optional<String> explainFailedStart() {
-        return replica.broken().filter(BrokenState::isBug).map(broken -> {
+    Optional<String> explainFailedStart(Exception failure) {
+        Optional<BrokenState> malformed = StackTraces.causes(failure)
+                .filter(MalformedSnapshotException.class::isInstance)
+                .findFirst()
+                .map(BrokenState::outsideEntry);
+        return replica.broken().or(() -> malformed).filter(BrokenState::isBug).map(broken -> {
             publish("its stored state cannot be loaded", broken);
             return "loading its state met a bug in FTQueue; see " + directory.resolve(HaltFile.NAME);
         });

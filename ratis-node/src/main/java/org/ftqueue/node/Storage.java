@@ -100,7 +100,7 @@ public final class Storage implements AutoCloseable {
 
     private void fitLogToHeap(VerifyResult verified, EventLog events) throws IOException {
         long mostEntries = LogBudget.ofProcess().logEntries();
-        long entries = LongLog.shorten(directory, verified, mostEntries);
+        long entries = LongLog.shorten(directory, verified, mostEntries, SnapshotTrial::loads);
         if (entries > mostEntries) {
             events.warning("the log has " + entries + " entries, and this heap is meant for " + mostEntries
                     + "; the next snapshots shorten the log. If the node runs out of memory before that,"

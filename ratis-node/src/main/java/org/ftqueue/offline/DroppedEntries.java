@@ -10,6 +10,7 @@ import org.ftqueue.edge.OperationName;
 import org.ftqueue.node.HaltFile;
 import org.ftqueue.node.NodeStartException;
 import org.ftqueue.ordering.OrderedEntry;
+import org.ftqueue.ordering.raft.disk.SegmentFile;
 import org.ftqueue.text.ShellWord;
 import org.jspecify.annotations.Nullable;
 
@@ -80,13 +81,22 @@ final class DroppedEntries {
         return first;
     }
 
-    /** Returns a heading, and a line for each of the first requests. */
-    List<String> lines() {
-        List<String> lines = new ArrayList<>(List.of("Requests that are dropped: " + requests + "."));
+    /** Returns the range of entries, and a line for each of the first requests that the newest log still has. */
+    List<String> lines() throws IOException {
+        Recovery.Survivor newest = recovery.withNewestLog();
+        long last = newest.log().index();
+        List<SegmentFile> segments = newest.log().directory().segments();
+        long firstStored = segments.isEmpty() ? last + 1 : segments.get(0).first();
+        List<String> lines = new ArrayList<>(List.of("Entries that are dropped: " + index + " to " + last + "."));
+        if (firstStored > index) {
+            lines.add(
+                    "Warning: " + newest.id() + " has applied entries " + index + " to " + (firstStored - 1)
+                            + ", and its log no longer has them. Their requests are lost too, but are not counted or listed here.");
+        }
+        lines.add("Requests that are dropped: " + (firstStored > index ? "at least " : "") + requests + ".");
         lines.addAll(listed);
         if (requests > MOST_LISTED) {
-            lines.add("  'ftq log dump " + ShellWord.of(recovery.withNewestLog().directory()) + " --from " + index
-                    + "' shows the rest.");
+            lines.add("  'ftq log dump " + ShellWord.of(newest.directory()) + " --from " + index + "' shows the rest.");
         }
         return lines;
     }

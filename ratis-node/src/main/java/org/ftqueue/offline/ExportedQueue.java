@@ -21,6 +21,8 @@ import org.ftqueue.text.ShellWord;
 final class ExportedQueue {
     private static final int LONGEST_NAME = 100;
     private static final String OMITTED_ATTRIBUTES = "FTQueue.OmittedAttributes";
+    private static final String REPEATS =
+            ". Warning: importing them repeats 'once' and steps, so first delete the lines of jobs that must not repeat:";
 
     private final Label label;
     private final Part waiting;
@@ -83,18 +85,25 @@ final class ExportedQueue {
         }
     }
 
-    /** Returns what an operator must know of the files, which are in this directory now. {@code key} names this recovery. */
-    List<String> lines(Path directory, String key) {
+    /**
+     * Returns what an operator must know of the files, which are in this directory now.
+     *
+     * @param key names this recovery
+     * @param proven whether the state has every confirmed request, and so knows every delivery
+     */
+    List<String> lines(Path directory, String key, boolean proven) {
         List<String> lines = new ArrayList<>();
         if (waiting.jobs > 0) {
-            lines.add("Jobs of '" + label + "' that were never delivered: " + waiting.jobs + ". To push them again:");
+            lines.add("Jobs of '" + label
+                    + (proven
+                            ? "' that were never delivered: " + waiting.jobs + ". To push them again:"
+                            : "' that lost requests may have delivered: " + waiting.jobs + REPEATS));
             lines.add(importCommand(directory.resolve(waiting.file), key));
         }
         if (delivered.jobs > 0) {
-            lines.add(
-                    "Jobs of '" + label + "' that may have run, with the rest of their ordered groups: "
-                            + delivered.jobs
-                            + ". Warning: importing them repeats 'once' and steps, so first delete the lines of jobs that must not repeat:");
+            lines.add("Jobs of '" + label + "' that may have run, with the rest of their ordered groups: "
+                    + delivered.jobs
+                    + REPEATS);
             lines.add(importCommand(directory.resolve(delivered.file), key + "-delivered"));
         }
         if (incomplete > 0) {

@@ -290,7 +290,7 @@ public final class Recovery implements AutoCloseable {
                             usable);
         } catch (IOException e) {
             throw newest().damage().isPresent() ? unusable(newest().directory(), e) : e;
-        } catch (RuntimeException | StackOverflowError | AssertionError e) {
+        } catch (RuntimeException | StackOverflowError | AssertionError | ExceptionInInitializerError e) {
             BrokenState broken = state.broken().filter(BrokenState::isBug).orElse(null);
             if (broken == null) {
                 throw e;

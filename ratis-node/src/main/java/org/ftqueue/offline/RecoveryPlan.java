@@ -5,11 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import org.ftqueue.api.Envelope;
@@ -19,6 +21,7 @@ import org.ftqueue.env.DurableFiles;
 import org.ftqueue.env.FileAccess;
 import org.ftqueue.node.HaltReport;
 import org.ftqueue.node.NodeStartException;
+import org.ftqueue.node.SnapshotTrial;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.ordering.OrderedEntry;
@@ -33,7 +36,7 @@ import org.ftqueue.text.StackTraces;
 
 /**
  * A {@link Recovery} that changes the state, to get past a bug: it ends before an entry, empties queues, or pauses all. Creating the
- * plan rehearses the changes in memory. It holds one state at a time, and so replays the log up to three times. For one thread.
+ * plan rehearses the changes in memory. It holds one state at a time, and so replays the log several times. For one thread.
  */
 public final class RecoveryPlan {
     private static final String EXPORTED = "exported-";
@@ -43,6 +46,7 @@ public final class RecoveryPlan {
     private final List<String> doubts = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
     private final Map<SnapshotFile, Boolean> readable = new HashMap<>();
+    private final Map<Label, Set<Timer>> failedTimers = new HashMap<>();
     private Optional<BrokenState> failure = Optional.empty();
     private Optional<String> obstacle = Optional.empty();
     private List<ChunkName> lostChunks = List.of();
@@ -83,7 +87,28 @@ public final class RecoveryPlan {
                         survivor.hasForgottenEntries() || survivor.log().tail().isPresent())
                 .forEach(survivor ->
                         doubts.add("the log of " + survivor.id() + " is damaged, or conflicts with the others"));
-        rehearse(failed, pauseNotes);
+        if (!doubts.isEmpty() && !changes.emptied().isEmpty()) {
+            lines.add("Warning: any exported job may have run already, in whichever file it is.");
+        }
+        failure.ifPresent(this::noteTimer);
+        // An entry ends at its first exception, so each rehearsal shows only one more timer.
+        int commonLines = lines.size();
+        while (rehearse(failed, pauseNotes).filter(this::noteTimer).isPresent()) {
+            lines.subList(commonLines, lines.size()).clear();
+        }
+    }
+
+    /** Notes the failed timer for the queues that are emptied. Returns whether it is new for one of them. */
+    private boolean noteTimer(BrokenState broken) {
+        boolean added = false;
+        for (Label label : broken.queues()) {
+            if (broken.timer().isPresent() && changes.emptied().contains(label)) {
+                added |= failedTimers
+                        .computeIfAbsent(label, any -> EnumSet.noneOf(Timer.class))
+                        .add(broken.timer().get());
+            }
+        }
+        return added;
     }
 
     private OrderedEntry examine(long index) throws IOException {
@@ -102,10 +127,18 @@ public final class RecoveryPlan {
     private void explain(BrokenState broken) {
         HaltReport report = new HaltReport(broken);
         lines.add("That entry fails in " + report.work() + "; queues: " + report.queues() + ".");
+        if (!broken.isBug()) {
+            doubts.add("entry " + broken.index() + " may fail only for lack of memory or in a damaged installation");
+        }
         broken.request().ifPresent(request -> {
             if (request.kind() == Envelope.Kind.SCHEDULE) {
                 lines.add("Warning: " + report.caller()
                         + " is removed, since it would run again at once. Add it again when the bug is fixed.");
+            } else if (request.kind() == Envelope.Kind.BACKLOG) {
+                lines.add(
+                        "Warning: the new leader can move the same items between heap and disk, and halt again. To prevent that, give "
+                                + (broken.queues().isEmpty() ? "--empty-queue for their queue" : report.emptyOptions())
+                                + ".");
             } else if (!request.kind().isOfLeader()) {
                 lines.add(
                         "Stop its caller before you start the cluster: " + report.caller()
@@ -117,15 +150,18 @@ public final class RecoveryPlan {
     private static Optional<BrokenState> bugAt(OrderedEntry entry, Replica state) {
         try {
             state.deliver(entry, ReplicatedStateMachine.Answers.IGNORED);
-        } catch (RuntimeException | StackOverflowError | AssertionError e) {
-            if (state.broken().filter(BrokenState::isBug).isEmpty()) {
+        } catch (RuntimeException | Error e) {
+            if (state.broken()
+                    .filter(broken -> broken.isBug() || e instanceof Error)
+                    .isEmpty()) {
                 throw e;
             }
         }
         return state.broken();
     }
 
-    private void rehearse(Optional<OrderedEntry> failed, Function<Replica, List<String>> pauseNotes)
+    /** Returns how the timers of the failed entry still fail. */
+    private Optional<BrokenState> rehearse(Optional<OrderedEntry> failed, Function<Replica, List<String>> pauseNotes)
             throws IOException {
         ReplayedChunks chunks = new ReplayedChunks();
         Replica state = replay(chunks);
@@ -138,11 +174,11 @@ public final class RecoveryPlan {
             lines.addAll(pauseNotes.apply(state));
             pause(state);
         }
-        obstacle = failed.map(entry ->
+        Optional<BrokenState> again = failed.map(entry ->
                         new OrderedEntry(entry.index(), entry.stampNanos(), entry.dayMillis(), List.of(), entry.crc()))
-                .flatMap(onlyTime -> bugAt(onlyTime, state))
-                .map(this::haltsAgain)
-                .or(() -> snapshotBug(state));
+                .flatMap(onlyTime -> bugAt(onlyTime, state));
+        obstacle = again.map(this::haltsAgain).or(() -> snapshotBug(state));
+        return again;
     }
 
     private String haltsAgain(BrokenState broken) {
@@ -168,18 +204,9 @@ public final class RecoveryPlan {
         Replica state = recovery.replay(
                 chunks,
                 changes.before().orElse(Long.MAX_VALUE),
-                snapshot -> readable.computeIfAbsent(snapshot, RecoveryPlan::isReadable));
+                snapshot -> readable.computeIfAbsent(snapshot, SnapshotTrial::loads));
         failure.flatMap(BrokenState::request).ifPresent(state::endSourceOf);
         return state;
-    }
-
-    private static boolean isReadable(SnapshotFile snapshot) {
-        try {
-            SnapshotFile.load(snapshot.path(), new Replica(task -> {})::restore);
-            return true;
-        } catch (IOException | RuntimeException damageOrBug) {
-            return false;
-        }
     }
 
     /** Returns lines about the emptied queues. */
@@ -188,14 +215,18 @@ public final class RecoveryPlan {
         for (Label label : changes.emptied()) {
             notes.add("Queue '" + label + "' stays, empty and paused. Jobs that go to files: "
                     + contents(state, label).size() + ".");
-            Optional<Timer> timer =
-                    failure.filter(broken -> broken.queues().contains(label)).flatMap(BrokenState::timer);
-            timer.filter(Timer.KEY::equals)
-                    .ifPresent(any -> notes.add("It forgets its push keys, so a repeated push is stored again."));
-            timer.filter(Timer.DONE::equals)
-                    .ifPresent(any -> notes.add("Its done items are deleted, with their results."));
+            Set<Timer> timers = failedTimers.getOrDefault(label, Set.of());
+            if (timers.contains(Timer.KEY)) {
+                notes.add("It forgets its push keys, so a repeated push is stored again.");
+            }
+            if (timers.contains(Timer.DONE)) {
+                notes.add("Its done items are deleted, with their results.");
+            }
+            if (timers.contains(Timer.SQS)) {
+                notes.add("If it has a running SQS move task, that task is cancelled.");
+            }
             state.restoredQueues()
-                    .empty(label, timer)
+                    .empty(label, timers)
                     .forEach(batch -> notes.add("Batch '" + batch
                             + "' counts its jobs in that queue as failed, and its follow-up does not wait for them."));
         }
@@ -248,7 +279,10 @@ public final class RecoveryPlan {
         return new Applied(
                 cluster,
                 application.queues.stream()
-                        .flatMap(queue -> queue.lines(application.exported, "recovery-" + cluster.index()).stream())
+                        .flatMap(queue ->
+                                queue
+                                        .lines(application.exported, "recovery-" + cluster.index(), doubts.isEmpty())
+                                        .stream())
                         .toList());
     }
 
@@ -288,7 +322,7 @@ public final class RecoveryPlan {
         @Override
         public void finish(Path prepared, Path work) throws IOException {
             for (RaftDirectory log : RaftDirectory.in(prepared.resolve("raft"))) {
-                if (!isReadable(log.newestSnapshot().orElseThrow())) {
+                if (!SnapshotTrial.loads(log.newestSnapshot().orElseThrow())) {
                     throw new IOException(
                             "the new state cannot be read back, so nothing was changed; empty another queue, or use a version without the bug");
                 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Label;
+import org.ftqueue.ordering.MalformedSnapshotException;
 import org.ftqueue.ordering.NewerVersionException;
 import org.ftqueue.statemachine.queue.state.Timer;
 
@@ -35,9 +36,11 @@ public record BrokenState(
     /** Returns whether the cause is in the code, and not a disk, a lack of memory, a damaged installation or data of a newer version. */
     public boolean isBug() {
         for (Throwable each = cause; each != null; each = each.getCause()) {
-            if (each instanceof IOException
+            if (each instanceof MalformedSnapshotException) {
+                return true;
+            } else if (each instanceof IOException
                     || each instanceof OutOfMemoryError
-                    || each instanceof LinkageError
+                    || (each instanceof LinkageError && !(each instanceof ExceptionInInitializerError))
                     || each instanceof NewerVersionException) {
                 return false;
             }

@@ -73,6 +73,14 @@ class HaltFileTest {
     }
 
     @Test
+    void aFailedInitializerIsABugAndAMissingClassIsNone() {
+        assertThat(BrokenState.outsideEntry(new ExceptionInInitializerError(new ArithmeticException()))
+                        .isBug())
+                .isTrue();
+        assertThat(BrokenState.outsideEntry(new NoClassDefFoundError()).isBug()).isFalse();
+    }
+
+    @Test
     void aReadOfANewerVersionBreaksTheStateWhichThenShowsNothing() {
         ReplicaRig rig = new ReplicaRig();
         rig.deliver(Rig.founding(), Rig.raiseLevel());

@@ -75,6 +75,7 @@ class RecoveryTest {
             assertThat(state.figures().items()).isEqualTo(2 * PUSHES);
         }
         aDamagedTailIsLeftOut(two);
+        purgedEntriesAreReportedAsDropped(one, two);
         Path foreign = data.resolve("foreign");
         aNodeOfAnotherCluster(foreign);
         assertThatThrownBy(() -> Recovery.of(List.of(three, foreign)))
@@ -129,6 +130,18 @@ class RecoveryTest {
         Path directory = data.resolve(id.value());
         new ClusterSeed("test", new UUID(3, 4), members, state, directories -> {}).writeTo(directory, id);
         return directory;
+    }
+
+    private static void purgedEntriesAreReportedAsDropped(Path halted, Path ahead) throws IOException {
+        try (Recovery both = Recovery.of(List.of(halted, ahead))) {
+            long index = both.survivors().get(0).log().index();
+            String range = index + " to " + both.newest().log().index();
+            for (SegmentFile segment : both.newest().log().directory().segments()) {
+                Files.delete(segment.path());
+            }
+            assertThat(String.join("\n", new DroppedEntries(both, index).lines()))
+                    .contains("dropped: " + range, "n2 has applied entries " + range, "at least 0");
+        }
     }
 
     private static void aDamagedTailIsLeftOut(Path directory) throws IOException {

@@ -38,8 +38,9 @@ final class FaultyBuild {
             new PlantedBug(
                     MACHINE,
                     "followUps.pushDue(stampNanos, creators);",
-                    "if (" + has("command", "bad-command")
-                            + ") { Integer.parseInt(new String(command)); } followUps.pushDue(stampNanos, creators);"),
+                    "if (" + has("command", "bad-command") + ") { Integer.parseInt(new String(command)); } if ("
+                            + has("command", "bad-size")
+                            + ") { throw new OutOfMemoryError(); } followUps.pushDue(stampNanos, creators);"),
             PlantedBug.throwing(
                     MACHINE,
                     "Outcome applyToSchedule(Position at, byte[] step, Function<Identity, Permissions> rights) {",
@@ -52,6 +53,11 @@ final class FaultyBuild {
                     "statemachine/queue/paging/QueueBacklog.java",
                     "public View view() {",
                     "queues.freeze().values().stream().anyMatch(queue -> " + filled("bad-pager") + ")"),
+            new PlantedBug(
+                    "statemachine/StateMachineHost.java",
+                    "queues.restoreTime(stampNanos);",
+                    "queues.restoreTime(stampNanos); if (queues.restored().contents(Label.of(\"bad-format\"))"
+                            + ".filter(jobs -> jobs.size() > 0).isPresent()) { throw new IOException(); }"),
             PlantedBug.throwing(SNAPSHOT, "out.writeLong(queue.popped());", filled("bad-writer")),
             PlantedBug.throwing(
                     "statemachine/queue/state/Bookkeeping.java", "queues.restore(queue);", filled("bad-loader")));

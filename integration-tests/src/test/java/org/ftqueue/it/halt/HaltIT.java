@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -229,6 +230,12 @@ class HaltIT {
                 .doesNotContain("exit 0");
         assertThat(recover(advice(odd) + " --apply"))
                 .contains("exit 1", "confirmed requests may be lost", "the other nodes or the earlier version");
+        List<Path> oddLast = cluster.nodes().stream()
+                .sorted(Comparator.comparing(odd::equals))
+                .map(cluster::dataOf)
+                .toList();
+        assertThat(recover(oddLast, advice(odd) + " --apply --allow-lost-requests"))
+                .contains("exit 1", "nothing was changed", "must start from " + odd);
 
         cluster.nodes().forEach(id -> startWith(id, Distribution.ofSystemProperty()));
         assertThat(done("queue size good")).isEqualTo("4");
@@ -263,6 +270,39 @@ class HaltIT {
         assertThat(recover(advice(N1) + " --apply")).contains("exit 1", "a later leader has accepted requests");
         assertThat(recover(advice(N1) + " --apply --allow-lost-requests"))
                 .contains("exit 0", "'good' lose their unique keys");
+    }
+
+    @Tag("full")
+    @Test
+    void anEntryThatAlwaysLacksMemoryIsDroppedOnlyWithoutAProof() throws Exception {
+        start(faulty.distribution(), ONE);
+        haltBy("good", "bad-size");
+        String options = Files.readString(haltFile(N1))
+                .replaceAll("(?s).*still halt at entry (\\d+).*", "--before $1 --empty-queue good --apply");
+        assertThat(recover(options)).contains("exit 1", "lack of memory");
+        assertThat(recover(options + " --allow-lost-requests"))
+                .contains("exit 0", "any exported job may have run", "may have delivered: 3")
+                .doesNotContain("never delivered", "at least");
+    }
+
+    @Tag("full")
+    @Test
+    void theTimersOfTwoQueuesCanFailInOneEntry() throws Exception {
+        start(faulty.distribution(), ONE);
+        try (FtqClient client = client()) {
+            for (String label : List.of("bad-timer-a", "bad-timer-b")) {
+                done("queue create Q; queue set Q --keep-done 1s; queue push Q x".replace("Q", label));
+            }
+            client.submit(new QueueCommand.Transaction(List.of(
+                            new QueueCommand.Acknowledge(take(client, "bad-timer-a")),
+                            new QueueCommand.Acknowledge(take(client, "bad-timer-b")))))
+                    .join();
+            client.abort();
+        }
+        cluster.awaitEnded(N1);
+        assertThat(recover(advice(N1))).contains("would halt again", "add --empty-queue");
+        assertThat(recover(advice(N1) + " --empty-queue bad-timer-a --empty-queue bad-timer-b --apply"))
+                .containsSubsequence("exit 0", "done items are deleted", "done items are deleted");
     }
 
     @Tag("full")
@@ -305,8 +345,9 @@ class HaltIT {
 
     @Tag("full")
     @ParameterizedTest
-    @ValueSource(strings = {"bad-pager", "bad-writer", "bad-loader"})
+    @ValueSource(strings = {"bad-pager", "bad-writer", "bad-loader", "bad-format"})
     void aQueueThatHaltsANodeOutsideAnEntryCanBeEmptied(String label) throws Exception {
+        boolean atStart = Set.of("bad-loader", "bad-format").contains(label);
         start(faulty.distribution(), ONE.withItemMemory(64).withSnapshotEvery(100));
         try (FtqClient client = client()) {
             client.create(Label.of(label)).join();
@@ -314,21 +355,23 @@ class HaltIT {
             Awaitility.await().pollInterval(Duration.ofMillis(10)).until(() -> {
                 var unusedRead = client.read(new QueueCommand.Query.Limits());
                 return cluster.hasExited(N1)
-                        || (label.equals("bad-loader")
+                        || (atStart
                                 && cluster.status(N1)
                                         .filter(status -> status.snapshotIndex() > 0)
                                         .isPresent());
             });
             client.abort();
         }
-        if (label.equals("bad-loader")) {
+        if (atStart) {
             cluster.terminate(N1);
             cluster.restart(N1);
         }
         cluster.awaitEnded(N1);
         assertThat(haltFile(N1))
                 .content()
-                .contains("IllegalStateException", "\tat org.ftqueue.statemachine")
+                .contains(
+                        label.equals("bad-format") ? "IOException" : "IllegalStateException",
+                        "\tat org.ftqueue.statemachine")
                 .doesNotContain("--before");
         assertThat(recover("--apply --empty-queue " + label)).contains("exit 0", "never delivered: 1");
         cluster.restart(N1);

@@ -2,10 +2,11 @@ package org.ftqueue.ordering.leader;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.ftqueue.api.Envelope;
@@ -36,8 +37,8 @@ public final class ScheduleRunner implements AutoCloseable {
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("schedules"));
 
-    /** The steps that have no outcome yet. */
-    private final AtomicInteger unanswered = new AtomicInteger();
+    /** A token for each step that has no outcome yet. */
+    private final Set<Object> unanswered = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates a runner; {@link #start} starts it.
@@ -73,18 +74,29 @@ public final class ScheduleRunner implements AutoCloseable {
 
     /** Orders what is due, unless the previous round is unfinished. For one thread. */
     public void look() {
-        if (engine.accepting() && unanswered.get() == 0) {
+        if (engine.accepting() && unanswered.isEmpty()) {
             List<Step> steps = planner.steps(schedules.get(), clock.timeOfDayMillis());
             for (Step step : steps) {
-                Envelope request = Envelope.schedule(step.encode());
-                unanswered.incrementAndGet();
-                engine.submit(request, outcome -> answered(step, outcome));
+                order(step);
             }
         }
     }
 
+    private void order(Step step) {
+        Object token = new Object();
+        unanswered.add(token);
+        try {
+            engine.submit(Envelope.schedule(step.encode()), outcome -> {
+                unanswered.remove(token);
+                answered(step, outcome);
+            });
+        } catch (RuntimeException e) {
+            unanswered.remove(token);
+            throw e;
+        }
+    }
+
     private void answered(Step step, Outcome outcome) {
-        unanswered.decrementAndGet();
         if (outcome instanceof Outcome.Applied applied) {
             Reason.ofCode((int) QueueReplies.decodeNumber(applied.reply()))
                     .ifPresent(reason -> warnings.accept("schedule '" + step.name() + "' cannot push its item ("

@@ -26,6 +26,7 @@ import org.ftqueue.env.DurableFiles;
 import org.ftqueue.env.FileErrors;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.MalformedSnapshotException;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.disk.MembersFile;
@@ -242,8 +243,13 @@ final class SnapshotStore implements Snapshots {
             return Optional.empty();
         }
         Path file = latest.getFile().getPath();
-        SnapshotFile.load(file, stateMachine::restore);
-        chunks.require(new SnapshotFile(file, latest.getTerm(), latest.getIndex()).chunks());
+        SnapshotFile snapshot = new SnapshotFile(file, latest.getTerm(), latest.getIndex());
+        try {
+            SnapshotFile.load(file, stateMachine::restore);
+        } catch (IOException e) {
+            throw snapshot.isIntact() ? new MalformedSnapshotException(e) : e;
+        }
+        chunks.require(snapshot.chunks());
         releaseChunks();
         return Optional.of(latest.getTermIndex());
     }

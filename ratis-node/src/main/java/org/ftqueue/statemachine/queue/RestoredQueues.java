@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.statemachine.machine.LevelRule;
@@ -98,19 +99,22 @@ public final class RestoredQueues {
     /**
      * Purges and pauses a queue that exists. Returns the names of the batches that count some of its jobs as failed now.
      *
-     * @param failed the timer that has thrown in this queue; if it is that of push keys or done items, these go too
+     * @param failed the timers that have thrown in this queue; their push keys, done items or SQS tasks go too
      */
-    public List<Label> empty(Label label, Optional<Timer> failed) {
+    public List<Label> empty(Label label, Set<Timer> failed) {
         BatchTable before = queues.batches();
         bookkeeping.beginCommand();
         Queue queue = queues.write(queues.existing(QueueRef.of(label)));
         queue.removeAll(Departure.PURGED);
         queue.setSettings(queue.settings().withPaused(true));
         queue.setPace(Pace.FREE);
-        while (failed.equals(Optional.of(Timer.KEY)) && queue.keys().size() > 0) {
+        while (failed.contains(Timer.KEY) && queue.keys().size() > 0) {
             queue.forgetFirstKey();
         }
-        if (failed.equals(Optional.of(Timer.DONE))) {
+        if (failed.contains(Timer.SQS) && queue.sqs().isUsed()) {
+            queue.setSqs(queue.sqs().withoutProgress());
+        }
+        if (failed.contains(Timer.DONE)) {
             queues.write(-queue.id()).removeAll(Departure.PURGED);
         }
         bookkeeping.afterChange();

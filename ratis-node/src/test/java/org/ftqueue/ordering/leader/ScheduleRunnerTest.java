@@ -1,6 +1,7 @@
 package org.ftqueue.ordering.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,10 +37,14 @@ class ScheduleRunnerTest {
     private final ScheduleRunner runner = new ScheduleRunner(node, state.replica::schedules, node, warnings::add);
     private long nowMillis = 1_800_000_000_000L;
     private boolean leads = true;
+    private boolean faulty;
 
     private final class Node implements OrderingEngine, Clock {
         @Override
         public void submit(Envelope envelope, Consumer<Outcome> answer) {
+            if (faulty) {
+                throw new IllegalStateException("a bug");
+            }
             submitted.add(new Submitted(envelope, answer));
         }
 
@@ -115,6 +120,16 @@ class ScheduleRunnerTest {
         lookAndApply();
         runner.look();
         assertThat(submitted).isEmpty();
+        assertThat(state.replica.figures().items()).isEqualTo(1);
+    }
+
+    @Test
+    void aStepIsOrderedAgainAfterTheEngineHasThrown() {
+        nowMillis += 1_000;
+        faulty = true;
+        assertThatThrownBy(runner::look).hasMessage("a bug");
+        faulty = false;
+        lookAndApply();
         assertThat(state.replica.figures().items()).isEqualTo(1);
     }
 

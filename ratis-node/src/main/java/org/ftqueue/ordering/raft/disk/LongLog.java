@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.ftqueue.env.DurableFiles;
 
 /**
@@ -20,14 +21,17 @@ public final class LongLog {
      * Shortens the log if it has more than so many entries. Call it before Ratis opens the log.
      *
      * @param verified what the directory holds; its leftovers must be cleared away, and its files fsynced
+     * @param loads tries the snapshot; if that fails, the log stays, since a recovery needs it
      * @return the number of entries in the log afterwards
      */
-    public static long shorten(RaftDirectory directory, VerifyResult verified, long mostEntries) throws IOException {
+    public static long shorten(
+            RaftDirectory directory, VerifyResult verified, long mostEntries, Predicate<SnapshotFile> loads)
+            throws IOException {
         if (verified.log().entries() <= mostEntries) {
             return verified.log().entries();
         }
-        if (verified.snapshot().isPresent() && hasMembersWithoutLog(directory)) {
-            purgeBefore(directory, verified.snapshot().get().index());
+        if (hasMembersWithoutLog(directory) && verified.snapshot().filter(loads).isPresent()) {
+            purgeBefore(directory, verified.snapshot().orElseThrow().index());
         }
         List<SegmentFile> kept = directory.segments();
         SegmentFile last = kept.get(kept.size() - 1);

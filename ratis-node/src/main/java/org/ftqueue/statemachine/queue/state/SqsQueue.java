@@ -12,6 +12,7 @@ import org.ftqueue.api.Identity;
 import org.ftqueue.api.SqsAttribute;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.SqsReplies.Definition;
+import org.ftqueue.api.SqsReplies.MoveState;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.machine.TextSize;
@@ -89,6 +90,14 @@ public record SqsQueue(Definition definition, long purgedBelow, Retention retent
     /** Returns it after the items below this number were purged. */
     public SqsQueue purged(long pushed) {
         return of(definition, pushed, retention, moves);
+    }
+
+    /** Returns it with its move task cancelled, and without the ages of items. The retention period stays in force. */
+    public SqsQueue withoutProgress() {
+        MoveTasks ended = moves.isRunning()
+                ? moves.with(moves.newest().after(0, MoveState.CANCELLED, ""), Deadline.NEVER)
+                : moves;
+        return of(definition, purgedBelow, Retention.NONE.dueAt(retention.dueNanos()), ended);
     }
 
     /** Returns the replicated time at which {@code SqsTasks} has work in this queue, or {@link Deadline#NEVER}. */

@@ -80,10 +80,12 @@ class StorageVerifierTest {
         written.members(3);
         written.snapshot(4);
 
-        assertThat(LongLog.shorten(written.directory, cured(), 9)).isEqualTo(9);
+        assertThat(LongLog.shorten(written.directory, cured(), 9, snapshot -> true))
+                .isEqualTo(9);
         assertThat(segmentNames()).containsExactly("log_0-2", "log_3-5", "log_inprogress_6");
 
-        assertThat(LongLog.shorten(written.directory, cured(), 8)).isEqualTo(6);
+        assertThat(LongLog.shorten(written.directory, cured(), 8, snapshot -> true))
+                .isEqualTo(6);
         assertThat(segmentNames()).containsExactly("log_3-5", "log_6-8");
         assertThat(examine().remains()).isEmpty();
         assertThat(written.read()).extracting(LogRecord::index).containsExactly(3L, 4L, 5L, 6L, 7L, 8L);
@@ -94,11 +96,16 @@ class StorageVerifierTest {
         writeNineEntries();
         written.members(3);
         Files.write(written.snapshot(7), new byte[100]);
-        assertThat(LongLog.shorten(written.directory, cured(), 1)).isEqualTo(9);
+        assertThat(LongLog.shorten(written.directory, cured(), 1, snapshot -> true))
+                .isEqualTo(9);
 
         written.snapshot(8);
+        assertThat(LongLog.shorten(written.directory, cured(), 1, snapshot -> false))
+                .isEqualTo(9);
+
         Files.delete(written.directory.configuration());
-        assertThat(LongLog.shorten(written.directory, cured(), 1)).isEqualTo(9);
+        assertThat(LongLog.shorten(written.directory, cured(), 1, snapshot -> true))
+                .isEqualTo(9);
     }
 
     private void writeNineEntries() throws IOException {

@@ -157,7 +157,7 @@ public final class RecoverCommand extends ShellCommand {
     private void runPlan(Recovery recovery, RecoveryPlan.Changes changes, List<String> story, Invocation shell)
             throws IOException {
         RecoveryPlan plan = new RecoveryPlan(recovery, changes, RestoreNotes::ofPause);
-        Optional<String> refusal = refusal(plan, changes);
+        Optional<String> refusal = refusal(recovery, plan, changes);
         if (apply && refusal.isPresent()) {
             throw new Failure(ExitCode.REJECTED, "nothing was changed: " + refusal.get());
         }
@@ -184,11 +184,16 @@ public final class RecoverCommand extends ShellCommand {
         applied.lines().forEach(line -> warn(line, story, shell));
     }
 
-    private Optional<String> refusal(RecoveryPlan plan, RecoveryPlan.Changes changes) {
+    private Optional<String> refusal(Recovery recovery, RecoveryPlan plan, RecoveryPlan.Changes changes) {
         if (changes.avoidBug() && !plan.doubts().isEmpty() && !allowLostRequests) {
             return Optional.of(
                     doubts(plan)
                             + ". Give the directory of every member. If the other nodes or the earlier version get past the bug, run those instead; --allow-lost-requests accepts the loss");
+        } else if (changes.avoidBug()
+                && !recovery.newest().equals(recovery.survivors().get(0))) {
+            return Optional.of(
+                    "the new cluster must start from " + recovery.newest().id()
+                            + ", but only the first directory is changed, since the others may be copies; run the command on that node, with its own directory first");
         } else if (!plan.lostChunks().isEmpty() && !allowLostChunks) {
             return Optional.of("no survivor has a valid copy of " + LostChunksException.describe(plan.lostChunks())
                     + "; " + LOST_CHUNKS_REMEDY);
