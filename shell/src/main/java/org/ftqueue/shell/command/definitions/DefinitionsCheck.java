@@ -48,6 +48,7 @@ final class DefinitionsCheck extends ShellCommand {
         if (!mistakes.isEmpty()) {
             throw new ConfigException(mistakes);
         }
+        Overlaps.crossings(read).forEach(line -> shell.output().remark("ftq: warning: " + line));
         return shell.print(Result.one(
                 Field.notPlain("queues", count(all, Definitions::queues)),
                 Field.notPlain("schedules", count(all, Definitions::schedules)),

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.ftqueue.api.Label;
+import org.ftqueue.wire.queue.SettingTable;
 
 /** Finds what two files of one cluster both claim, so that applying one would undo the other. */
 public final class Overlaps {
@@ -26,6 +28,32 @@ public final class Overlaps {
             }
         }
         return lines;
+    }
+
+    /** Returns a warning for each of the first 50 entries that use the queues of another file, which may be meant. */
+    public static List<String> crossings(Map<Path, Definitions> files) {
+        List<String> lines = new ArrayList<>();
+        files.forEach((path, file) -> files.forEach((otherPath, other) -> {
+            if (!path.equals(otherPath) && other.scope().isGiven()) {
+                reaching(file, other.scope())
+                        .limit(MOST_TOLD - lines.size())
+                        .forEach(entry -> lines.add(path + ": " + entry + " in the scope of " + otherPath
+                                + "; check that its team agrees"));
+            }
+        }));
+        return lines;
+    }
+
+    private static Stream<String> reaching(Definitions file, Scope scope) {
+        Stream<String> deadLetters = file.queues().entrySet().stream()
+                .flatMap(queue -> queue.getValue().value(SettingTable.DEAD_LETTERS, String.class).stream()
+                        .filter(target -> !target.isEmpty() && scope.allows(Label.of(target)))
+                        .map(target -> "queue '" + queue.getKey() + "' sends its dead letters to '" + target + "'"));
+        Stream<String> grants = file.grants().keySet().stream()
+                .filter(holder -> scope.overlapWith(holder.pattern()).isPresent())
+                .map(holder ->
+                        "the grant of client '" + holder.client() + "' on '" + holder.pattern() + "' covers queues");
+        return Stream.concat(deadLetters, grants);
     }
 
     private static Stream<String> between(Definitions one, Definitions other) {

@@ -280,6 +280,8 @@ class DefinitionsFileTest {
     queues: {a: {}}        | queues: {a: {}}        | 7 | queue 'a' belongs to both
     grants: {c: {a: push}} | scope: a¶grants: {}    | 7 | client 'c' on 'a' belongs to both
     queues: {a: {}}¶S a}}  | queues: {b: {}}¶S b}}  | 7 | both have a schedule 's'
+    scope: shop.*          | grants: {z: {'*': take}} | 0 | on '*' covers queues in the scope of
+    scope: shop.*          | queues: {t: {deadLetters: shop.a}} | 0 | dead letters to 'shop.a' in the scope of
     scope: a               | queue: {}              | 7 | two.yaml:1: unknown key
     scope: shop.*          | queues:¶ ${ENV}.mail:  | 0 | two.yaml:2: '${ENV}' is used as written
     scope: [<no value>.*]  | scope: shop.*          | 0 | one.yaml:1: '<no value>' is used as written
