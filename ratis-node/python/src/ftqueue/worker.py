@@ -346,7 +346,7 @@ class Worker:
 
     def _note_change(self) -> None:
         self._changed.set()
-        if self._must_not_wait() or set(self._wait.queues) != set(self._waiting.open_queues()):
+        if self._must_not_wait() or not self._waiting.are_open(self._wait.queues):
             self._wait.cancel()
 
     def _begin(self, run: Run, extend_at: float, deadline: float) -> None:

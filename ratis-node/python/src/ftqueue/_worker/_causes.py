@@ -24,9 +24,7 @@ class TakenBackError(DescribedError):
     """Stands for the end of a handler that the worker has not started, or no longer waits for."""
 
 
-def of_handler(raised: BaseException | None, overdue: bool) -> Cause:
-    if raised is None:
-        return Cause.DONE
+def of_handler(raised: BaseException, overdue: bool) -> Cause:
     if isinstance(raised, PermanentFailureError):
         return Cause.PERMANENT
     if isinstance(raised, TakenBackError):

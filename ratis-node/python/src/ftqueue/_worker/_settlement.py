@@ -81,8 +81,11 @@ class Settlement:
                 await asyncio.wait([run.saving])
             if run.ending and is_lost(run.ending):
                 raise run.ending
-            why = run.ending or raised
-            cause = _causes.of_ending(run.ending, run.overdue) if run.ending else _causes.of_handler(raised, run.overdue)
+            if (why := run.ending or raised) is None:
+                # The rules say so in every state, and collecting the state would slow each job.
+                await self._acknowledge(run)
+                return
+            cause = _causes.of_ending(why, run.overdue) if run.ending else _causes.of_handler(why, run.overdue)
             await self._carry_out(run, why, *(run.decided or self._decide(run, cause, why)))
         except FtqError as error:
             if is_cancelled(error):
@@ -98,8 +101,8 @@ class Settlement:
             if run.overdue and is_lost(error):
                 await self._report_if_expired(run, raised or DescribedError("its handler returned after the lease had expired"))
 
-    def _decide(self, run: Run, cause: Cause, why: BaseException | None, wait: _rules.Wait = _NO_WAIT) -> tuple[Cause, Decision]:
-        item, asked = run.item, None if why is None else retry_delay(why)
+    def _decide(self, run: Run, cause: Cause, why: BaseException, wait: _rules.Wait = _NO_WAIT) -> tuple[Cause, Decision]:
+        item, asked = run.item, retry_delay(why)
         job = _rules.Deliveries(
             item.deliveries,
             uncounted_deliveries(item),
@@ -109,12 +112,8 @@ class Settlement:
         )
         return cause, _rules.decide(cause, self._worker._phase, job, wait)
 
-    async def _carry_out(self, run: Run, why: BaseException | None, cause: Cause, decision: Decision) -> None:
-        """For any action but WAIT, which `store` carries out."""
-        if decision.action is Action.ACKNOWLEDGE:
-            await self._acknowledge(run)
-            return
-        assert why is not None
+    async def _carry_out(self, run: Run, why: BaseException, cause: Cause, decision: Decision) -> None:
+        """For the actions that give the item back."""
         if decision.action is Action.GIVE_BACK:
             await self._return_uncounted(run, why, cause, decision.delay / 1000)
         else:

@@ -6,6 +6,7 @@ refused. The cluster stores the pushes of a call once, so those parts can be rep
 
 import asyncio
 from collections.abc import Sequence
+from functools import cached_property
 from itertools import chain, takewhile
 from typing import Any
 
@@ -30,12 +31,17 @@ class SplitRequest:
     pushes: list[Command[Any]]
 
     def __init__(self, item: Item, head: Sequence[Command[Any]], results: Sequence[Command[Any]]) -> None:
-        self._item, self._head, self._groups = item, head, list(_serials.groups(results))
+        self._item, self._head, self._results = item, head, results
         self._sent: set[int] = set()
         #: The calls that `command` has if it is a part, and those that follow unless one is refused.
         self._ahead: list[_Group] = []
         self._following: list[_Group] = []
-        self.rejoin()
+        self._fit(list(results))
+
+    @cached_property
+    def _groups(self) -> list[_Group]:
+        """Most requests are stored at once, and never need them."""
+        return list(_serials.groups(self._results))
 
     @property
     def is_part(self) -> bool:
@@ -86,8 +92,11 @@ class SplitRequest:
     def rejoin(self) -> None:
         """Takes as much as fits. Each attempt begins so, since the acknowledgement itself may free the space for a call."""
         self._groups = [each for each in self._groups if not (_is_call(each) and _serials.serial_of(each) in self._sent)]
-        self._ahead, self._following, self.pushes = [], [], list(chain.from_iterable(self._groups))
-        steps = [*self._head, *self.pushes]
+        self._ahead, self._following = [], []
+        self._fit(list(chain.from_iterable(self._groups)))
+
+    def _fit(self, pushes: list[Command[Any]]) -> None:
+        self.pushes, steps = pushes, [*self._head, *pushes]
         try:
             self.command = _tracing.transaction(steps) if len(steps) > 1 else steps[0]
         except ValueError:

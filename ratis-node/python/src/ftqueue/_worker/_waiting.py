@@ -163,6 +163,10 @@ class WaitingResults:
         # Below level 3 an item has only the id of its queue, which may be any of those that the worker names by label.
         return [each for each in self._queues if each not in held_back] if held_back.issubset(self._queues) else []
 
+    def are_open(self, queues: Sequence[Queue]) -> bool:
+        """Tells whether an earlier answer of `open_queues` still holds."""
+        return set(queues) == set(self.open_queues()) if self._sources else len(queues) == len(self._queues)
+
     def _source_of(self, item: Item) -> Queue:
         """Returns the item's queue as the worker names it."""
         return item.lease.queue_id if item.lease.queue_id in self._queues else item.queue
