@@ -1,5 +1,7 @@
 package org.ftqueue.records;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -86,7 +88,16 @@ public final class JobBuilder {
         boolean negative = cut.startsWith("-")
                 && (cut.matches("-[0-9.]++([eE][-+]?[0-9]++|ms|s|m|h|d)?")
                         || Durations.withUnit(cut.substring(1)).isPresent());
-        return negative ? 0 : millis(Durations.parse(cut));
+        String plain = cut.matches("[0-9]++(\\.[0-9]++)?[eE][-+]?[0-9]{1,2}")
+                ? new BigDecimal(cut).setScale(3, RoundingMode.HALF_UP).toPlainString()
+                : cut;
+        try {
+            return negative ? 0 : millis(Durations.parse(plain));
+        } catch (IllegalArgumentException refused) {
+            throw plain.matches("[0-9]++(\\.[0-9]++)?")
+                    ? new IllegalArgumentException(refused.getMessage() + "; a number means seconds", refused)
+                    : refused;
+        }
     }
 
     /** Zero is no limit, but a time that is rounded to zero is a mistake. */

@@ -185,8 +185,17 @@ record RouteAnswer(Outcome outcome, Map<String, RouteJson.Value> members) {
 
     private Optional<String> option(String name) {
         return Optional.ofNullable(members.get(name))
-                .filter(value -> !UNSET.contains(value.json()))
+                .filter(value -> !isUnset(name, value))
                 .map(RouteJson.Value::text);
+    }
+
+    /** Go writes a struct that was not set with all its zero values. */
+    private static boolean isUnset(String name, RouteJson.Value value) {
+        return UNSET.contains(value.json())
+                || (name.equals("progress")
+                        && value.json().startsWith("{")
+                        && RouteJson.members(value.json()).values().stream()
+                                .allMatch(part -> UNSET.contains(part.json())));
     }
 
     private static Optional<String> text(Map<String, RouteJson.Value> object, String name) {
