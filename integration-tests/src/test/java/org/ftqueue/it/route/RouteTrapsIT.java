@@ -253,6 +253,45 @@ class RouteTrapsIT extends RouteFixture {
         start(OPTIONS.withParallel(2), client);
 
         assertEndsAs(push("bad"), ItemState.DEAD);
+        awaitTold("may still run");
+    }
+
+    @Test
+    void aRateLimitOnProbesDoesNotMakeTheApplicationAway() throws IOException {
+        serve(job -> {
+            route.intercept(new Reply(429, ""));
+            return new Reply(429, "");
+        });
+        push("a");
+        start(OPTIONS, client);
+
+        awaitTold("failed: HTTP 429");
+        assertThat(worker.told()).doesNotContain("taking no jobs");
+    }
+
+    @Test
+    void aJobThatWaitsToRunAloneLetsOthersPass() throws IOException {
+        AtomicInteger restarts = new AtomicInteger();
+        serve(job -> switch (job.field("item")) {
+            case "long" -> new CompletableFuture<Reply>().get();
+            case "unlucky" -> {
+                route.intercept(new Reply(502, ""));
+                restarts.incrementAndGet();
+                yield new Reply(502, "");
+            }
+            default -> TestRoute.DONE;
+        });
+        push("long");
+        ItemId unlucky = push("unlucky");
+        start(SHORT_LIMIT.withParallel(2), client);
+        for (int awaited : List.of(1, 2)) {
+            await().until(() -> restarts.get() == awaited && client.size(JOBS).join() == 1);
+            route.intercept(null);
+        }
+
+        awaitTold("must run alone");
+        assertEndsAs(push("a"), ItemState.DONE);
+        assertThat(status(unlucky).deliveries()).isZero();
     }
 
     @Test

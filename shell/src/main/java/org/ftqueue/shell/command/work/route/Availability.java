@@ -109,7 +109,10 @@ final class Availability implements AutoCloseable {
     /** An application that returns may be a new version, so it must prove again that it checks the secret. */
     private void probe(boolean wasAway) throws InterruptedException {
         Exchange probe = client.probe(true);
-        if (!probe.isDone()) {
+        if (!wasAway && probe.kind() == Exchange.Kind.BUSY) {
+            // A rate limit refuses probes too.
+            foundReady();
+        } else if (!probe.isDone()) {
             foundAway(probe.describe(), probe.retryAfter());
         } else if (wasAway && client.probe(false).isDone()) {
             String problem =

@@ -3,6 +3,7 @@ package org.ftqueue.shell.command.work.route;
 import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -11,8 +12,9 @@ import java.util.function.LongSupplier;
 /**
  * Finds how many requests the application can run at once. Further ones would wait in its socket, get a proxy's timeout, and then still run.
  *
- * <p>The worker begins with one slot. A probe that is answered beside n open requests proves n + 1. Short jobs end before a probe could
- * prove anything, so each prompt outcome adds a slot too. A probe that times out leaves half as many slots as there were open requests;
+ * <p>The worker begins with one slot. A probe that is answered beside n open requests proves n + 1. Each prompt outcome adds a slot too,
+ * but a job in such a slot waits until fewer requests are open than were proven.
+ * A probe that times out leaves half as many slots as there were open requests;
  * for a minute after that, only probes add slots. Thread-safe.
  */
 final class Capacity {
@@ -36,12 +38,28 @@ final class Capacity {
     private final NavigableMap<Long, Long> open = new TreeMap<>();
 
     private IntConsumer listener = slots -> {};
+    private final Places places = new Places();
+    private int proven = 1;
     private int slots = 1;
     private OptionalLong fastestProbeNanos = OptionalLong.empty();
     private long newest;
     private long probedNanos;
     private long fullNanos;
     private long toldNanos;
+
+    /** Has one permit for each proven request. */
+    private static final class Places extends Semaphore {
+        private static final long serialVersionUID = 1;
+
+        Places() {
+            super(1, true);
+        }
+
+        void add(int change) {
+            release(Math.max(0, change));
+            reducePermits(Math.max(0, -change));
+        }
+    }
 
     /** One request, for its handler's thread. */
     final class Request {
@@ -71,6 +89,21 @@ final class Capacity {
         listener.accept(slots);
     }
 
+    /** Takes a place for one request, if one is free and nobody waits for it. */
+    boolean tryEnter() throws InterruptedException {
+        return places.tryAcquire(0, TimeUnit.SECONDS);
+    }
+
+    /** Blocks until it has taken a place. */
+    void enter() throws InterruptedException {
+        places.acquire();
+    }
+
+    /** Frees a place. */
+    void leave() {
+        places.release();
+    }
+
     Request newRequest() {
         return new Request();
     }
@@ -97,8 +130,9 @@ final class Capacity {
     void watch(RouteClient client) {
         try {
             while (true) {
-                long last = awaitNeed();
+                awaitNeed();
                 Thread.sleep(HEAD_START_MILLIS);
+                long last = newest();
                 if (openUpTo(last) > 0) {
                     long startNanos = nanos.getAsLong();
                     Exchange probe = client.probe(true);
@@ -111,11 +145,13 @@ final class Capacity {
         }
     }
 
-    /** Returns the number of the newest request. */
-    private synchronized long awaitNeed() throws InterruptedException {
+    private synchronized void awaitNeed() throws InterruptedException {
         while (!needsProbe()) {
             wait(PAUSE_MILLIS);
         }
+    }
+
+    private synchronized long newest() {
         return newest;
     }
 
@@ -127,7 +163,7 @@ final class Capacity {
     }
 
     private boolean lacksSlots() {
-        return slots < parallel && open.size() >= slots;
+        return proven < parallel && open.size() >= proven;
     }
 
     private synchronized int openUpTo(long last) {
@@ -140,10 +176,15 @@ final class Capacity {
         probedNanos = nanos.getAsLong();
         if (probe.isDone()) {
             fastestProbeNanos = OptionalLong.of(Math.min(tookNanos, fastestProbeNanos.orElse(tookNanos)));
-            setSlots(Math.max(slots, beside + 1));
+            // A slow probe may have waited for a request whose end is not noted yet.
+            if (tookNanos < PROMPT_NANOS + fastestProbeNanos.orElse(0)) {
+                setProven(Math.max(proven, beside + 1));
+                setSlots(Math.max(slots, proven));
+            }
         } else if (probe.kind() == Exchange.Kind.TIMEOUT && beside > 0) {
             fullNanos = probedNanos;
             setSlots(Math.max(1, Math.min(slots, beside) / 2));
+            setProven(Math.min(proven, slots));
             if (since(toldNanos) >= REMINDER_NANOS) {
                 toldNanos = probedNanos;
                 remarks.accept(
@@ -152,6 +193,11 @@ final class Capacity {
                                 + " PHP-FPM's pm.max_children or puma's threads");
             }
         }
+    }
+
+    private void setProven(int requests) {
+        places.add(requests - proven);
+        proven = requests;
     }
 
     private void setSlots(int wanted) {

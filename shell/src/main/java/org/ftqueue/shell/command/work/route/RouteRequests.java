@@ -75,12 +75,23 @@ final class RouteRequests implements AutoCloseable {
         long startNanos;
         boolean alone;
         try (RequestTurns.Turn turn = turns.await(item)) {
-            if (item.wasInterrupted()) {
-                throw new InterruptedException();
+            boolean waits = !capacity.tryEnter();
+            if (waits) {
+                capacity.enter();
             }
-            alone = turn.isAlone();
-            startNanos = System.nanoTime();
-            exchange = send(item, queue);
+            try {
+                if (waits) {
+                    RemoteWork.restartTimeout(item);
+                }
+                if (item.wasInterrupted()) {
+                    throw new InterruptedException();
+                }
+                alone = turn.isAlone();
+                startNanos = System.nanoTime();
+                exchange = send(item, queue);
+            } finally {
+                capacity.leave();
+            }
         }
         if (exchange.answer().isEmpty()) {
             throw failure(item, exchange, startNanos, alone);
@@ -140,6 +151,8 @@ final class RouteRequests implements AutoCloseable {
         String reason = address.redact(exchange.text());
         if (exchange.keeps() != Keeps.NOTHING && !item.wasInterrupted()) {
             remarkStillRunning(item, reason);
+        } else if (kind == Exchange.Kind.BAD_GATEWAY) {
+            reason += " (the job may still run if a proxy has restarted)";
         }
         return new AttemptFailure(
                 reason, blame, exchange.retryAfter().filter(delay -> blame != Blame.JOB), exchange.keeps());

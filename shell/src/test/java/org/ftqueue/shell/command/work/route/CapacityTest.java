@@ -33,6 +33,25 @@ class CapacityTest {
     }
 
     @Test
+    void onlyAPromptProbeLetsAFurtherRequestIn() throws InterruptedException {
+        IntStream.range(0, 30).forEach(i -> send().ended(true));
+        assertThat(capacity.tryEnter()).isTrue();
+        send();
+        assertThat(capacity.tryEnter()).isFalse();
+        capacity.probed(31, DONE, 0);
+        assertThat(capacity.tryEnter()).isTrue();
+        send();
+        capacity.probed(32, DONE, Duration.ofSeconds(8).toNanos());
+        assertThat(capacity.tryEnter()).isFalse();
+
+        capacity.probed(32, TIMEOUT, 0);
+        capacity.leave();
+        assertThat(capacity.tryEnter()).isFalse();
+        capacity.leave();
+        assertThat(capacity.tryEnter()).isTrue();
+    }
+
+    @Test
     void aProbeProvesOneSlotBesideTheRequestsThatStayedOpen() {
         Capacity.Request first = send();
         assertThat(capacity.needsProbe()).isTrue();
@@ -50,6 +69,7 @@ class CapacityTest {
     void aProbeThatTimesOutHalvesTheSlotsAndSaysSoOnce() {
         IntStream.range(0, 4).forEach(i -> send().ended(true));
         IntStream.range(0, 4).forEach(i -> send());
+        capacity.probed(8, DONE, 0);
         assertThat(capacity.needsProbe()).isFalse();
         now = now.plusSeconds(5);
         assertThat(capacity.needsProbe()).isTrue();
