@@ -1,6 +1,7 @@
 """Checkpoints and `once` beside the transactions of SQLAlchemy."""
 
 import threading
+import warnings
 from contextlib import suppress
 
 from sqlalchemy import insert, orm, select
@@ -116,6 +117,24 @@ class SessionCases:
         self.assertRaisesRegex(RuntimeError, "flush", testing.call, lambda item: item.once(self.engine(), "a", write), "")
         testing.call(lambda item: item.once(self.engine(), "a", write), "flushes")
         self.assertEqual(self.sql("SELECT count(*) FROM account")[0][0], 2)
+
+    def test_an_option_that_the_session_would_ignore_commits_nothing(self):
+        def run(engine, options):
+            def write(session):
+                with suppress(RuntimeError), warnings.catch_warnings(action="ignore"):
+                    session.connection(execution_options=options)
+                session.connection().exec_driver_sql("UPDATE account SET balance = balance + 1")
+
+            with orm.Session(engine) as session:
+                testing.call(lambda item: item.once(session, "a", write), "")
+
+        level = "read_uncommitted" if self.vendor == "sqlite" else "SERIALIZABLE"
+        for options in ({"isolation_level": level}, {"schema_translate_map": {None: "tenant"}}):
+            self.reset()
+            self.assertRaisesRegex(RuntimeError, "engine.execution_options", run, self.engine(), options)
+            self.assertEqual((self.balance(), len(self.sql("SELECT 1 FROM ftq_once"))), (0, 0))
+            run(self.engine().execution_options(**options), options)
+            self.assertEqual(self.balance(), 1)
 
     def test_a_read_before_once_fails_its_own_job_and_not_the_worker(self):
         def handler(item):

@@ -1,6 +1,6 @@
-"""Keeps the function of `once` from ending its transaction."""
+"""Keeps the function of `once` from ending its transaction, or from relying on options that come too late for it."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from functools import partial
 from typing import Any, NoReturn
@@ -18,8 +18,7 @@ def guarded(connection: Any) -> Iterator[None]:
     """
     blocking = getattr(connection, "sync_session", getattr(connection, "sync_connection", connection))
     attributes: dict[str, object] = getattr(blocking, "__dict__", {})
-    methods = _SESSION_METHODS if hasattr(blocking, "identity_map") else _METHODS
-    earlier = {name: attributes[name] for name in methods if name in attributes}
+    is_session = hasattr(blocking, "identity_map")
     refusals: list[RuntimeError] = []
 
     def refuse(name: str) -> NoReturn:
@@ -27,7 +26,11 @@ def guarded(connection: Any) -> Iterator[None]:
         refusals.append(RuntimeError(f"the function of once must not call {name}: {remedy}"))
         raise refusals[-1]
 
-    attributes.update({name: partial(refuse, name) for name in methods})
+    methods: dict[str, object] = {name: partial(refuse, name) for name in (_SESSION_METHODS if is_session else _METHODS)}
+    if is_session:
+        methods["connection"] = partial(_connection_with_options, blocking.connection, refusals)
+    earlier = {name: attributes[name] for name in methods if name in attributes}
+    attributes.update(methods)
     try:
         yield
     finally:
@@ -36,3 +39,21 @@ def guarded(connection: Any) -> Iterator[None]:
         attributes.update(earlier)
     if refusals:
         raise refusals[0]
+
+
+def _connection_with_options(
+    connect: Callable[..., Any],
+    refusals: list[RuntimeError],
+    bind_arguments: object = None,
+    execution_options: Mapping[str, Any] | None = None,
+) -> Any:
+    """Replaces `Session.connection`, which in a transaction only warns that it ignores an isolation level or a tenant."""
+    core = connect(bind_arguments=bind_arguments, execution_options=execution_options)
+    for name, wanted in (execution_options or {}).items():
+        if (name == "isolation_level" and wanted.replace("_", " ").upper() != core.get_isolation_level()) or (
+            name == "schema_translate_map" and wanted != core.get_execution_options().get(name)
+        ):
+            remedy = f"give once a Session(engine.execution_options({name}={wanted!r}))"
+            refusals.append(RuntimeError(f"the function of once cannot set {name}, since the transaction has begun; {remedy}"))
+            raise refusals[-1]
+    return core
