@@ -82,6 +82,10 @@ final class UnsentCommand extends ShellCommand {
                 return repair(shell, unsent, calls);
             } else if (calls.size() == MOST_LISTED) {
                 shell.output().remark("ftq: only the first " + MOST_LISTED + " calls are listed");
+            } else if (calls.isEmpty() && shell.output().forPeople()) {
+                shell.output()
+                        .remark(
+                                "ftq: only one ftq_once was read; for a tenant's on PostgreSQL, add ?schema=NAME to the URL");
             }
             return shell.print(CALLS.of("calls", calls));
         } catch (SQLException e) {
@@ -105,8 +109,19 @@ final class UnsentCommand extends ShellCommand {
     }
 
     private ExitCode repair(Invocation shell, UnsentCalls unsent, List<Call> calls) throws SQLException {
+        long foreign =
+                calls.stream().filter(call -> call.state() == State.FOREIGN).count();
+        if (foreign > 0) {
+            shell.output()
+                    .remark("ftq: warning: " + foreign + " of these calls " + (foreign == 1 ? "belongs" : "belong")
+                            + " to another cluster, "
+                            + (send
+                                    ? "so the pushes go to the wrong one, or to both"
+                                    : "which may still need the pushes")
+                            + "; if it still exists, connect to it instead");
+        }
         long unknown =
-                calls.stream().filter(call -> call.state() != State.UNSENT).count();
+                calls.stream().filter(call -> call.state() == State.UNDECIDED).count();
         if (unknown > 0) {
             shell.output()
                     .remark("ftq: warning: the cluster cannot tell whether " + unknown
