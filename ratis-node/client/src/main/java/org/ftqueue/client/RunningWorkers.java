@@ -26,7 +26,7 @@ public final class RunningWorkers {
 
     /** As {@link #follow}, for ftqueue-outbox 0.7.0, which a build may combine with this client. */
     public static void afterEachStart(Runnable action) {
-        atStart = atStart.andThen(client -> action.run());
+        atStart = client -> action.run();
     }
 
     /** Returns whether a handler runs on this thread. */

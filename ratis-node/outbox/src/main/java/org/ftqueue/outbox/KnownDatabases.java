@@ -73,6 +73,11 @@ final class KnownDatabases {
     }
 
     static {
+        followWorkers();
+    }
+
+    /** Replaces the hooks of all workers in this JVM. */
+    static void followWorkers() {
         JobRun.beginEachWith(KnownDatabases::adopt);
         RunningWorkers.follow(
                 client -> Sweeper.of(client).soon(),

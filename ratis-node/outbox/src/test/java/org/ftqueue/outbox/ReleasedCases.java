@@ -139,6 +139,9 @@ public abstract class ReleasedCases {
             assertThat(sql("SELECT id FROM ftq_outbox")).isEmpty();
             flush();
             assertThat(ftq.texts("jobs")).containsExactly("1", "2", "3");
+        } finally {
+            // The old library has installed its own hooks in the client.
+            KnownDatabases.followWorkers();
         }
     }
 
