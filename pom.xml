@@ -33,7 +33,7 @@
     <!-- That of Spring Boot 3.5. The client is tested on it, too. -->
     <netty.older.version>4.1.135.Final</netty.older.version>
     <!-- Wants Netty 4.2 at least as new as the one it was built against. The newest one whose generator can be had. -->
-    <grpc.version>1.83.0</grpc.version>
+    <grpc.version>1.85.1</grpc.version>
     <!-- The one that this gRPC was built against. -->
     <protobuf.version>3.25.9</protobuf.version>
     <picocli.version>4.7.7</picocli.version>
@@ -61,7 +61,7 @@
     <sqlite.version>3.53.4.0</sqlite.version>
     <mysql-connector.version>9.7.0</mysql-connector.version>
     <!-- The JDBC drivers of 'ftq outbox'. MariaDB's also serves MySQL, whose own driver is under the GPL. -->
-    <postgresql.version>42.7.13</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <mariadb.version>3.5.11</mariadb.version>
     <!-- Beside ours in benchmarks; no part of the product. -->
     <jgroups.version>5.5.2.Final</jgroups.version>
