@@ -26,6 +26,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.UserName;
+import org.ftqueue.env.BufferLimit;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
 import org.ftqueue.observe.RequestMetrics;
@@ -282,7 +283,8 @@ class RequestRouterTest {
 
     @Test
     void tooManyWaitingBytesAreBusyUntilTheyLeave() {
-        long[] big = LongStream.rangeClosed(1, 64).toArray();
+        long mebibytes = (BufferLimit.WAITING_REQUESTS.bytes() + (1 << 20) - 1) >> 20;
+        long[] big = LongStream.rangeClosed(1, mebibytes).toArray();
         Arrays.stream(big)
                 .forEach(number ->
                         router.route(request(number, 1 << 20), Origin.UNKNOWN, outcome -> answered(number, outcome)));

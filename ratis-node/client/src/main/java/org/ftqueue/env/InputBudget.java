@@ -21,16 +21,9 @@ public final class InputBudget {
     /** Long enough for whatever TCP has to send again. */
     static final int SILENT_SECONDS = 30;
 
-    /** What the state may take of a small heap leaves no more. */
-    private static final int SHARES_OF_HEAP = 16;
-
     private static final int CHECK_SECONDS = 5;
 
-    /** The longest message that one node sends another. */
-    private static final long LEAST_BYTES = 16 << 20;
-
-    private static final InputBudget PROCESS =
-            new InputBudget(Math.max(LEAST_BYTES, Runtime.getRuntime().maxMemory() / SHARES_OF_HEAP), Clock.system());
+    private static final InputBudget PROCESS = new InputBudget(BufferLimit.PARTIAL_MESSAGES.bytes(), Clock.system());
 
     private final long limitBytes;
     private final Clock clock;
@@ -44,7 +37,7 @@ public final class InputBudget {
         this.clock = clock;
     }
 
-    /** That of this process, which all connections share: a sixteenth of its heap, or 16 MiB if that is more. */
+    /** That of this process, which all connections share. */
     public static InputBudget ofProcess() {
         return PROCESS;
     }

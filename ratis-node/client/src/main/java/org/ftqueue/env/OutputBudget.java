@@ -11,11 +11,8 @@ public final class OutputBudget {
     public static final int LARGE_BYTES = 16 << 10;
 
     private static final int LONGEST_BYTES = 1 << 20;
-    private static final int SHARES_OF_HEAP = 8;
-    private static final long LEAST_BYTES = 32 << 20;
 
-    private static final OutputBudget PROCESS =
-            new OutputBudget(Math.max(LEAST_BYTES, Runtime.getRuntime().maxMemory() / SHARES_OF_HEAP));
+    private static final OutputBudget PROCESS = new OutputBudget(BufferLimit.ANSWERS.bytes());
 
     private final long limitBytes;
     private final AtomicLong heldBytes = new AtomicLong();
@@ -24,7 +21,7 @@ public final class OutputBudget {
         this.limitBytes = limitBytes;
     }
 
-    /** That of this process, which all connections share: an eighth of its heap, or 32 MiB if that is more. */
+    /** That of this process, which all connections share. */
     public static OutputBudget ofProcess() {
         return PROCESS;
     }

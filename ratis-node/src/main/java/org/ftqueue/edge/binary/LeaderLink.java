@@ -17,10 +17,10 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.edge.Forwarding;
 import org.ftqueue.edge.LargeAnswers;
 import org.ftqueue.edge.NodeDirectory;
+import org.ftqueue.env.BufferLimit;
 import org.ftqueue.env.Connection;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.OutputBudget;
-import org.ftqueue.env.SmallHeap;
 import org.ftqueue.env.Sockets;
 import org.ftqueue.ordering.Recipient;
 import org.ftqueue.wire.ClientFrame;
@@ -40,7 +40,7 @@ import org.ftqueue.wire.level.CommandLevels;
 final class LeaderLink implements Connection.Handler {
     private static final int CONNECT_MILLIS = 1_000;
     private static final int MAX_OUTSTANDING = 65_536;
-    private static final long MAX_OUTSTANDING_BYTES = SmallHeap.bound(64L << 20);
+    private static final long MAX_OUTSTANDING_BYTES = BufferLimit.WAITING_REQUESTS.bytes();
 
     private final Sockets sockets;
     private final NodeId leader;

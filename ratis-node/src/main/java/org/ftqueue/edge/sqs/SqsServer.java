@@ -15,6 +15,7 @@ import org.ftqueue.edge.http.HttpConnections;
 import org.ftqueue.edge.http.HttpLimits;
 import org.ftqueue.edge.sqs.action.SqsBackend;
 import org.ftqueue.edge.sqs.action.SqsRequest;
+import org.ftqueue.env.BufferLimit;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.OutputBudget;
 import org.ftqueue.env.Randomness;
@@ -36,7 +37,7 @@ public final class SqsServer implements Listener {
     private static final long CLOSE_SESSIONS_MILLIS = 1_000;
     private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
     private static final int HEAP_BYTES_PER_CONNECTION = 16 << 10;
-    private static final long REQUEST_BYTES = Math.max(MAX_BODY_BYTES + (1 << 20), HEAP_BYTES / 8);
+    private static final long REQUEST_BYTES = BufferLimit.HTTP_REQUESTS.bytes();
 
     /** Executes decoded requests. */
     @FunctionalInterface

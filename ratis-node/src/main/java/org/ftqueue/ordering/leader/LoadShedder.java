@@ -7,8 +7,8 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.env.BufferLimit;
 import org.ftqueue.env.Clock;
-import org.ftqueue.env.SmallHeap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoadShedder {
     static final int MAX_WAITING = 1 << 16;
-    static final long MAX_WAITING_BYTES = SmallHeap.bound(64L << 20);
+    static final long MAX_WAITING_BYTES = BufferLimit.WAITING_REQUESTS.bytes();
 
     /** Half of the time after which a client takes a node for silent. */
     static final long LONGEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -25,7 +25,7 @@ final class LoadShedder {
     /** Fewer requests, with fewer than {@link #MANY_BYTES}, leave with the next entries. Their wait is a pause, and no overload. */
     static final int MANY = 4_096;
 
-    private static final long MANY_BYTES = SmallHeap.bound(16L << 20);
+    private static final long MANY_BYTES = Math.min(16L << 20, MAX_WAITING_BYTES);
 
     private static final int SHORT_BYTES = 4 << 10;
 

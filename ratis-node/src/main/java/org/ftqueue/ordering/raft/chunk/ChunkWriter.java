@@ -9,7 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.ftqueue.env.SmallHeap;
+import org.ftqueue.env.BufferLimit;
 import org.ftqueue.ordering.ChunkBytes;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.space.ChunkRoom;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChunkWriter {
     /** From here on {@link #awaitRoom} waits. */
-    static final long MOST_UNWRITTEN_BYTES = SmallHeap.bound(16 << 20);
+    static final long MOST_UNWRITTEN_BYTES = BufferLimit.UNWRITTEN_CHUNKS.bytes();
 
     private final ChunkFiles files;
     private final Supplier<ChunkRoom> room;

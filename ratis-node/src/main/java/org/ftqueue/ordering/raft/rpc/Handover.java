@@ -12,6 +12,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.Message;
+import org.ftqueue.env.BufferLimit;
 
 /**
  * Runs the requests that change a follower's log or commit index: one at a time, and each as one step under the division's monitor. Thread-safe.
@@ -22,8 +23,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.Message;
  * monitor. A vote in that gap would be decided on a log without the entries.
  */
 final class Handover {
-    /** Several times what a leader has in flight to a follower that answers. */
-    private static final long MAX_WAITING_BYTES = 32 << 20;
+    private static final long MAX_WAITING_BYTES = BufferLimit.UNWRITTEN_ENTRIES.bytes();
 
     /** Each request counts as at least this, so that at most 256 wait: each one can answer the next on the same stack. */
     private static final int MIN_REQUEST_BYTES = 128 << 10;
