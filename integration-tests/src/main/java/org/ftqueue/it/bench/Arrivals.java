@@ -30,8 +30,11 @@ final class Arrivals implements AutoCloseable {
     private final BlockingQueue<Long> waitNanos = new LinkedBlockingQueue<>();
     private final List<Process> processes = new ArrayList<>();
 
-    /** Milliseconds until each handler began; the servers' CPU time without their compilers, and their entries, for a job. */
-    record Turn(List<Double> waits, double cpuMillis, double entries) {}
+    /**
+     * Milliseconds until each handler began; the servers' CPU time without their compilers, and their entries, for a job; and how busy all
+     * processes kept the cores.
+     */
+    record Turn(List<Double> waits, double cpuMillis, double entries, double percentBusy) {}
 
     Arrivals(JobSystem system, boolean python) throws Exception {
         this.system = system;
@@ -102,6 +105,7 @@ final class Arrivals implements AutoCloseable {
         List<Long> pids = system.pids();
         double entries = system.entries();
         CompilerTime before = CompilerTime.of(pids);
+        HostTime host = HostTime.now();
         List<CompletableFuture<?>> pushes = new ArrayList<>();
         long due = System.nanoTime();
         while (pushes.size() < jobs) {
@@ -117,9 +121,10 @@ final class Arrivals implements AutoCloseable {
         while (waits.size() < jobs) {
             waits.add(nextWaitMillis());
         }
+        double busy = HostTime.now().percentBusySince(host);
         CompilerTime after = CompilerTime.of(pids);
         long ticks = after.allTicks() - before.allTicks() - (after.compilerTicks() - before.compilerTicks());
-        return new Turn(waits, ticks * TICK_MILLIS / jobs, (system.entries() - entries) / jobs);
+        return new Turn(waits, ticks * TICK_MILLIS / jobs, (system.entries() - entries) / jobs, busy);
     }
 
     @Override

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
-/** Clock ticks of all CPUs on Linux: those that this machine wanted, and those of them that its host gave to others. */
-record HostTime(long wantedTicks, long withheldTicks) {
+/** Clock ticks of all CPUs on Linux: all, those that this machine wanted, and those of them that its host gave to others. */
+record HostTime(long allTicks, long wantedTicks, long withheldTicks) {
     static HostTime now() throws IOException {
         // user, nice, system, idle, iowait, irq, softirq, steal
         long[] ticks = Stream.of(
@@ -16,7 +16,12 @@ record HostTime(long wantedTicks, long withheldTicks) {
                 .limit(8)
                 .mapToLong(Long::parseLong)
                 .toArray();
-        return new HostTime(Arrays.stream(ticks).sum() - ticks[3] - ticks[4], ticks[7]);
+        long all = Arrays.stream(ticks).sum();
+        return new HostTime(all, all - ticks[3] - ticks[4], ticks[7]);
+    }
+
+    double percentBusySince(HostTime earlier) {
+        return 100.0 * (wantedTicks - earlier.wantedTicks) / Math.max(1, allTicks - earlier.allTicks);
     }
 
     double percentWithheldSince(HostTime earlier) {

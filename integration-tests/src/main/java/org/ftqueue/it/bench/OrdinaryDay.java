@@ -22,13 +22,13 @@ public final class OrdinaryDay {
     private final double seconds;
     private final double warmUpSeconds;
     private final Table table = new Table(
-            "round trip | workers | jobs a second | system | median ms | p99 ms | CPU ms a job | entries a job | FTQueue's median, p99, CPU");
+            "round trip | workers | jobs a second | system | median ms | p99 ms | CPU ms a job | entries a job | cores busy % | FTQueue's median, p99, CPU");
     private final List<String> notes = new ArrayList<>();
 
     private OrdinaryDay(List<Double> numbers) {
         rounds = numbers.isEmpty() ? 4 : numbers.get(0).intValue();
         seconds = numbers.size() > 1 ? numbers.get(1) : 4;
-        warmUpSeconds = numbers.size() > 2 ? numbers.get(2) : 120;
+        warmUpSeconds = numbers.size() > 2 ? numbers.get(2) : 240;
     }
 
     /** Prints a table. The arguments are rounds, seconds of a turn at the lower rate, seconds of warm-up, and flags. */
@@ -103,6 +103,7 @@ public final class OrdinaryDay {
             }
             String row = roundTrip + (python ? " | Python | " : " | Java | ");
             report(row + 300, inTurns(loads, (load, round) -> load.turn(300, seconds / 2, round)));
+            report(row + 100, inTurns(loads, (load, round) -> load.turn(100, seconds / 2, round)));
             report(row + 30, inTurns(loads, (load, round) -> load.turn(30, seconds, round)));
         } finally {
             loads.values().forEach(Arrivals::close);
@@ -148,7 +149,7 @@ public final class OrdinaryDay {
     }
 
     /** Quantiles over the jobs of all turns, and medians of the turns' costs. */
-    private record Figures(double median, double p99, double cpuMillis, double entries) {
+    private record Figures(double median, double p99, double cpuMillis, double entries, double percentBusy) {
         static Figures of(List<Arrivals.Turn> turns) {
             List<Double> waits = turns.stream()
                     .flatMap(turn -> turn.waits().stream())
@@ -158,7 +159,8 @@ public final class OrdinaryDay {
                     waits.get(waits.size() / 2),
                     waits.get(waits.size() * 99 / 100),
                     Spread.of(turns, Arrivals.Turn::cpuMillis).median(),
-                    Spread.of(turns, Arrivals.Turn::entries).median());
+                    Spread.of(turns, Arrivals.Turn::entries).median(),
+                    Spread.of(turns, Arrivals.Turn::percentBusy).median());
         }
     }
 
@@ -168,13 +170,14 @@ public final class OrdinaryDay {
             Figures its = Figures.of(turns);
             String entries = Double.isNaN(its.entries()) ? "" : String.format(Locale.ROOT, "%.2f", its.entries());
             table.row(
-                    "%s | %s | %.2f | %.1f | %.2f | %s | %.2f, %.2f, %.2f",
+                    "%s | %s | %.2f | %.1f | %.2f | %s | %.0f | %.2f, %.2f, %.2f",
                     row,
                     name,
                     its.median(),
                     its.p99(),
                     its.cpuMillis(),
                     entries,
+                    its.percentBusy(),
                     ours.median() / its.median(),
                     ours.p99() / its.p99(),
                     ours.cpuMillis() / its.cpuMillis());
