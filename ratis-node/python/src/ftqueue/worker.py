@@ -336,6 +336,10 @@ class Worker:
         """Tells whether empty queues decide something, and no handler is left whose results could fill them."""
         return len(self._runs) == len(self._suspects) + len(self._stuck) and (self._options.until_empty or bool(self._suspects))
 
+    def _waits_for_no_acknowledgement(self) -> bool:
+        """Returns False at a backlog, and if the worker's end or a verdict on its faults depends on its running jobs."""
+        return self._emptied and bool(self._left) and not (self._stopped or self._options.until_empty or self._suspects)
+
     def _found_nothing(self) -> None:
         if self._suspects and (self._options.until_empty or not self._ever_worked):
             self._fail(self._last_fault)
@@ -393,7 +397,8 @@ class Worker:
             await self._settle(done[0], None)
             return
         try:
-            replies = await insist(self._engine, commands.transaction([run.acknowledgement() for run in done]), *done)
+            together = commands.transaction([run.acknowledgement() for run in done])
+            replies = await insist(self._engine, together, *done, lazy=self._waits_for_no_acknowledgement())
         except (FtqError, ValueError):
             await asyncio.gather(*(self._settle(run, None) for run in done))
         else:

@@ -23,6 +23,8 @@ DROP, EXECUTE_AND_DROP, EXECUTE_AND_SAY_UNKNOWN, SAY_NOTHING = "drop", "execute 
 class FakeCluster:
     def __init__(self, size, name):
         self.id, self.name, self.level = uuid.uuid4(), name, 3
+        #: Of its nodes; and the commands that have come as SUBMIT_LAZY.
+        self.version, self.lazy = "0.3.0", []
         self.lock = threading.RLock()
         self.script = lambda attempt: None
         #: Returns the bytes of a reply, or as text the hint of a QUEUE_EMPTY.
@@ -124,6 +126,10 @@ class FakeNode:
         if body[0] == 0x0B:
             members = [b"\x01n" + bytes(5) + sized(1, node.reported.encode()) + bytes(4) for node in cluster.nodes]
             return answer(body, _codec.APPLIED, 0, bytes(26) + bytes([len(members)]) + b"".join(members))
+        if body[0] == 0x07:
+            return answer(body, _codec.APPLIED, 0, bytes(26) + sized(1, cluster.version.encode()))
+        if body[0] == 0x1C:
+            cluster.lazy.append(body[39:])
         if body[0] in (0x05, 0x06):
             return b""
         if body[0] == 0x13:

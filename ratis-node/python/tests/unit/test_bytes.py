@@ -71,6 +71,8 @@ class GoldenTest(unittest.TestCase):
             "hello-key": _codec.hello("doc", key),
             "submit-open": _codec.submit(1, _codec.OPEN, _codec.NO_POSITION, 0, 0, b""),
             "submit-push": _codec.submit(3, _codec.COMMAND, SESSION, 2, 1, commands.push(1, "42").encoded),
+            "submit-lazy": _codec.submit(4, _codec.COMMAND, SESSION, 3, 2, commands.ack((3, 1042, 1)).encoded, lazy=True),
+            "ask-status": _codec.ask_status(9),
             "submit-read": _codec.submit(6, _codec.READ, _codec.NO_POSITION, 0, 0, commands.size("jobs").encoded),
             "submit-close": _codec.submit(5, _codec.CLOSE, SESSION, 0, 0, b""),
             "submit-keep-alive": _codec.submit(6, _codec.KEEP_ALIVE, SESSION, 0, 0, b""),

@@ -140,7 +140,7 @@ class WorkerTest(WithEndlessQueue):
     def test_it_does_not_ask_a_restored_cluster_under_an_id_of_the_former_one(self):
         engine, ids = mock.Mock(**{"dispatcher.closed": False, "dispatcher.replacements": 0}), []
 
-        async def execute(command, request_id, lease_from):
+        async def execute(command, request_id, lease_from, lazy):
             ids.append(request_id)
             engine.dispatcher.replacements += len(ids) == 2
             if len(ids) < 3:

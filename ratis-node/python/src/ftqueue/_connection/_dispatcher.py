@@ -142,11 +142,16 @@ class Dispatcher:
                 self._open_session()
             unsent, self._unsent_unnumbered = self._unsent_unnumbered, []
             if self._unsent_reads:
-                unsent += self._unsent_reads.release(session.earliest_deadline())
+                unsent += self._unsent_reads.release(session.earliest_deadline(with_lazy=False))
             for each in unsent:
                 self._send(each)
+            lazy = False
             while request := session.next_to_send(self.replacements):
                 self._send(request)
+                lazy |= request.lazy
+            if lazy and self._unsent_reads:
+                for each in self._unsent_reads.release(session.earliest_deadline(with_lazy=False)):
+                    self._send(each)
         self._route.flush()
         if not self._ticking and self._is_busy():
             self._ticking = True
@@ -270,7 +275,8 @@ class Dispatcher:
             self._loop.call_soon(self._refuse_here, correlation, Reason.NOT_YET.value.to_bytes(2, "big") + hint)
             return
         acknowledged = request.acknowledged if request in self._unnumbered else self._session.acknowledged
-        self._route.send(_codec.submit(correlation, request.kind, request.session, request.number, acknowledged, encoded))
+        lazy = request.lazy and self._route.takes_lazy_submits()
+        self._route.send(_codec.submit(correlation, request.kind, request.session, request.number, acknowledged, encoded, lazy))
 
     def _refuse_here(self, correlation: int, rejection: bytes) -> None:
         self.answered(correlation, _codec.REJECTED, _codec.NO_POSITION, rejection)

@@ -279,12 +279,17 @@ class Engine:
             self.loop.call_soon(self.loop.stop)
 
     def execute(
-        self, command: Command[T], request_id: str | None = None, place: Request | None = None, lease_from: int | None = None
+        self,
+        command: Command[T],
+        request_id: str | None = None,
+        place: Request | None = None,
+        lease_from: int | None = None,
+        lazy: bool = False,
     ) -> "asyncio.Future[T]":
         """Sends a command together with all others of this turn of the loop."""
         future: asyncio.Future[T] = self.loop.create_future()
         request = Request.of(command, partial(complete, future), request_id)
-        request.lease_from = lease_from
+        request.lease_from, request.lazy = lease_from, lazy
         if place and command.is_query:
             self.dispatcher.add_ahead(request, place)
         else:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import re
 import time
 from typing import Protocol
 
@@ -17,7 +18,9 @@ from ._standbys import Standbys
 _STAGGER_SECONDS = 0.05
 _GREETING_SECONDS = 2.0
 #: Requests count from 1.
-_MEMBERS_CORRELATION = 0
+_MEMBERS_CORRELATION, _VERSION_CORRELATION = 0, 2**64 - 1
+#: The versions that know SUBMIT_LAZY.
+_LAZY_VERSIONS = re.compile(r"0\.([89]|[1-9][0-9]+)\.|[1-9]")
 
 log = logging.getLogger("ftqueue")
 
@@ -61,6 +64,13 @@ class Route:
 
     def is_ready(self) -> bool:
         return self._link is not None and self._leader_link is None
+
+    def takes_lazy_submits(self) -> bool:
+        """Tells whether the node is known to understand them. One of 0.7.0 has the same level, so this asks for its version."""
+        if (link := self._link) and link.takes_lazy_submits is None:
+            link.takes_lazy_submits = False
+            link.send(_codec.ask_status(_VERSION_CORRELATION))
+        return bool(link and link.takes_lazy_submits)
 
     def send(self, frame: bytes) -> None:
         if self._link:
@@ -205,7 +215,9 @@ class Route:
                 return
             if body[0] == _codec.ANSWER:
                 correlation, status, position, reply = _codec.read_answer(body)
-                if correlation != _MEMBERS_CORRELATION:
+                if correlation == _VERSION_CORRELATION:
+                    link.takes_lazy_submits = status == _codec.APPLIED and bool(_LAZY_VERSIONS.match(_codec.read_version(reply)))
+                elif correlation != _MEMBERS_CORRELATION:
                     self._dispatcher.answered(correlation, status, position, reply)
                 elif status == _codec.APPLIED:
                     self._learn(_codec.read_members(reply))

@@ -57,6 +57,8 @@ class Request:
     #: For a worker's command with a lease: the client's `replacements` at the take.
     #: In a later cluster, another item can have the same lease.
     lease_from: int | None = None
+    #: A worker's acknowledgement that may wait for the next log entry. Reads wait only until it is sent.
+    lazy = False
 
     def __init__(self, kind: int, command: Command[Any], callback: Callback) -> None:
         self.kind, self.command = kind, command
@@ -161,9 +163,10 @@ class Session:
             request.finish(None, UnavailableError("its caller has given up"))
         return None
 
-    def earliest_deadline(self) -> float:
+    def earliest_deadline(self, with_lazy: bool = True) -> float:
         """Returns the deadline of the oldest command that has not ended, or infinity."""
-        return next((each.deadline for each in chain(self.outstanding, self.unsent) if each.callback), math.inf)
+        commands = chain(self.outstanding, self.unsent)
+        return next((each.deadline for each in commands if each.callback and (with_lazy or not (each.lazy and each.in_flight))), math.inf)
 
     def rejected(self, request: Request, refusal: Refusal) -> None:
         """Handles a rejection that is not retryable."""

@@ -97,8 +97,8 @@ def hello(name: str, access_key: str) -> bytes:
     return frame(b"\x01FTQ1\x00\x02\x00" + bytes(16) + sized(1, name.encode()) + key)
 
 
-def submit(correlation: int, kind: int, session: bytes, number: int, acknowledged: int, command: bytes) -> bytes:
-    return frame(_SUBMIT.pack(0x02, correlation, kind, 1, session, number, acknowledged) + command)
+def submit(correlation: int, kind: int, session: bytes, number: int, acknowledged: int, command: bytes, lazy: bool = False) -> bytes:
+    return frame(_SUBMIT.pack(0x1C if lazy else 0x02, correlation, kind, 1, session, number, acknowledged) + command)
 
 
 def await_item(correlation: int, after_index: int, ticket: int, queue: bytes) -> bytes:
@@ -124,6 +124,10 @@ def check_await(correlation: int) -> bytes:
 
 def want_details() -> bytes:
     return frame(b"\x15")
+
+
+def ask_status(correlation: int) -> bytes:
+    return frame(struct.pack(">BQ", 0x07, correlation))
 
 
 def ask_members(correlation: int) -> bytes:
@@ -166,6 +170,13 @@ def read_answer(body: bytes) -> tuple[int, int, bytes, bytes]:
 def read_ready(body: bytes) -> tuple[int, int]:
     """Returns correlation and ticket."""
     return struct.unpack(">xQQ", body)
+
+
+def read_version(status: bytes) -> str:
+    """Returns the node's version of FTQueue, from the reply to ASK_STATUS."""
+    reader = Reader(status)
+    reader.text(), reader.take(16), reader.text(), reader.take(8)
+    return reader.text()
 
 
 def read_members(reply: bytes) -> list[str]:

@@ -16,17 +16,18 @@ _RETRY_SECONDS = 0.1
 log = logging.getLogger("ftqueue")
 
 
-async def insist(engine: Engine, command: Command[T], *settled: Run, repeatable: bool = True) -> T:
+async def insist(engine: Engine, command: Command[T], *settled: Run, repeatable: bool = True, lazy: bool = False) -> T:
     """Executes a command however long the cluster is away. Raises its final rejection.
 
     A command that is not `repeatable` raises OutcomeUnknownError where its session can no longer tell its outcome.
+    A `lazy` acknowledgement may wait for the next log entry.
     """
     request_id, dispatcher = None, engine.dispatcher
     lease_from = min((run.lease_from for run in settled), default=None)
     while True:
         replacements = dispatcher.replacements
         try:
-            return await engine.execute(command, request_id, lease_from=lease_from)
+            return await engine.execute(command, request_id, lease_from=lease_from, lazy=lazy)
         except FtqError as error:
             if dispatcher.closed:
                 raise

@@ -47,6 +47,8 @@ class Owner(Protocol):
 
     def _timeout(self, run: Run) -> float: ...
 
+    def _waits_for_no_acknowledgement(self) -> bool: ...
+
     def _note_change(self) -> None: ...
 
     def _worked(self) -> None: ...
@@ -166,8 +168,9 @@ class Settlement:
                 if (refusal := None if checkpoint else waiting.refusal_ahead(item, pushes)) is None:
                     try:
                         if not request.is_part:
+                            lazy = not (save or pushes) and self._worker._waits_for_no_acknowledgement()
                             # A checkpoint does not use up its lease, so a second one would push again.
-                            return await insist(self._engine, command, run, repeatable=not (save and pushes))
+                            return await insist(self._engine, command, run, repeatable=not (save and pushes), lazy=lazy)
                         await insist(self._engine, command, run)
                         request.part_stored()
                         self._restart_pauses(run)

@@ -304,6 +304,7 @@ final class BinaryMessages {
                 new ClientFrame.AwaitEnd(1, QueueOps.encode(new QueueCommand.Query.ShowBatch(NO_BATCH))),
                 new ClientFrame.CheckAwait(1),
                 new ClientFrame.Hold(2, List.of(1L), purge),
+                new ClientFrame.Submit(1, purge, true),
                 new ClientFrame.WantDetails(),
                 new ClientFrame.CancelAwait(1),
                 new ClientFrame.Watch(1, NO_LOGIN, 0),

@@ -17,9 +17,9 @@ import org.ftqueue.api.Machine;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
+import org.ftqueue.env.BufferLimit;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.EventThread;
-import org.ftqueue.env.SmallHeap;
 import org.ftqueue.observe.AccessLog;
 import org.ftqueue.observe.RequestMetrics;
 import org.ftqueue.ordering.OrderingEngine;
@@ -37,7 +37,7 @@ public final class RequestRouter {
     private static final long UNATTENDED_NANOS = Duration.ofMillis(250).toNanos();
 
     private static final int MAX_PARKED = 10_000;
-    private static final long MAX_PARKED_BYTES = SmallHeap.bound(64L << 20);
+    private static final long MAX_PARKED_BYTES = BufferLimit.WAITING_REQUESTS.bytes();
 
     private final OrderingEngine engine;
     private final NodeId self;
@@ -95,6 +95,11 @@ public final class RequestRouter {
         @Override
         public boolean isPipelined() {
             return Recipient.isPipelined(client);
+        }
+
+        @Override
+        public boolean isLazy() {
+            return Recipient.isLazy(client);
         }
 
         /** What became of it where it was sent to. */

@@ -31,6 +31,16 @@ public interface Recipient extends Consumer<Outcome> {
         return answer instanceof Recipient recipient && recipient.isPipelined();
     }
 
+    /** Returns whether the request is of a worker that has a free slot, and whose next request does not depend on this answer. Any thread. */
+    default boolean isLazy() {
+        return false;
+    }
+
+    /** Returns whether a callback is a {@code Recipient} that {@linkplain #isLazy() is lazy}. */
+    static boolean isLazy(Consumer<Outcome> answer) {
+        return answer instanceof Recipient recipient && recipient.isLazy();
+    }
+
     /** Returns the {@link #client} of a callback. All callbacks that are no {@code Recipient} have the same. */
     static Object clientOf(Consumer<Outcome> answer) {
         return answer instanceof Recipient recipient ? recipient.client() : "";

@@ -48,6 +48,15 @@ public interface ReplicatedStateMachine extends StateMemory {
     /** Notes that a request goes into the entry that is being filled. Takes that wait for its items are submitted before this returns. */
     default void admitted(Envelope request) {}
 
+    /**
+     * Returns whether a request only acknowledges jobs for whose end no other job or client waits. Any thread; changes nothing.
+     *
+     * @param untilNanos the replicated time until which no timer may be due, such as the end of the request's own lease
+     */
+    default boolean holdsUpNothing(Envelope request, long untilNanos) {
+        return false;
+    }
+
     /** In place of a time: work is being done in small steps, and the next entry is certain to do one. */
     long AT_ONCE = -1;
 

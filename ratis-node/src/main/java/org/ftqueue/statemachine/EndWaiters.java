@@ -196,6 +196,11 @@ final class EndWaiters implements EndWatcher {
         return !byItem.waits.isEmpty();
     }
 
+    /** Returns whether a client waits for the end of an item of this queue. */
+    boolean watches(int queueId) {
+        return byQueue.waits.containsKey(queueId);
+    }
+
     @Override
     public void itemLeft(int queueId, ItemId id) {
         for (Waiting waiting : byItem.copy(id)) {

@@ -20,6 +20,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.HeldTake;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.LocalView;
 import org.ftqueue.api.LoginId;
@@ -258,6 +259,16 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
             if (take != null) {
                 take.run();
             }
+        }
+    }
+
+    @Override
+    public boolean holdsUpNothing(Envelope request, long untilNanos) {
+        List<Lease> leases = AcknowledgedLeases.of(request);
+        synchronized (this) {
+            return !leases.isEmpty()
+                    && host.nextDueNanos() > untilNanos
+                    && leases.stream().allMatch(lease -> !ends.watches(lease.queueId()) && queues.holdsUpNothing(lease));
         }
     }
 

@@ -57,6 +57,7 @@ final class UnreliableCluster implements EventThread {
     private boolean holding;
     private boolean leaderless;
     private final List<Runnable> heldTakes = new ArrayList<>();
+    private final List<Envelope> lazy = new ArrayList<>();
     private long submitted;
     private long readNanos;
     private long nextReadNanos;
@@ -166,6 +167,11 @@ final class UnreliableCluster implements EventThread {
     /** Returns how many requests clients have sent for the log. */
     long submitted() {
         return submitted;
+    }
+
+    /** Returns the requests that clients have marked as lazy. */
+    List<Envelope> lazy() {
+        return lazy;
     }
 
     /** From now on one read is answered in so many milliseconds, and the others are BUSY. */
@@ -349,6 +355,9 @@ final class UnreliableCluster implements EventThread {
         private void submit(ClientFrame.Submit submit) {
             long connection = serial;
             submitted++;
+            if (submit.lazy()) {
+                lazy.add(fingerprinted(submit.envelope()));
+            }
             if (leaderless) {
                 execute(() -> answer(connection, submit, Outcome.rejected(Reason.NO_LEADER, "no quorum")));
                 return;

@@ -168,6 +168,11 @@ final class Dispatcher {
 
     /** The same for a command with a lease of this {@link Session#cluster}; a later cluster does not get it. */
     CompletableFuture<Answer> submit(Machine machine, byte[] bytes, int cluster) {
+        return submit(machine, bytes, cluster, false);
+    }
+
+    /** The same; {@code lazy} is that of {@link ClientFrame.Submit}. */
+    CompletableFuture<Answer> submit(Machine machine, byte[] bytes, int cluster, boolean lazy) {
         CompletableFuture<Answer> future = WatchedFuture.ofAnswer(unread);
         if (bytes.length > Envelope.MAX_COMMAND_BYTES) {
             future.complete(new Answer(
@@ -177,7 +182,7 @@ final class Dispatcher {
                             "the command has " + bytes.length + " bytes; the limit is " + Envelope.MAX_COMMAND_BYTES)));
             return future;
         }
-        Operation operation = new CommandFrames(machine, bytes, future).operation;
+        Operation operation = new CommandFrames(machine, bytes, lazy, future).operation;
         operation.onlyFor(cluster);
         admit(new Incoming(operation, true));
         return future;
@@ -187,17 +192,19 @@ final class Dispatcher {
     private final class CommandFrames implements LongFunction<ClientFrame> {
         private final Machine machine;
         private final byte[] bytes;
+        private final boolean lazy;
         private final Operation operation;
 
-        CommandFrames(Machine machine, byte[] bytes, CompletableFuture<Answer> future) {
+        CommandFrames(Machine machine, byte[] bytes, boolean lazy, CompletableFuture<Answer> future) {
             this.machine = machine;
             this.bytes = bytes;
+            this.lazy = lazy;
             this.operation = new Operation(bytes.length, this, deadlineNanos(), future);
         }
 
         @Override
         public ClientFrame apply(long correlation) {
-            return new ClientFrame.Submit(correlation, envelope(machine, operation, bytes));
+            return new ClientFrame.Submit(correlation, envelope(machine, operation, bytes), lazy);
         }
     }
 

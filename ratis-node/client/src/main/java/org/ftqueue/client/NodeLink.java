@@ -54,6 +54,7 @@ final class NodeLink implements Connection.Handler {
     private Listener listener;
     private final FrameAssembler assembler = new FrameAssembler();
     private final WireWriter out = new WireWriter(0);
+    private final LazySubmits lazy = new LazySubmits();
     private Connection connection;
     private Optional<AccessKey> key = Optional.empty();
     private int version = FrameCodec.VERSION;
@@ -153,6 +154,8 @@ final class NodeLink implements Connection.Handler {
             answer(
                     change.correlation(),
                     Outcome.rejected(Reason.NOT_YET, earlierVersion() + "; upgrade every node first"));
+        } else if (frame instanceof ClientFrame.Submit submit && submit.lazy()) {
+            lazy.send(submit, known -> FrameCodec.encode(out, known));
         } else if (isKnown(frame)) {
             FrameCodec.encode(out, frame);
         }
@@ -302,7 +305,7 @@ final class NodeLink implements Connection.Handler {
             drop(address + " closed the connection: " + goodbye.reason() + ": " + goodbye.hint());
         } else if (entering.isPresent() && !isWanted(frame, entering.get())) {
             enter(frame, entering.get().entry());
-        } else {
+        } else if (!lazy.takes(frame)) {
             entering = Optional.empty();
             greeted |= frame instanceof NodeFrame.Leader;
             if (frame instanceof NodeFrame.Welcome welcome) {

@@ -37,6 +37,13 @@ final class PersistentRequest {
         return outcome;
     }
 
+    /** The same for an acknowledgement whose first attempt may wait for the next log entry. */
+    CompletableFuture<Outcome> sendLazily() {
+        client.submitLazily(command, cluster)
+                .thenAcceptAsync(this::answered, client.dispatcher().thread());
+        return outcome;
+    }
+
     /** The same for a command that does not use up its lease. The outcome is also unknown where the cluster cannot tell any more. */
     CompletableFuture<Outcome> sendAtMostOnce() {
         repeatable = false;

@@ -24,6 +24,11 @@ record Requests(Dispatcher dispatcher) {
         return dispatcher.submit(Machine.QUEUE, QueueOps.encode(command), cluster);
     }
 
+    /** The same for an acknowledgement that may wait for the next log entry. */
+    CompletableFuture<Answer> submitLazily(QueueCommand acknowledgement, int cluster) {
+        return dispatcher.submit(Machine.QUEUE, QueueOps.encode(acknowledgement), cluster, true);
+    }
+
     /** Makes a strict read. */
     CompletableFuture<Answer> read(QueueCommand.Query query) {
         return read(Machine.QUEUE, QueueOps.encode(query));

@@ -466,6 +466,10 @@ final class WorkLoop {
      * already. To be called before {@link #handled}.
      */
     void acknowledge(QueueCommand acknowledgement, int cluster, Consumer<Outcome> answered) {
+        if (taking && waitsForNoAcknowledgement() && !(acknowledgement instanceof Transaction)) {
+            whenAnswered(requests.sendLazily(acknowledgement, cluster), answered);
+            return;
+        }
         List<QueueCommand> operations = acknowledgement instanceof Transaction transaction
                 ? transaction.operations()
                 : List.of(acknowledgement);
@@ -508,6 +512,11 @@ final class WorkLoop {
                     }
                 })
                 .exceptionally(this::broken);
+    }
+
+    /** Returns false if the worker's end, or a verdict on its faults, depends on its running jobs. */
+    private boolean waitsForNoAcknowledgement() {
+        return left > 0 && !options.untilEmpty() && faults.suspects() == 0;
     }
 
     /** The handler has ended, so another one can begin. */

@@ -65,6 +65,11 @@ final class WorkRequests {
         return new PersistentRequest(client, command, cluster, trouble).send();
     }
 
+    /** As {@link PersistentRequest#sendLazily}. */
+    CompletableFuture<Outcome> sendLazily(QueueCommand acknowledgement, int cluster) {
+        return new PersistentRequest(client, acknowledgement, cluster, trouble).sendLazily();
+    }
+
     /** As {@link PersistentRequest#sendAtMostOnce}. */
     CompletableFuture<Outcome> sendAtMostOnce(QueueCommand command, int cluster) {
         return new PersistentRequest(client, command, cluster, trouble).sendAtMostOnce();

@@ -35,8 +35,17 @@ public sealed interface ClientFrame {
         }
     }
 
-    /** Orders an envelope; the node computes its fingerprint. */
-    record Submit(long correlation, Envelope envelope) implements ClientFrame {}
+    /**
+     * Orders an envelope; the node computes its fingerprint.
+     *
+     * @param lazy the sender does not wait for the answer, so an acknowledgement may wait for the next log entry. Since 0.8.0
+     */
+    record Submit(long correlation, Envelope envelope, boolean lazy) implements ClientFrame {
+        /** Creates the frame that every release knows. */
+        public Submit(long correlation, Envelope envelope) {
+            this(correlation, envelope, false);
+        }
+    }
 
     /** Orders an envelope of somebody else's client, with the fingerprint that the first node computed. Nodes only. */
     record Forward(long correlation, Envelope envelope) implements ClientFrame {}

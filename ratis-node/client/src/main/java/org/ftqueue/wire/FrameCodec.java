@@ -61,6 +61,7 @@ public final class FrameCodec {
     private static final int ASK_TRANSPORT = 0x19;
     private static final int ASK_CLOCKS = 0x1A;
     private static final int HOLD = 0x1B;
+    private static final int SUBMIT_LAZY = 0x1C;
     private static final int WELCOME = 0x81;
     private static final int ANSWER = 0x82;
     private static final int LEADER = 0x83;
@@ -83,7 +84,7 @@ public final class FrameCodec {
         int mark = out.length();
         if (frame instanceof ClientFrame.Submit submit) {
             Envelope envelope = submit.envelope();
-            header(out, SUBMIT).u64(submit.correlation());
+            header(out, submit.lazy() ? SUBMIT_LAZY : SUBMIT).u64(submit.correlation());
             ids(out.u8(envelope.kind().code()).u8(envelope.machine().code()), envelope);
         } else if (frame instanceof ClientFrame.Forward forward) {
             Envelope envelope = forward.envelope();
@@ -153,7 +154,8 @@ public final class FrameCodec {
     private static ClientFrame clientFrame(WireReader in) {
         int type = in.u8("type");
         return switch (type) {
-            case SUBMIT -> new ClientFrame.Submit(in.i64("correlation"), envelope(in, null));
+            case SUBMIT, SUBMIT_LAZY ->
+                new ClientFrame.Submit(in.i64("correlation"), envelope(in, null), type == SUBMIT_LAZY);
             case FORWARD -> {
                 long correlation = in.i64("correlation");
                 yield new ClientFrame.Forward(correlation, envelope(in, in.i64("fingerprint")));

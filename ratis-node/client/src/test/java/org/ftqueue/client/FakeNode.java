@@ -66,6 +66,7 @@ final class FakeNode implements AutoCloseable {
     private volatile Client latest;
     private volatile String denial;
     private volatile long term = 1;
+    private volatile String version = "0";
     private final List<ClusterChange> changes = new CopyOnWriteArrayList<>();
     private final AtomicInteger greeted = new AtomicInteger();
     private volatile NodeId id = LEADER;
@@ -115,6 +116,11 @@ final class FakeNode implements AutoCloseable {
     /** From now on it has this id; n1 leads. */
     void beNode(NodeId newId) {
         id = newId;
+    }
+
+    /** From now on its status has this version of FTQueue. */
+    void beOfVersion(String newVersion) {
+        version = newVersion;
     }
 
     /** From now on it greets with this term. */
@@ -177,7 +183,7 @@ final class FakeNode implements AutoCloseable {
                 clusterId,
                 id,
                 1,
-                "0",
+                version,
                 "running",
                 role,
                 1,

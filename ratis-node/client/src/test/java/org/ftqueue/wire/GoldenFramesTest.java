@@ -21,6 +21,7 @@ import org.ftqueue.api.InboxPage;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Member;
@@ -62,6 +63,8 @@ class GoldenFramesTest {
         frames.put("submit-create", submit(2, 1, 0, new QueueCommand.Create(Label.of("jobs"))));
         frames.put("submit-push", submit(3, 2, 1, push42()));
         frames.put("submit-pop", submit(4, 3, 2, new QueueCommand.Pop(QUEUE, 1, false)));
+        QueueCommand ack = new QueueCommand.Acknowledge(new Lease(3, 1042, 1));
+        frames.put("submit-lazy", new ClientFrame.Submit(4, submit(4, 3, 2, ack).envelope(), true));
         frames.put("submit-close", new ClientFrame.Submit(5, Envelope.close(SESSION)));
         frames.put("submit-read", new ClientFrame.Submit(6, Envelope.read(Machine.QUEUE, SIZE)));
         frames.put("submit-log-in", new ClientFrame.Submit(3, logIn()));

@@ -233,7 +233,7 @@ final class BinaryConnection implements Connection.Handler {
             awaitEnd(await);
         } else if (frame instanceof ClientFrame.Hold hold) {
             Origin caller = origin;
-            awaits.hold(hold, () -> router.route(hold.take(), caller, new Reply(hold.correlation(), false, false)));
+            awaits.hold(hold, () -> router.route(hold.take(), caller, new Reply(hold.correlation(), false, false, true)));
         } else if (frame instanceof ClientFrame.CheckAwait check) {
             reply(check.correlation(), check(check.correlation()).answer());
         } else if (frame instanceof ClientFrame.CancelAwait cancel) {
@@ -364,7 +364,7 @@ final class BinaryConnection implements Connection.Handler {
         router.route(
                 submit.envelope(),
                 origin,
-                new Reply(submit.correlation(), submit.envelope().kind() == Envelope.Kind.READ));
+                new Reply(submit.correlation(), submit.envelope().kind() == Envelope.Kind.READ, true, submit.lazy()));
     }
 
     private void forward(ClientFrame.Forward forward) {
@@ -457,16 +457,18 @@ final class BinaryConnection implements Connection.Handler {
         private final long correlation;
         private final boolean toRead;
         private final boolean counted;
+        private final boolean lazy;
         private Outcome outcome;
 
         /** @param toRead whether the request changes nothing, so that it can be asked again */
         Reply(long correlation, boolean toRead) {
-            this(correlation, toRead, true);
+            this(correlation, toRead, true, false);
         }
 
         /** @param counted whether the request is among {@link #outstanding}; a held take is not */
-        Reply(long correlation, boolean toRead, boolean counted) {
+        Reply(long correlation, boolean toRead, boolean counted, boolean lazy) {
             this.counted = counted;
+            this.lazy = lazy;
             this.correlation = correlation;
             this.toRead = toRead;
         }
@@ -484,6 +486,11 @@ final class BinaryConnection implements Connection.Handler {
         @Override
         public boolean isPipelined() {
             return !nodeLink;
+        }
+
+        @Override
+        public boolean isLazy() {
+            return lazy;
         }
 
         @Override

@@ -26,7 +26,7 @@ import org.ftqueue.wire.LogEntryCodec;
 /**
  * Natural batching: whatever waits when the pipe is free becomes one log entry. No timer; under load the entries grow
  * by themselves. With Ratis the cost is per entry, so this is most of the throughput. With distant followers, {@link EntryPace} lets
- * further entries leave during the round trip.
+ * further entries leave during the round trip. Only {@link LazyAcknowledgements} wait although the pipe is free.
  *
  * <p>Invariant: the envelopes of a session leave in the order in which they came, because {@link WaitingRequests} keeps it, only one {@link #sendWhileRoom} runs at a time,
  * and it submits each entry before it fills the next.
@@ -64,7 +64,8 @@ public final class EntryBatcher {
         }
     }
 
-    private record InFlight(Batch batch, long sentNanos, EntryLoad load, Runnable finished) {}
+    /** @param lazy how many of its requests are of idle workers, who do not ask again at once */
+    private record InFlight(Batch batch, long sentNanos, EntryLoad load, int lazy, Runnable finished) {}
 
     private final EntryPace pace;
     private final Executor submitter;
@@ -77,6 +78,7 @@ public final class EntryBatcher {
     private final BooleanSupplier bulkFits;
     private final ReadTurns reads;
     private final LoadShedder shedder;
+    private final LazyAcknowledgements lazy;
     private final ApplyCost cost = new ApplyCost();
 
     private final WaitingRequests waiting = new WaitingRequests();
@@ -114,6 +116,9 @@ public final class EntryBatcher {
     /** The submitter while it waits until a paced entry is due, otherwise null. */
     private volatile Thread pacing;
 
+    /** The submitter while only lazy acknowledgements wait, otherwise null. */
+    private volatile Thread lingering;
+
     /**
      * @param submitter fills and submits entries. On a thread of its own it never blocks those who add, and while it wakes up more
      *     requests come together than the first one of a burst
@@ -132,7 +137,9 @@ public final class EntryBatcher {
             ReadTurns reads,
             LoadShedder shedder,
             ParkedRequests parked,
+            LazyAcknowledgements lazy,
             Submission submission) {
+        this.lazy = lazy;
         this.parked = parked;
         this.pace = pace;
         this.submitter = submitter;
@@ -247,6 +254,8 @@ public final class EntryBatcher {
             submitter.execute(this::sendWhileRoom);
         } else if (pacing != null && hasRoomAtOnce()) {
             LockSupport.unpark(pacing);
+        } else {
+            LockSupport.unpark(lingering);
         }
     }
 
@@ -257,6 +266,9 @@ public final class EntryBatcher {
                 if (!accepting.getAsBoolean()) {
                     turnAway();
                     break;
+                }
+                if (linger()) {
+                    continue;
                 }
                 awaitPace();
                 gather();
@@ -278,6 +290,22 @@ public final class EntryBatcher {
             parked.release(this::addUrgent);
         }
         return urgent.poll();
+    }
+
+    /** Pauses if only lazy acknowledgements wait, until they are due or anything happens. Returns whether it has paused. */
+    private boolean linger() {
+        int seen = sendRequests.get();
+        boolean others = deferred != null || !urgent.isEmpty() || !reads.isEmpty() || parked.isResumed();
+        long nanos = others ? 0 : lazy.waitNanos(waiting.inArrivalOrder());
+        if (nanos <= 0) {
+            return false;
+        }
+        lingering = Thread.currentThread();
+        if (sendRequests.get() == seen) {
+            parkNanos.accept(nanos);
+        }
+        lingering = null;
+        return true;
     }
 
     /** Waits until a paced entry is due, or until the entry may go at once. */
@@ -431,7 +459,11 @@ public final class EntryBatcher {
         Batch batch =
                 new Batch(lastCallId.incrementAndGet(), builder.finish(), answers, reads::roomBytes, shedder.clock());
         inFlightBytes.addAndGet(batch.bytes().length);
-        batches.put(batch.callId(), new InFlight(batch, pace.sent(), load, finished));
+        int lazyCount = 0;
+        for (Consumer<Outcome> answer : answers) {
+            lazyCount += Recipient.isLazy(answer) ? 1 : 0;
+        }
+        batches.put(batch.callId(), new InFlight(batch, pace.sent(), load, lazyCount, finished));
         submission.submit(batch);
     }
 
@@ -456,7 +488,9 @@ public final class EntryBatcher {
         if (entry != null) {
             entry.finished().run();
             // For gather(): not all of them, or one client that has stopped would make all others wait the whole time.
-            int requests = batch.size() + waitingCount.get();
+            int asking = batch.size() - entry.lazy();
+            // A lone push beside idle workers is no sign of clients that take turns.
+            int requests = entry.lazy() > 0 && asking <= 1 ? 0 : asking + waitingCount.get();
             answeredNanos = shedder.nowNanos();
             expected = requests - requests / 8;
             inFlightBytes.addAndGet(-batch.bytes().length);

@@ -102,6 +102,7 @@ public final class LeaderServices {
                 new ReadTurns(output, clock, task -> runtime.afterNanos().accept(task, READ_LOOK_NANOS)),
                 new LoadShedder(clock),
                 new ParkedRequests(clock, log::fsyncMillis),
+                new LazyAcknowledgements(request -> holdsUpNothing(request, runtime.bugs()), clock),
                 log::submit);
         this.pager = new Pager(
                 state.backlog(),
@@ -121,6 +122,15 @@ public final class LeaderServices {
             state.admitted(request);
         } catch (RuntimeException bug) {
             bugs.caught("the search for a waiting take", bug);
+        }
+    }
+
+    private boolean holdsUpNothing(Envelope request, BugGuard bugs) {
+        try {
+            return state.holdsUpNothing(request, stamps.next() + 2 * LazyAcknowledgements.WAIT_NANOS);
+        } catch (RuntimeException bug) {
+            bugs.caught("the look at a lazy acknowledgement", bug);
+            return false;
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -81,6 +82,8 @@ import org.ftqueue.statemachine.queue.state.Timer;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.statemachine.queue.store.Ties;
 import org.ftqueue.statemachine.queue.view.Claims;
 import org.ftqueue.statemachine.queue.view.ColdReader;
 import org.ftqueue.statemachine.queue.view.FrozenTotals;
@@ -502,6 +505,20 @@ public final class QueueStateMachine implements StateMachine {
     public boolean deliversAgain(int queueId) {
         QueueView queue = queues.read(queueId);
         return queue != null && queue.options().maxDeliveries() != 1;
+    }
+
+    /**
+     * Returns whether a lease is valid, and its acknowledgement would keep no result, advance no batch and let no other item go. A group
+     * or a limit holds back only ready items.
+     */
+    public boolean holdsUpNothing(Lease lease) {
+        QueueView queue = queues.read(lease.queueId());
+        StoredItem item = queues.held(lease);
+        return queue != null
+                && item != null
+                && queue.readyCount() == 0
+                && queue.settings().keepDoneMillis() == 0
+                && Ties.batchOf(item.extras().ties()) == 0;
     }
 
     /** The id behind a reference, if there is such a queue. */

@@ -24,6 +24,7 @@ import org.ftqueue.env.OutputBudget;
 import org.ftqueue.env.Sockets;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
+import org.ftqueue.ordering.Recipient;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
@@ -75,6 +76,18 @@ class BinaryConnectionTest {
         assertThat(thread.scheduled()).isZero();
         thread.pass(Duration.ofMinutes(1));
         assertThat(wire.closed).isFalse();
+    }
+
+    @Test
+    void theEngineLearnsWhichRequestsAreLazy() {
+        node.leads(node.self(), true);
+        connection.opened(wire);
+        connection.received(hello());
+        connection.received(Bytes.of(new ClientFrame.Submit(1, Envelope.open(), true)));
+        connection.received(Bytes.of(new ClientFrame.Submit(2, Envelope.open())));
+        assertThat(node.submitted)
+                .extracting(request -> Recipient.isLazy(request.client()))
+                .containsExactly(true, false);
     }
 
     @Test

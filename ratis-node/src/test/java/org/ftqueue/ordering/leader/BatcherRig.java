@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
@@ -27,6 +28,8 @@ abstract class BatcherRig {
     volatile long nanos;
     volatile boolean bulkFits;
     volatile long roundTripNanos;
+    volatile boolean holdsUpNothing = true;
+    volatile LongConsumer park = LockSupport::parkNanos;
 
     /** What is to be done in a moment. */
     final Queue<Runnable> soon = new ConcurrentLinkedQueue<>();
@@ -46,7 +49,7 @@ abstract class BatcherRig {
                 Runnable::run,
                 parkNanos -> {
                     parks.add(parkNanos);
-                    LockSupport.parkNanos(parkNanos);
+                    park.accept(parkNanos);
                 },
                 Runnable::run,
                 () -> stampNanos,
@@ -56,6 +59,7 @@ abstract class BatcherRig {
                 new ReadTurns(output, () -> nanos, soon::add),
                 new LoadShedder(() -> nanos),
                 new ParkedRequests(() -> nanos, () -> 0),
+                new LazyAcknowledgements(request -> holdsUpNothing, () -> nanos),
                 batch -> {
                     mostInFlight.accumulateAndGet(inFlight.incrementAndGet(), Math::max);
                     submitted.add(batch);

@@ -2,6 +2,7 @@ package org.ftqueue.ordering.leader.turns;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -74,6 +75,11 @@ public final class WaitingRequests {
 
     public boolean isEmpty() {
         return turns.size() == 0 && arrivals.isEmpty();
+    }
+
+    /** Returns the requests in the order of their arrival, as a view; none while sessions take turns. */
+    public Iterable<Waiting> inArrivalOrder() {
+        return turns.size() == 0 ? arrivals : List.of();
     }
 
     /**
