@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Alert rules and dashboard ask for metrics that there are; {@code MetricsDocumentTest} compares the document with a node. */
 class WatchingFilesTest {
     private static final Path CONFIGURATION = Path.of("../conf");
+    private static final String GUIDE = "../ratis-node/docs/operating/monitoring.md";
+    private static final Pattern ENTRY = Pattern.compile("(?m)^### (\\w+)\n\n(Critical\\. )?[^#\\s]");
     private static final Pattern METRIC = Pattern.compile("\\b(?:ftqueue|jvm|process|system)_[a-z0-9_]+");
 
     /** Of a histogram or a summary. */
@@ -34,7 +36,7 @@ class WatchingFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"prometheus/alerts.yml", "prometheus/alerts-test.yml", "grafana/ftqueue.json"})
+    @ValueSource(strings = {"prometheus/alerts.yml", "prometheus/alerts-test.yml", "grafana/ftqueue.json", GUIDE})
     void everyMetricThatIsNamedExists(String file) throws IOException {
         Set<String> documented = documented();
         assertThat(METRIC.matcher(Files.readString(CONFIGURATION.resolve(file)))
@@ -58,5 +60,20 @@ class WatchingFilesTest {
             assertThat(rule.group(2)).contains("summary: ", "description: ", "severity: ");
             assertThat(tried).contains("alertname: " + rule.group(1));
         });
+    }
+
+    @Test
+    void theGuideHasOneEntryForEachAlertWithItsSeverity() throws IOException {
+        List<String> alerts = RULE.matcher(Files.readString(CONFIGURATION.resolve("prometheus/alerts.yml")))
+                .results()
+                .map(rule -> rule.group(1) + (rule.group(2).contains("severity: critical") ? ", critical" : ""))
+                .toList();
+
+        assertThat(ENTRY.matcher(Files.readString(CONFIGURATION.resolve(GUIDE)))
+                        .results()
+                        .map(entry -> entry.group(1) + (entry.group(2) != null ? ", critical" : "")))
+                .as("the sections of operating/monitoring.md")
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(alerts);
     }
 }

@@ -21,6 +21,8 @@ final class PageReader {
     /** The queue's part of an item's id or of a lease, but not the year of a date. */
     private static final Pattern QUEUE_ID = Pattern.compile("(?<![\\w:-])\\d+(?=-\\d+(-\\d)?(?![\\w-]))");
 
+    private static final Pattern REFUSAL = Pattern.compile("ftq: .* \\([A-Z_]+\\)");
+
     private final Desk desk;
 
     /** The page was written on a new cluster, whose first queue has the id 1. */
@@ -49,12 +51,19 @@ final class PageReader {
             String shown = commandAndOutput[1];
             FtqCommand.Ended ended = run(shifted(commandAndOutput[0], earlierQueues));
             String printed = shifted(ended.err() + ended.out(), -earlierQueues);
-            int code = shown.contains(" runs failed") ? 1 : 0;
-            if (ended.code() != code || !(shown.isEmpty() || timeless(printed).equals(timeless(shown)))) {
+            if (ended.code() != exitCodeOf(shown)
+                    || !(shown.isEmpty() || timeless(printed).equals(timeless(shown)))) {
                 differences.add("%sexited with code %d, and printed:%n%s".formatted(step, ended.code(), printed));
             }
         }
         return differences;
+    }
+
+    private static int exitCodeOf(String shown) {
+        if (REFUSAL.matcher(shown).lookingAt()) {
+            return shown.contains("(QUEUE_EMPTY)") ? 3 : 1;
+        }
+        return shown.contains(" runs failed") ? 1 : 0;
     }
 
     private FtqCommand.Ended run(String command) {
@@ -83,10 +92,11 @@ final class PageReader {
         return QUEUE_ID.matcher(text).replaceAll(id -> Integer.toString(Integer.parseInt(id.group()) + queues));
     }
 
-    /** Times and longer ids also change the widths of columns. */
+    /** Times, rates and longer ids also change the widths of columns. */
     private static String timeless(String output) {
         return output.replaceAll("[0-9-]{10} [0-9:]{8}(Z|[-+][0-9:]{5})", "TIME")
-                .replaceAll("[0-9]+ ?(ms|s|min|h)\\b", "SPAN")
+                .replaceAll("[0-9]+(\\.[0-9])? ?(ms|s|min|h)\\b", "SPAN")
+                .replaceAll("(?<= )[0-9]+\\.[0-9](?= \\|)", "RATE")
                 .replaceAll("([- ])\\1+", "$1");
     }
 }
