@@ -505,6 +505,59 @@
             <doclint>none</doclint>
             <quiet>true</quiet>
             <use>false</use>
+            <!-- The API of the four libraries. Their other public types are internal. JavadocIT compares this list with the releases. -->
+            <sourceFileIncludes>
+              <include>org/ftqueue/api/*.java</include>
+              <include>org/ftqueue/client/package-info.java</include>
+              <include>org/ftqueue/client/Answer.java</include>
+              <include>org/ftqueue/client/Batches.java</include>
+              <include>org/ftqueue/client/ChatClient.java</include>
+              <include>org/ftqueue/client/ChatLogin.java</include>
+              <include>org/ftqueue/client/ClientOptions.java</include>
+              <include>org/ftqueue/client/FtqClient.java</include>
+              <include>org/ftqueue/client/Groups.java</include>
+              <include>org/ftqueue/client/InboxListener.java</include>
+              <include>org/ftqueue/client/JobInterruptedError.java</include>
+              <include>org/ftqueue/client/NodeAddress.java</include>
+              <include>org/ftqueue/client/PermanentFailureException.java</include>
+              <include>org/ftqueue/client/SettingsChange.java</include>
+              <include>org/ftqueue/client/Transaction.java</include>
+              <include>org/ftqueue/client/WorkHandler.java</include>
+              <include>org/ftqueue/client/WorkItem.java</include>
+              <include>org/ftqueue/client/WorkListener.java</include>
+              <include>org/ftqueue/client/WorkOptions.java</include>
+              <include>org/ftqueue/client/Worker.java</include>
+              <include>org/ftqueue/client/WorkerFaultException.java</include>
+              <include>org/ftqueue/tls/package-info.java</include>
+              <include>org/ftqueue/tls/AccessKey.java</include>
+              <include>org/ftqueue/tls/Admission.java</include>
+              <include>org/ftqueue/tls/Caller.java</include>
+              <include>org/ftqueue/tls/CallerRules.java</include>
+              <include>org/ftqueue/tls/IdentityFile.java</include>
+              <include>org/ftqueue/tls/KeyFile.java</include>
+              <include>org/ftqueue/tls/NodeCheck.java</include>
+              <include>org/ftqueue/tls/PemSource.java</include>
+              <include>org/ftqueue/tls/Tls.java</include>
+              <include>org/ftqueue/tls/TlsFiles.java</include>
+              <include>org/ftqueue/wire/queue/package-info.java</include>
+              <include>org/ftqueue/wire/queue/Op.java</include>
+              <include>org/ftqueue/outbox/package-info.java</include>
+              <include>org/ftqueue/outbox/Once.java</include>
+              <include>org/ftqueue/outbox/OnceTransactions.java</include>
+              <include>org/ftqueue/outbox/Outbox.java</include>
+              <include>org/ftqueue/outbox/OutboxRelay.java</include>
+              <include>org/ftqueue/spring/*.java</include>
+              <include>org/ftqueue/testing/*.java</include>
+            </sourceFileIncludes>
+            <!-- The internal types come from the jar. From their sources, the javadoc of JDK 17 crashes on a type inside a record. -->
+            <additionalOptions>-sourcepath .</additionalOptions>
+            <additionalDependencies>
+              <additionalDependency>
+                <groupId>${project.groupId}</groupId>
+                <artifactId>${project.artifactId}</artifactId>
+                <version>${project.version}</version>
+              </additionalDependency>
+            </additionalDependencies>
             <detectOfflineLinks>false</detectOfflineLinks>
             <additionalJOptions>-J-XX:TieredStopAtLevel=1,-J-XX:+UseSerialGC</additionalJOptions>
           </configuration>

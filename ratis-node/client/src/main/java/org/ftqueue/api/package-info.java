@@ -1,5 +1,5 @@
 /**
- * The vocabulary: ids, envelopes, outcomes, commands and the interfaces that users and packages meet at. Depends on
- * nothing but the JDK.
+ * The values that a client sends and receives: names and ids, items, options, commands, replies and exceptions. Depends only on
+ * the JDK.
  */
 package org.ftqueue.api;

@@ -1,5 +1,5 @@
 /**
- * The client of a cluster: asynchronous, pipelined, exactly once. Needs {@code api}, {@code wire}, {@code env} and
- * Netty; no Ratis.
+ * The client of a cluster, and the worker that runs jobs. Start with {@link org.ftqueue.client.FtqClient}. Depends on Netty, and
+ * not on Ratis.
  */
 package org.ftqueue.client;

@@ -1,2 +1,2 @@
-/** Who is on the other side of a connection: certificates, what they say, and whether they are believed. */
+/** Certificates and access keys, with which clients and nodes identify each other. Start with {@link org.ftqueue.tls.Tls}. */
 package org.ftqueue.tls;
