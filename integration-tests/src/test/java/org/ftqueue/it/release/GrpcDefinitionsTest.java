@@ -6,9 +6,14 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ftqueue.grpc.v1.CreateAccountRequest;
 import org.ftqueue.grpc.v1.CreateRequest;
@@ -17,6 +22,9 @@ import org.junit.jupiter.api.Test;
 
 /** Clients that were generated from the .proto files of a release keep working, and old compilers accept today's files. */
 class GrpcDefinitionsTest {
+    private static final Path NODE = Path.of("..", "ratis-node");
+    private static final Pattern SUPERSEDED = Pattern.compile("// Superseded by (?:Work\\.)?(\\w+).*\n +rpc (\\w+)");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| `([\\w`, ]+)` \\| `(\\w+)` \\|");
     private static final List<FileDescriptor> FILES = Stream.of(
                     CreateRequest.getDescriptor(), TakeRequest.getDescriptor(), CreateAccountRequest.getDescriptor())
             .map(Descriptor::getFile)
@@ -33,6 +41,25 @@ class GrpcDefinitionsTest {
         assertThat(fields().map(FieldDescriptor::toProto))
                 .isNotEmpty()
                 .noneMatch(field -> field.getProto3Optional() || field.hasOptions());
+    }
+
+    @Test
+    void theCommentsAndTheManualNameTheSameSuccessors() throws IOException {
+        String protos = Files.readString(NODE.resolve("src/main/protobuf/ftqueue.proto"))
+                + Files.readString(NODE.resolve("src/main/protobuf/work.proto"));
+        Map<String, String> inComments = new TreeMap<>();
+        SUPERSEDED.matcher(protos).results().forEach(call -> inComments.put(call.group(2), call.group(1)));
+        Map<String, String> inManual = new TreeMap<>();
+        ROW.matcher(Files.readString(NODE.resolve("docs/reference/grpc.md")))
+                .results()
+                .forEach(
+                        row -> Stream.of(row.group(1).split("`, `")).forEach(call -> inManual.put(call, row.group(2))));
+
+        assertThat(inComments).isNotEmpty().isEqualTo(inManual);
+        assertThat(inComments.values()).allSatisfy(successor -> {
+            assertThat(definitions()).containsKey("ftqueue.v1.Work." + successor);
+            assertThat(inComments).doesNotContainKey(successor);
+        });
     }
 
     static SortedMap<String, String> definitions() {
