@@ -17,7 +17,8 @@ packages() {
   done
   for needed in python3-venv python3-pip python3-setuptools-whl python3-wheel-whl \
     python3-gevent python3-eventlet python3-django python3-gunicorn python3-click python3-psycopg2 \
-    python3-boto3 awscli python3-celery python3-pycurl postgresql pgbouncer mariadb-server "$@"; do
+    python3-boto3 awscli python3-celery python3-pycurl postgresql pgbouncer mariadb-server \
+    mkdocs mkdocs-material "$@"; do
     [ "$(dpkg-query -W -f '${db:Status-Status}' "$needed" 2>/dev/null)" = installed ] || missing+=("$needed")
   done
   if [ ${#missing[@]} != 0 ]; then
