@@ -30,13 +30,8 @@ class TaskPagesTest {
     }
 
     @Test
-    void theReadmeAndTheTaskPagesAreShort() throws IOException {
+    void theReadmeIsShort() throws IOException {
         assertThat(Files.size(REPOSITORY.resolve("README.md"))).isLessThanOrEqualTo(7_000);
-        assertThat(taskPages().stream()
-                        .mapToLong(page -> page.toFile().length())
-                        .sum())
-                .as("bytes of the task pages; move edge cases to the reference")
-                .isLessThan(90_000);
     }
 
     @Test

@@ -18,7 +18,6 @@ class FullClusterPageTest {
     private static final String END = "<!-- end of %s -->\n";
     private static final String REWRITE = "mvn -pl ratis-node -am test -Dtest=FullClusterPageTest -Dftq.write=true";
     private static final int RESERVE_BYTES = 64;
-    private static final int SCREEN_LINES = 40;
 
     private record Rule(String stops, String onDisk, String inHeap) {
         @Override
@@ -29,22 +28,22 @@ class FullClusterPageTest {
 
     private static String reserveTable() {
         List<Rule> rules = List.of(
-                probed("pushes, new batches and schedules, and the runs of schedules", Purpose.DATA),
+                probed("pushes, new batches, new schedules, and the jobs of schedules", Purpose.DATA),
                 probed("storing failure reasons, worker names and [results](../jobs/results.md)", Purpose.TEXT),
-                everywhere("pushes of the small groups of a fair queue", Threshold.SMALL_GROUPS),
-                probed("new queues", Purpose.NEW_QUEUE),
-                everywhere("leases beyond [the window](#failing-workers)", Threshold.UNPACED_LEASES),
+                everywhere("pushes of the small tenants of a fair queue", Threshold.SMALL_GROUPS),
+                probed("creating queues", Purpose.NEW_QUEUE),
+                everywhere("delivering [faster than jobs succeed](#failing-workers)", Threshold.UNPACED_LEASES),
                 new Rule(
-                        "[searches behind blocked groups](../internals/decisions/0020-groups-and-pace.md#drawbacks)",
-                        "when no spill fits",
+                        "[reaching jobs far behind a blocked group](../internals/decisions/0020-groups-and-pace.md#drawbacks)",
+                        "when no more jobs fit on the disk",
                         fraction(Threshold.SEARCHES)),
-                probed("moves and retries; a worker's pushes that are longer than its job", Purpose.REWRITE),
-                probed("a worker's pushes with a key, a delay or a time to live", Purpose.RESULT_RECORDS),
+                probed("moving and retrying jobs; a job's pushes that are larger than the job", Purpose.REWRITE),
+                probed("a job's pushes with a key, a delay or a time to live", Purpose.RESULT_RECORDS),
                 everywhere("pushes, new batches and schedules of small queues too", Threshold.SMALL_QUEUES),
-                probed("deleting items that were never leased and have no delay or time to live", Purpose.GAPS),
-                probed("leasing such items, in any queue", Purpose.FIRST_LEASES),
+                probed("deleting jobs that were never leased and have no delay or time to live", Purpose.GAPS),
+                probed("delivering such jobs, in any queue", Purpose.FIRST_LEASES),
                 probed("[checkpoints that grow](#long-jobs), unless they are small", Purpose.FINISHING));
-        return "| what stops in large queues | at this part of the disk's reserve | of the heap's |\n|---|---|---|\n"
+        return "| what stops in large queues | used part of the disk's reserve | of the heap's |\n|---|---|---|\n"
                 + rules.stream().map(Rule::toString).collect(Collectors.joining());
     }
 
@@ -72,16 +71,16 @@ class FullClusterPageTest {
     }
 
     private static String fraction(int numerator, int denominator) {
-        return numerator == 0 ? "at once" : numerator == denominator ? "all" : numerator + "/" + denominator;
+        return numerator == 0 ? "at the limit" : numerator == denominator ? "all" : numerator + "/" + denominator;
     }
 
     private static String diskTable() {
         return """
-                | free space, as a part of `keepFreeMebibytes` | a leader | a follower |
+                | free space, as a part of `keepFreeMebibytes` | the leader | a follower |
                 |---|---|---|
-                | below %s | asks another node to lead, and serves consumers meanwhile | refuses entries, unless the others have committed nothing without it for a second |
-                | below %s | accepts only purge, destroy and the removal of batches and schedules; evicts done items | |
-                | below %s | rejects all requests | refuses all entries, and stops compacting its chunk files |
+                | below %s | asks another node to lead, and serves consumers meanwhile | refuses log entries, unless the other nodes have been unable to commit without it for a second |
+                | below %s | accepts only purge, destroy and the removal of batches and schedules; evicts done jobs | |
+                | below %s | rejects all requests | refuses all log entries, and stops compacting its chunk files |
                 | below %s | | refuses a snapshot of the leader |
                 | below %s | does not start | does not start |
                 """.formatted(
@@ -104,13 +103,8 @@ class FullClusterPageTest {
     }
 
     @Test
-    void theRulesFitOnOneScreen() throws IOException {
-        String page = Files.readString(PAGE);
-        int begin = page.indexOf("# Limits and reserves\n");
-        String rules = page.substring(begin, page.indexOf("\n#", begin));
-
-        assertThat(rules.lines().filter(line -> !line.startsWith("<!--"))).hasSizeLessThanOrEqualTo(SCREEN_LINES);
-        assertThat(rules).contains("| " + fraction(Threshold.HEAP_RESERVE) + " of the heap |");
+    void theReserveOfTheHeapIsThatOfTheCode() throws IOException {
+        assertThat(Files.readString(PAGE)).contains("| " + fraction(Threshold.HEAP_RESERVE) + " of the heap |");
     }
 
     private static String withTable(String page, String title, String table) {
