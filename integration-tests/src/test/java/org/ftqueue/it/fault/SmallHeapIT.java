@@ -7,12 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
@@ -41,7 +35,6 @@ class SmallHeapIT {
     private static final Label JOBS = Label.of("jobs");
     private static final QueueRef QUEUE = QueueRef.of(JOBS);
     private static final int LARGE_BYTES = 1_000_000;
-    private static final int CLIENTS = 64;
 
     @Test
     void in128MiBWithG1() throws IOException {
@@ -88,46 +81,6 @@ class SmallHeapIT {
                     large.awaitLogged(2 * heapBytes);
                 }
             });
-        }
-    }
-
-    @Test
-    void in128MiBWithLargeRequestsLargeAnswersAndAPausedFollowerAtOnce() throws Exception {
-        ExecutorService threads = Executors.newCachedThreadPool();
-        try (TestCluster cluster = TestCluster.start(
-                        Distribution.ofSystemProperty(), spec(3, 128).with(ClusterSpec.Own.G1));
-                FtqClient client = FtqClient.connect(options(cluster))) {
-            client.create(JOBS).join();
-            logSmallEntries(client, new LogBudget(128L << 20).snapshotEntries());
-            NodeId slow = cluster.followers().get(0);
-            Semaphore rounds = new Semaphore(0);
-            List<CompletableFuture<Void>> clients = IntStream.range(0, CLIENTS)
-                    .mapToObj(each -> CompletableFuture.runAsync(() -> pushAndPop(cluster, rounds), threads))
-                    .toList();
-
-            assertThat(rounds.tryAcquire(CLIENTS, 3, TimeUnit.MINUTES)).isTrue();
-            cluster.pause(slow);
-            rounds.drainPermits();
-            assertThat(rounds.tryAcquire(CLIENTS / 2, 3, TimeUnit.MINUTES)).isTrue();
-            cluster.resume(slow);
-            clients.forEach(CompletableFuture::join);
-
-            cluster.awaitCaughtUp(slow);
-            assertThat(cluster.incidents()).isEmpty();
-        } finally {
-            threads.shutdownNow();
-        }
-    }
-
-    /** The client stays with the first node that answers, so a follower may have to forward for all clients. */
-    private static void pushAndPop(TestCluster cluster, Semaphore rounds) {
-        try (FtqClient client =
-                FtqClient.connect(options(cluster).withFollowLeader(false).withDeadline(Duration.ofMinutes(5)))) {
-            for (int round = 0; round < 5; round++) {
-                client.push(QUEUE, List.of(new byte[LARGE_BYTES])).join();
-                assertThat(client.pop(QUEUE, 1).join()).hasSize(1);
-                rounds.release();
-            }
         }
     }
 

@@ -11,8 +11,16 @@ public enum BufferLimit {
     /** Large answers that are being sent. */
     ANSWERS(8, 16, Integer.MAX_VALUE),
 
-    /** Requests that wait in one of three places: for a leader, for the answer to their forwarding, or for their log entry. */
-    WAITING_REQUESTS(16, 0, 64),
+    /**
+     * Requests that wait in one of three places: for a leader, for the answer to their forwarding, or for their log entry. Clients send a
+     * refused request again with all its bytes, so this limit is at its most as soon as that fits beside state and log.
+     */
+    WAITING_REQUESTS(16, 0, 64) {
+        @Override
+        long bytesIn(long heapBytes) {
+            return super.bytesIn(heapBytes >= 384L << 20 ? Long.MAX_VALUE : heapBytes);
+        }
+    },
 
     /** The bodies of SQS and JSON requests. The longest must fit. */
     HTTP_REQUESTS(8, 9, Integer.MAX_VALUE),
@@ -39,7 +47,7 @@ public enum BufferLimit {
     }
 
     /** Returns the limit in a heap of this size. */
-    public long bytesIn(long heapBytes) {
+    long bytesIn(long heapBytes) {
         return Math.max(leastBytes, Math.min(mostBytes, heapBytes / heapDivisor));
     }
 }

@@ -110,6 +110,9 @@ public final class EntryBatcher {
 
     private volatile long answeredNanos;
 
+    /** The last entry had at most one request beside those of idle workers. Then a read waits for their acknowledgements, but no push does. */
+    private volatile boolean calm;
+
     /** The submitter while it waits for them, otherwise null. */
     private volatile Thread gatherer;
 
@@ -169,6 +172,9 @@ public final class EntryBatcher {
         Waiting request = cost.weigh(envelope, answer, nowNanos, pace.latestNanos());
         overtaking.arrived(request);
         waiting.add(request);
+        if (calm && envelope.kind() == Envelope.Kind.COMMAND && !Recipient.isLazy(answer)) {
+            expected = 0;
+        }
         if (waitingCount.incrementAndGet() >= expected) {
             LockSupport.unpark(gatherer);
         }
@@ -489,8 +495,9 @@ public final class EntryBatcher {
             entry.finished().run();
             // For gather(): not all of them, or one client that has stopped would make all others wait the whole time.
             int asking = batch.size() - entry.lazy();
-            // A lone push beside idle workers is no sign of clients that take turns.
-            int requests = entry.lazy() > 0 && asking <= 1 ? 0 : asking + waitingCount.get();
+            int waitingNow = waitingCount.get();
+            calm = entry.lazy() > 0 && asking <= 1;
+            int requests = !calm ? asking + waitingNow : waitingNow == 0 ? batch.size() : 0;
             answeredNanos = shedder.nowNanos();
             expected = requests - requests / 8;
             inFlightBytes.addAndGet(-batch.bytes().length);

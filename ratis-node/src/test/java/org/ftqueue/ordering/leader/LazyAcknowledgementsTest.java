@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.harness.Waits;
@@ -152,6 +153,19 @@ class LazyAcknowledgementsTest extends BatcherRig {
 
         assertThat(numbers(take())).containsExactly(3L);
         assertThat(parks).isEmpty();
+    }
+
+    @Test
+    void theReadOfAResultSharesTheEntryOfTheAcknowledgement() {
+        events.add(() -> addOrdinary(2));
+        addLazy(1);
+        finish(take());
+
+        holdsUpNothing = false;
+        events.add(() -> addLazy(3));
+        CompletableFuture<Outcome> unused = add(Envelope.read(Machine.QUEUE, new byte[] {1}));
+
+        assertThat(numbers(take())).containsExactly(0L, 3L);
     }
 
     @Test
