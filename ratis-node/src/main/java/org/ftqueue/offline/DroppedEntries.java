@@ -32,7 +32,10 @@ final class DroppedEntries {
     private @Nullable OrderedEntry first;
     private long firstTerm;
 
-    /** Lets the recovery go on with the first directory that has halted at the index: its log is committed up to there. */
+    /**
+     * Lets the recovery go on with a log that is committed up to the index: that of a node that has halted there, or that of the first
+     * directory if it has the same entry. By Raft's log matching, the earlier entries are then equal too.
+     */
     DroppedEntries(Recovery recovery, long index) throws IOException {
         this.recovery = recovery;
         this.index = index;
@@ -52,6 +55,14 @@ final class DroppedEntries {
                 firstTerm = term;
             }
         });
+        Recovery.Survivor preferred = recovery.survivors().get(0);
+        if (!halted.isEmpty() && preferred.log().appliedIndex() < index) {
+            preferred.log().forEachEntry(index, (entry, term) -> {
+                if (entry.index() == index && term == firstTerm) {
+                    recovery.choose(preferred);
+                }
+            });
+        }
         recovery.withNewestLog().log().forEachEntry(index, (entry, term) -> list(entry));
     }
 

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.QueuedItem;
 import org.ftqueue.env.DurableFiles;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.queue.view.ColdReader;
@@ -39,7 +38,7 @@ final class ExportedQueue {
     }
 
     /** Writes the files into the directory; on return their bytes are durable. A file without jobs is left out. */
-    ExportedQueue(Label label, QueueContents contents, Chunks chunks, Function<QueuedItem, byte[]> line, Path directory)
+    ExportedQueue(Label label, QueueContents contents, Chunks chunks, Function<QueueContents.Job, byte[]> line, Path directory)
             throws IOException {
         String plain = label.toString().replaceAll("[^\\w.-]", "_");
         String name = contents.queueId() + "-" + plain.substring(0, Math.min(plain.length(), LONGEST_NAME));
@@ -48,10 +47,10 @@ final class ExportedQueue {
         this.delivered = new Part(name + ".delivered.jsonl");
         try (OutputStream ofWaiting = open(directory, waiting);
                 OutputStream ofDelivered = open(directory, delivered)) {
-            contents.read(chunks, (job, wasDelivered) -> {
-                write(wasDelivered ? ofDelivered : ofWaiting, line.apply(job));
-                (wasDelivered ? delivered : waiting).jobs++;
-                incomplete += job.attributes().values().containsKey(OMITTED_ATTRIBUTES) ? 1 : 0;
+            contents.read(chunks, job -> {
+                write(job.delivered() ? ofDelivered : ofWaiting, line.apply(job));
+                (job.delivered() ? delivered : waiting).jobs++;
+                incomplete += job.item().attributes().values().containsKey(OMITTED_ATTRIBUTES) ? 1 : 0;
             });
         } catch (ColdReader.Unavailable e) {
             throw new IOException(

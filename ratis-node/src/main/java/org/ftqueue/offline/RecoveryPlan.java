@@ -16,7 +16,6 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.QueuedItem;
 import org.ftqueue.env.DurableFiles;
 import org.ftqueue.env.FileAccess;
 import org.ftqueue.node.HaltReport;
@@ -81,6 +80,11 @@ public final class RecoveryPlan {
         Optional<OrderedEntry> failed = changes.before().isPresent()
                 ? Optional.of(examine(changes.before().getAsLong()))
                 : Optional.empty();
+        if (changes.avoidBug()) {
+            RunningMembers.among(recovery.newest().log().members())
+                    .forEach(member -> doubts.add(member.id() + " still runs at "
+                            + member.endpoints().raft()));
+        }
         recovery.lost().forEach(id -> doubts.add("the directory of " + id + " was not given"));
         recovery.survivors().stream()
                 .filter(survivor ->
@@ -167,7 +171,7 @@ public final class RecoveryPlan {
         Replica state = replay(chunks);
         lostChunks = recovery.lostChunksOf(state, chunks);
         state.restoredQueues().withUniqueKeys().stream()
-                .filter(label -> !doubts.isEmpty() || changes.emptied().contains(label))
+                .filter(label -> !doubts.isEmpty() && !changes.emptied().contains(label))
                 .forEach(label -> lines.add("The waiting jobs of queue '" + label + "' lose their unique keys."));
         lines.addAll(emptyQueues(state));
         if (changes.paused()) {
@@ -273,7 +277,7 @@ public final class RecoveryPlan {
      * @param origin random
      * @param line returns a job as a line of an export
      */
-    public Applied apply(UUID origin, Function<QueuedItem, byte[]> line) throws IOException {
+    public Applied apply(UUID origin, Function<QueueContents.Job, byte[]> line) throws IOException {
         Application application = new Application(origin, line);
         Recovery.Recovered cluster = recovery.apply(origin, !lostChunks.isEmpty(), application);
         return new Applied(
@@ -288,12 +292,12 @@ public final class RecoveryPlan {
 
     private final class Application implements Recovery.Steps {
         private final UUID origin;
-        private final Function<QueuedItem, byte[]> line;
+        private final Function<QueueContents.Job, byte[]> line;
         private final Path directory = recovery.newest().directory().toAbsolutePath();
         private final Path exported = Recovery.unused(directory, EXPORTED);
         private final List<ExportedQueue> queues = new ArrayList<>();
 
-        Application(UUID origin, Function<QueuedItem, byte[]> line) {
+        Application(UUID origin, Function<QueueContents.Job, byte[]> line) {
             this.origin = origin;
             this.line = line;
         }

@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.UUID;
 import org.ftqueue.Slow;
 import org.ftqueue.api.Item;
@@ -58,7 +59,9 @@ class RecoveryTest {
             cluster.stop(N1);
             push(client, queue);
             cluster.stop(N2);
+            assertThat(doubts(two, one)).anyMatch(doubt -> doubt.startsWith("n3 still runs at "));
         }
+        assertThat(doubts(two, one, three)).isEmpty();
 
         try (Recovery alone = Recovery.of(List.of(one))) {
             assertThat(alone.majority()).isFalse();
@@ -117,6 +120,14 @@ class RecoveryTest {
                 assertThat(recovery.majority()).isFalse();
                 assertThat(recovery.lost()).containsExactly(N2);
             }
+        }
+    }
+
+    private static List<String> doubts(Path... directories) throws IOException {
+        try (Recovery recovery = Recovery.of(List.of(directories))) {
+            RecoveryPlan.Changes changes =
+                    new RecoveryPlan.Changes(OptionalLong.empty(), List.of(Label.of("jobs")), false);
+            return new RecoveryPlan(recovery, changes, state -> List.of()).doubts();
         }
     }
 

@@ -158,10 +158,13 @@ class HaltIT {
                     .until(() ->
                             cluster.nodes().stream().filter(cluster::hasExited).count() >= 2);
             long haltedNanos = System.nanoTime();
-            NodeId kept = cluster.nodes().stream()
-                    .filter(cluster::hasExited)
-                    .findFirst()
-                    .orElseThrow();
+            NodeId kept = haltedFollower();
+            String halt = Files.readString(haltFile(kept));
+            String advice = advice(kept);
+            if (label.equals("suspect")) {
+                // Like the node that has the entry, but never learns that it is committed.
+                Files.delete(haltFile(kept));
+            }
             List<NodeId> others =
                     cluster.nodes().stream().filter(id -> !id.equals(kept)).toList();
             cluster.killAll();
@@ -170,7 +173,7 @@ class HaltIT {
                     .isPresent();
 
             List<Path> directories = new ArrayList<>(List.of(cluster.dataOf(kept)));
-            assertThat(recover(directories, advice(kept) + " --apply")).contains("exit 1", "was not given");
+            assertThat(recover(directories, advice + " --apply")).contains("exit 1", "was not given");
             for (NodeId id : others) {
                 Path copy = Files.createDirectory(home.resolve(id.value()));
                 assertThat(new ProcessBuilder(
@@ -184,7 +187,7 @@ class HaltIT {
                         .isZero();
                 directories.add(copy);
             }
-            String report = recover(directories, advice(kept) + " --apply");
+            String report = recover(directories, advice + " --apply");
             assertThat(report).contains("exit 0", "No confirmed request is lost");
             cluster.restart(kept);
             for (NodeId id : others) {
@@ -203,7 +206,7 @@ class HaltIT {
             done("queue resume " + label);
             System.out.printf(
                     "%s%n%s%nthree members after %d s; confirmed jobs: %d and %d%n",
-                    Files.readString(cluster.dataOf(kept).resolve("before-recovery-1/halt.txt")),
+                    halt,
                     report,
                     seconds,
                     other.assertEachOnce(),
@@ -314,7 +317,7 @@ class HaltIT {
                             new BatchDefinition(Label.of("b"), Label.of("good"), Item.of("end"))))
                     .join();
             done(
-                    "queue create bad-timer; queue push bad-timer g1 g2 --group g; queue push bad-timer h1 --group h --batch b; queue push bad-timer late --delay 1h");
+                    "queue create bad-timer; queue push bad-timer g1 g2 --group g; queue push bad-timer h1 --group h --batch b; queue push bad-timer late --delay 1h --unique k");
             client.settle(new QueueCommand.Extend(take(client, "bad-timer"), 100))
                     .join();
             client.abort();
@@ -322,8 +325,11 @@ class HaltIT {
         cluster.awaitEnded(N1);
         assertThat(recover(advice(N1).replaceAll(" --empty.*", " --apply")))
                 .contains("exit 1", "would halt again", "add --empty-queue=bad-timer");
-        assertThat(recover(advice(N1))).contains("Batch 'b'", "Jobs that go to files: 4");
-        assertThat(recover(advice(N1) + " --apply")).contains("exit 0", "repeats 'once' and steps");
+        assertThat(recover(advice(N1)))
+                .contains("Batch 'b'", "Jobs that go to files: 4")
+                .doesNotContain("unique keys");
+        String report = recover(advice(N1) + " --apply");
+        assertThat(report).contains("exit 0", "repeats 'once' and steps");
         Path files = cluster.dataOf(N1).resolve("exported-1");
         assertThat(files.resolve("2-bad-timer.jsonl")).content().hasLineCount(2).contains("h1", "late", "dueAt");
         assertThat(files.resolve("2-bad-timer.delivered.jsonl"))
@@ -335,6 +341,8 @@ class HaltIT {
             assertThat(client.resume(QueueRef.of(2)).join()).as("it was paused").isTrue();
             assertThat(client.purge(QueueRef.of(2)).join()).isZero();
         }
+        importAll(report);
+        assertThat(run("queue push bad-timer again --unique k").err()).contains("waits with this unique key");
 
         run("schedule add bad-step --every 1s good x");
         cluster.awaitEnded(N1);
@@ -414,6 +422,16 @@ class HaltIT {
 
     private void awaitLog(NodeId id, String text) {
         Awaitility.await().until(() -> cluster.log(id).contains(text));
+    }
+
+    private NodeId haltedFollower() throws IOException {
+        for (NodeId id : cluster.nodes()) {
+            if (cluster.hasExited(id)
+                    && !HaltFile.in(cluster.dataOf(id)).orElseThrow().ordered()) {
+                return id;
+            }
+        }
+        throw new AssertionError("no follower has halted");
     }
 
     private Path haltFile(NodeId id) {

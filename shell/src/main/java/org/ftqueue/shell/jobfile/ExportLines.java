@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.records.JsonValues;
@@ -26,6 +27,15 @@ public final class ExportLines {
 
     /** Returns one line of UTF-8 for each item. The items must have their whole bodies. */
     public static byte[] of(List<QueuedItem> items) {
+        return of(items, Optional.empty());
+    }
+
+    /** Returns the line of an item with its unique key, which only the stored state of a node can tell. */
+    public static byte[] of(QueuedItem item, Optional<Label> uniqueKey) {
+        return of(List.of(item), uniqueKey);
+    }
+
+    private static byte[] of(List<QueuedItem> items, Optional<Label> uniqueKey) {
         StringWriter lines = new StringWriter();
         try (JsonGenerator json = JsonValues.FACTORY.createGenerator(lines)) {
             json.setRootValueSeparator(null);
@@ -33,6 +43,7 @@ public final class ExportLines {
                 json.writeStartObject();
                 json.writeStringField("id", item.id().toString());
                 writeRecord(item, json);
+                write(RecordField.UNIQUE.title(), uniqueKey, json);
                 writeForReaders(item, json);
                 json.writeEndObject();
                 json.writeRaw('\n');

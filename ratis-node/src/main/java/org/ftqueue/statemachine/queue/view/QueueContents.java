@@ -27,12 +27,13 @@ public final class QueueContents {
     private final QueueView queue;
     private final long nowNanos;
 
-    /** Takes the jobs in the order of their arrival. */
-    @FunctionalInterface
-    public interface Sink {
-        /** Takes a job; {@code delivered} if it, or another job of its ordered group, may have been with a worker. */
-        void accept(QueuedItem job, boolean delivered);
-    }
+    /**
+     * A job with its whole body.
+     *
+     * @param uniqueKey empty if it has none, or has lost it by a delivery
+     * @param delivered whether it, or another job of its ordered group, may have been with a worker
+     */
+    public record Job(QueuedItem item, Optional<Label> uniqueKey, boolean delivered) {}
 
     public QueueContents(QueueTable queues, QueueView queue, long nowNanos) {
         this.queues = queues;
@@ -50,8 +51,8 @@ public final class QueueContents {
         return queue.itemCount();
     }
 
-    /** Passes each job to the sink, with its whole body. */
-    public void read(Chunks chunks, Sink sink) {
+    /** Passes each job to the sink, in the order of their arrival. */
+    public void read(Chunks chunks, Consumer<Job> sink) {
         ColdReader reader = new ColdReader(chunks, queues.store());
         Set<Label> begunGroups = new TreeSet<>();
         if (queue.kind() != QueueKind.FAIR) {
@@ -63,10 +64,11 @@ public final class QueueContents {
         }
         forEach(reader, item -> {
             QueuedItem job = whole(item, reader);
-            sink.accept(
+            sink.accept(new Job(
                     job,
+                    Optional.ofNullable(queue.ledger().uniqueKeys().keys().get(item.number())),
                     mayHaveRun(item)
-                            || job.group().filter(begunGroups::contains).isPresent());
+                            || job.group().filter(begunGroups::contains).isPresent()));
         });
     }
 

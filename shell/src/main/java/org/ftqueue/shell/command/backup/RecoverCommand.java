@@ -179,7 +179,7 @@ public final class RecoverCommand extends ShellCommand {
             return;
         }
         confirm(recovery, shell);
-        RecoveryPlan.Applied applied = plan.apply(Randomness.system().uuid(), job -> ExportLines.of(List.of(job)));
+        RecoveryPlan.Applied applied = plan.apply(Randomness.system().uuid(), job -> ExportLines.of(job.item(), job.uniqueKey()));
         report(recovery, applied.cluster(), story, shell);
         applied.lines().forEach(line -> warn(line, story, shell));
     }
@@ -188,7 +188,7 @@ public final class RecoverCommand extends ShellCommand {
         if (changes.avoidBug() && !plan.doubts().isEmpty() && !allowLostRequests) {
             return Optional.of(
                     doubts(plan)
-                            + ". Give the directory of every member. If the other nodes or the earlier version get past the bug, run those instead; --allow-lost-requests accepts the loss");
+                            + ". Stop every member, and then give its directory or a new copy. If the other nodes or the earlier version get past the bug, run those instead; --allow-lost-requests accepts the loss");
         } else if (changes.avoidBug()
                 && !recovery.newest().equals(recovery.survivors().get(0))) {
             return Optional.of(
