@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.ftqueue.NeedsRoot;
 import org.ftqueue.it.process.Distribution;
 import org.junit.jupiter.api.Tag;
@@ -19,10 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The Debian package does what the page about installing says, by the very commands that stand there. */
 @NeedsRoot
 class InstalledPackageIT {
-    private static final Path SCRIPTS =
-            Path.of("src/test/resources/org/ftqueue/it/install").toAbsolutePath();
-    private static final int LONGEST_MINUTES = 20;
-
     /** Removing left the data, and purging leaves nothing. */
     private static final String AFTERWARDS = """
             test -d /var/lib/ftqueue/n1
@@ -31,15 +24,6 @@ class InstalledPackageIT {
             apt purge ftqueue
             test ! -e /var/lib/ftqueue
             test ! -e /etc/ftqueue
-            """;
-
-    private static final String ON_ALL = """
-            for node in n2 n3; do
-              scp ./*.deb $node:
-              ssh $node apt install ./*.deb
-            done
-            apt install ./*.deb
-            cp cluster.yaml /etc/ftqueue
             """;
 
     /** A node that is stopped is told of, and when it is back no more. */
@@ -59,17 +43,17 @@ class InstalledPackageIT {
     void everyCommandOfThePageWorks() throws Exception {
         assumeTrue(isPossible("dpkg", "--version"), "this is no Debian");
 
-        assertThatThePageIsRight(run(
+        assertThatThePageIsRight(NewMachines.succeed(
                 "unshare",
                 "--mount",
                 "--net",
                 "--pid",
                 "--fork",
                 "--kill-child",
-                SCRIPTS.resolve("clean-root.sh").toString(),
+                NewMachines.SCRIPTS.resolve("clean-root.sh").toString(),
                 directory.toString(),
-                debianPackage().toString(),
-                SCRIPTS.resolve("systemctl").toString(),
+                NewMachines.debianPackage().toString(),
+                NewMachines.SCRIPTS.resolve("systemctl").toString(),
                 commands("sh") + AFTERWARDS));
     }
 
@@ -77,20 +61,10 @@ class InstalledPackageIT {
     @Test
     @Tag("full")
     void everyCommandOfThePageWorksOnNewMachines() throws Exception {
-        run(SCRIPTS.resolve("new-root.sh").toString(), directory.resolve("root").toString());
-
-        List<String> output = run(
-                "unshare",
-                "--net",
-                "--pid",
-                "--fork",
-                "--kill-child",
-                "--mount-proc",
-                SCRIPTS.resolve("new-machines.sh").toString(),
-                directory.toString(),
-                debianPackage().toString(),
-                PageBlocks.of("operating/operating.md", "yaml").get(0),
-                commands("sh") + AFTERWARDS + ON_ALL + commands("bash") + ALERT);
+        List<String> output = NewMachines.run(
+                directory,
+                NewMachines.debianPackage(),
+                commands("sh") + AFTERWARDS + NewMachines.INSTALL + commands("bash") + ALERT);
 
         assertThatThePageIsRight(output);
         assertThat(output)
@@ -125,15 +99,6 @@ class InstalledPackageIT {
         return String.join("", PageBlocks.of("operating/installing.md", language));
     }
 
-    private static Path debianPackage() throws IOException {
-        try (Stream<Path> files =
-                Files.list(Distribution.ofSystemProperty().home().getParent())) {
-            return files.filter(file -> file.toString().endsWith(".deb"))
-                    .findFirst()
-                    .orElseThrow();
-        }
-    }
-
     private static boolean isPossible(String... command) throws InterruptedException {
         try {
             return new ProcessBuilder(command)
@@ -145,20 +110,5 @@ class InstalledPackageIT {
         } catch (IOException notThere) {
             return false;
         }
-    }
-
-    private List<String> run(String... command) throws IOException, InterruptedException {
-        Path printed = Files.createTempFile("ftq-install-", ".txt");
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(printed.toFile())
-                .start();
-        boolean ended = process.waitFor(LONGEST_MINUTES, TimeUnit.MINUTES);
-        process.destroyForcibly();
-        String output = new String(Files.readAllBytes(printed), StandardCharsets.UTF_8);
-        Files.delete(printed);
-        assertThat(ended).as(output).isTrue();
-        assertThat(process.exitValue()).as(output).isZero();
-        return output.lines().toList();
     }
 }

@@ -1,14 +1,18 @@
 package org.ftqueue.it.halt;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.ftqueue.PlantedBug;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
+import org.ftqueue.node.FtqNode;
 
 /** This build with planted bugs. Each waits for its own word in a request, a body or a label. */
 final class FaultyBuild {
@@ -81,6 +85,15 @@ final class FaultyBuild {
 
     Distribution distribution() {
         return Distribution.ofSystemProperty().behind(classes);
+    }
+
+    /** Puts the bugs into the node's jar, in a copy of the distribution. */
+    void plantIn(Path home) {
+        String jar = home.resolve("lib/ratis-node-" + FtqNode.version() + ".jar").toString();
+        assertThat(ToolProvider.findFirst("jar")
+                        .orElseThrow()
+                        .run(System.out, System.err, "uf", jar, "-C", classes.toString(), "."))
+                .isZero();
     }
 
     /** Runs {@code ftq recover} of this build in the test's JVM. Returns "exit CODE" and the output. */
