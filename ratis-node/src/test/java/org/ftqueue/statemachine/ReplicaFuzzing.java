@@ -46,7 +46,7 @@ public final class ReplicaFuzzing implements FuzzTarget {
         FuzzedReplicas replicas = new FuzzedReplicas();
         String text = new String(input, ISO_8859_1);
         Random random = new Random(text.hashCode());
-        for (String step : text.split(SEPARATOR, MOST_STEPS)) {
+        for (String step : steps(text)) {
             if (step.length() >= 2) {
                 Action action = Action.values()[step.charAt(0) % Action.values().length];
                 byte[] bytes = step.substring(2).getBytes(ISO_8859_1);
@@ -57,6 +57,20 @@ public final class ReplicaFuzzing implements FuzzTarget {
             }
         }
         return replicas.restart();
+    }
+
+    /** Splits without a regular expression, since Jazzer traces each position that one tries. */
+    private static List<String> steps(String text) {
+        List<String> steps = new ArrayList<>();
+        int start = 0;
+        for (int end = text.indexOf(SEPARATOR);
+                end >= 0 && steps.size() < MOST_STEPS - 1;
+                end = text.indexOf(SEPARATOR, start)) {
+            steps.add(text.substring(start, end));
+            start = end + SEPARATOR.length();
+        }
+        steps.add(text.substring(start));
+        return steps;
     }
 
     /** The fuzzer changes about one request in a slow run. So an input of odd length also runs variants of half of its requests. */
@@ -115,7 +129,7 @@ public final class ReplicaFuzzing implements FuzzTarget {
     }
 
     @Override
-    public boolean tracesComparisons() {
+    public boolean tracesDetails() {
         return false;
     }
 

@@ -21,8 +21,11 @@ public interface FuzzTarget {
     /** Returns a bug that no seed shows, and that the fuzzer must find. */
     PlantedBug bug();
 
-    /** Returns whether the fuzzer should learn from comparisons. That finds magic values, and makes each run several times slower. */
-    default boolean tracesComparisons() {
+    /**
+     * Returns whether the fuzzer should learn from comparisons, and from how often a branch runs. That finds magic values. But each run is
+     * several times slower, and a target with long inputs would keep most of them.
+     */
+    default boolean tracesDetails() {
         return true;
     }
 

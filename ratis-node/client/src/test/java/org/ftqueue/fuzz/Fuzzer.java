@@ -82,7 +82,6 @@ public final class Fuzzer {
                 HEAP,
                 "-ea",
                 "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-XX:-OmitStackTraceInFastThrow",
                 "-cp",
                 Stream.concat(
@@ -97,11 +96,14 @@ public final class Fuzzer {
                 UNUSED_SANITIZERS.stream()
                         .map(name -> "com.code_intelligence.jazzer.sanitizers." + name)
                         .collect(Collectors.joining(File.pathSeparator, "--disabled_hooks=", "")),
-                "--trace=" + (target.tracesComparisons() ? "cmp" + File.pathSeparator : "") + "cov",
+                "--trace=" + (target.tracesDetails() ? "cmp" + File.pathSeparator : "") + "cov",
                 "--reproducer_path=" + directory,
                 "-artifact_prefix=" + directory + "/",
                 "-timeout=" + INPUT_TIMEOUT_SECONDS,
                 "-print_final_stats=1",
+                // The default schedule searches its list of rare features for each feature of a run, and a replica has 50,000.
+                "-entropic=0",
+                "-use_counters=" + (target.tracesDetails() ? 1 : 0),
                 corpus.toString()));
         command.addAll(List.of(options));
         Path log = directory.resolve("jazzer.log");
