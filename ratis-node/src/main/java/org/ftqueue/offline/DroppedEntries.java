@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.edge.OperationName;
@@ -27,6 +28,7 @@ final class DroppedEntries {
     private final Recovery recovery;
     private final long index;
     private final List<String> listed = new ArrayList<>();
+    private Optional<String> otherHalt = Optional.empty();
     private long requests;
     private boolean leaderHalted;
     private @Nullable OrderedEntry first;
@@ -41,13 +43,17 @@ final class DroppedEntries {
         this.index = index;
         List<Recovery.Survivor> halted = new ArrayList<>();
         for (Recovery.Survivor survivor : recovery.survivors()) {
-            HaltFile.in(survivor.directory())
-                    .filter(file -> file.index() == index)
-                    .ifPresent(file -> {
-                        halted.add(survivor);
-                        leaderHalted |= file.ordered();
-                    });
+            HaltFile.in(survivor.directory()).ifPresent(file -> {
+                if (file.index() == index) {
+                    halted.add(survivor);
+                    leaderHalted |= file.ordered();
+                } else if (file.index() > 0) {
+                    otherHalt = Optional.of(
+                            "the " + HaltFile.NAME + " of " + survivor.id() + " has '--before " + file.index() + "'");
+                }
+            });
         }
+        otherHalt = otherHalt.filter(any -> halted.isEmpty());
         halted.stream().findFirst().ifPresent(recovery::choose);
         recovery.newest().log().forEachEntry(index, (entry, term) -> {
             if (entry.index() == index) {
@@ -87,7 +93,7 @@ final class DroppedEntries {
     OrderedEntry first() {
         if (first == null) {
             throw new NodeStartException("the log of " + recovery.newest().id() + " has no entry " + index
-                    + " that could have failed; take the index from " + HaltFile.NAME);
+                    + " that could have failed; " + otherHalt.orElse("take the index from " + HaltFile.NAME));
         }
         return first;
     }
@@ -115,6 +121,7 @@ final class DroppedEntries {
     /** Returns each gap in the proof, as far as the given directories show it. */
     List<String> doubts() throws IOException {
         Set<String> doubts = new LinkedHashSet<>();
+        otherHalt.ifPresent(halt -> doubts.add("the index is probably wrong: " + halt));
         for (Recovery.Survivor survivor : recovery.survivors()) {
             if (survivor.log().appliedIndex() >= index) {
                 doubts.add(survivor.id() + " has applied entry " + index);

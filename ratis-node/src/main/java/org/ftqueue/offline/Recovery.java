@@ -131,6 +131,11 @@ public final class Recovery implements AutoCloseable {
         UUID clusterId = identity.clusterId()
                 .orElseThrow(() -> new NodeStartException(
                         directory + " belongs to a cluster that was never founded; there is nothing to recover"));
+        for (Survivor other : survivors) {
+            if (Files.isSameFile(other.directory(), directory)) {
+                throw new NodeStartException(directory + " is given twice; give the directory of each node once");
+            }
+        }
         locks.add(DirectoryLock.take(directory));
         StoppedLog log;
         try {
@@ -148,6 +153,7 @@ public final class Recovery implements AutoCloseable {
                 damageOf(log, identity));
         for (Survivor other : survivors) {
             if (!other.clusterId().equals(clusterId)) {
+                requireNotRecoveredFrom(clusterId, other);
                 throw new NodeStartException(directory + " belongs to cluster " + clusterId + ", and "
                         + other.directory() + " to cluster " + other.clusterId());
             }
@@ -157,6 +163,18 @@ public final class Recovery implements AutoCloseable {
             }
         }
         survivors.add(survivor);
+    }
+
+    private static void requireNotRecoveredFrom(UUID clusterId, Survivor survivor) throws IOException {
+        for (int number = 1; Files.exists(survivor.directory().resolve(KEPT + number)); number++) {
+            Path kept = survivor.directory().resolve(KEPT + number);
+            if (Files.exists(kept.resolve(NodeIdentity.FILE))
+                    && NodeIdentity.read(kept).clusterId().equals(Optional.of(clusterId))) {
+                throw new NodeStartException(survivor.id() + " is already recovered from that cluster; start it, and"
+                        + " add the other nodes with empty directories. The jobs of emptied queues are in the last "
+                        + survivor.directory().resolve(RecoveryPlan.EXPORTED + "N"));
+            }
+        }
     }
 
     private static Optional<String> damageOf(StoppedLog log, NodeIdentity identity) {

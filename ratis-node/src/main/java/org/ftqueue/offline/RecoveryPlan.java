@@ -38,7 +38,7 @@ import org.ftqueue.text.StackTraces;
  * plan rehearses the changes in memory. It holds one state at a time, and so replays the log several times. For one thread.
  */
 public final class RecoveryPlan {
-    private static final String EXPORTED = "exported-";
+    static final String EXPORTED = "exported-";
 
     private final Recovery recovery;
     private final Changes changes;
@@ -219,6 +219,8 @@ public final class RecoveryPlan {
         for (Label label : changes.emptied()) {
             notes.add("Queue '" + label + "' stays, empty and paused. Jobs that go to files: "
                     + contents(state, label).size() + ".");
+            notes.add("New jobs will be ahead of these. If their order matters, as in groups, stop the producers of '"
+                    + label + "' before you start the cluster, until the import has ended.");
             Set<Timer> timers = failedTimers.getOrDefault(label, Set.of());
             if (timers.contains(Timer.KEY)) {
                 notes.add("It forgets its push keys, so a repeated push is stored again.");
@@ -280,14 +282,15 @@ public final class RecoveryPlan {
     public Applied apply(UUID origin, Function<QueueContents.Job, byte[]> line) throws IOException {
         Application application = new Application(origin, line);
         Recovery.Recovered cluster = recovery.apply(origin, !lostChunks.isEmpty(), application);
-        return new Applied(
-                cluster,
-                application.queues.stream()
-                        .flatMap(queue ->
-                                queue
-                                        .lines(application.exported, "recovery-" + cluster.index(), doubts.isEmpty())
-                                        .stream())
-                        .toList());
+        List<String> notes = new ArrayList<>();
+        for (ExportedQueue queue : application.queues) {
+            notes.addAll(queue.lines(application.exported, "recovery-" + cluster.index(), doubts.isEmpty()));
+        }
+        if (!notes.isEmpty() && !application.exported.endsWith(EXPORTED + 1)) {
+            notes.add("Warning: the other " + EXPORTED + "* directories are from earlier attempts or recoveries, and can"
+                    + " have the same jobs. Import only the files above.");
+        }
+        return new Applied(cluster, notes);
     }
 
     private final class Application implements Recovery.Steps {

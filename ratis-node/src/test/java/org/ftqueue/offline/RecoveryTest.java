@@ -84,7 +84,9 @@ class RecoveryTest {
         assertThatThrownBy(() -> Recovery.of(List.of(three, foreign)))
                 .isInstanceOf(NodeStartException.class)
                 .hasMessageMatching(".*foreign belongs to cluster .*, and .*n3 to cluster .*");
-        assertThatThrownBy(() -> Recovery.of(List.of(three, three))).isInstanceOf(NodeStartException.class);
+        assertThatThrownBy(() -> Recovery.of(List.of(three, three)))
+                .isInstanceOf(NodeStartException.class)
+                .hasMessageContaining("is given twice");
 
         Object place = Files.readAttributes(three, BasicFileAttributes.class).fileKey();
         Path unfinished = Files.createDirectories(three.resolve("recovering/raft"));

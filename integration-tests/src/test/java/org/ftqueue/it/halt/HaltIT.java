@@ -114,7 +114,7 @@ class HaltIT {
                             .doesNotContain("bad-command"));
             String before = advice(N1);
             assertThat(recover("--apply")).contains("exit 1", before);
-            assertThat(recover(before + "000")).contains("exit 7", "has no entry");
+            assertThat(recover(before + "000")).contains("exit 7", "has no entry", "has '" + before + "'");
             assertThat(recover(before + " --empty-queue nothing")).contains("exit 7", "no queue 'nothing'");
             assertThat(recover(before))
                     .contains("exit 0", ": push", "Stop its caller", "No confirmed request is lost")
@@ -189,6 +189,7 @@ class HaltIT {
             }
             String report = recover(directories, advice + " --apply");
             assertThat(report).contains("exit 0", "No confirmed request is lost");
+            assertThat(recover(directories, advice + " --apply")).contains("exit 7", kept + " is already recovered");
             cluster.restart(kept);
             for (NodeId id : others) {
                 cluster.startAnew(id);
@@ -326,11 +327,12 @@ class HaltIT {
         assertThat(recover(advice(N1).replaceAll(" --empty.*", " --apply")))
                 .contains("exit 1", "would halt again", "add --empty-queue=bad-timer");
         assertThat(recover(advice(N1)))
-                .contains("Batch 'b'", "Jobs that go to files: 4")
+                .contains("Batch 'b'", "Jobs that go to files: 4", "stop the producers of 'bad-timer'")
                 .doesNotContain("unique keys");
+        Files.createDirectory(cluster.dataOf(N1).resolve("exported-1"));
         String report = recover(advice(N1) + " --apply");
-        assertThat(report).contains("exit 0", "repeats 'once' and steps");
-        Path files = cluster.dataOf(N1).resolve("exported-1");
+        assertThat(report).contains("exit 0", "Import only the files above", "repeats 'once' and steps", "Start it");
+        Path files = cluster.dataOf(N1).resolve("exported-2");
         assertThat(files.resolve("2-bad-timer.jsonl")).content().hasLineCount(2).contains("h1", "late", "dueAt");
         assertThat(files.resolve("2-bad-timer.delivered.jsonl"))
                 .content()

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class HaltStepsIT {
     private static final String ON_SYSTEMD = """
-            ftq() { command ftq --yes "$@"; }
             seq 100 | ftq queue push jobs --file -
             ftq cluster transfer n1
             ftq queue push jobs bad-command --deadline 5s || true

@@ -211,9 +211,12 @@ public final class RecoverCommand extends ShellCommand {
     }
 
     private static void report(Recovery recovery, Recovery.Recovered recovered, List<String> story, Invocation shell) {
-        story.add(recovery.newest().id() + " is cluster " + recovered.clusterId()
-                + " now. Start it, and add nodes to it. The earlier content of its directory is in " + recovered.kept()
-                + ".");
+        warn(
+                recovery.newest().id() + " is cluster " + recovered.clusterId()
+                        + " now. Start it, and add nodes to it. The earlier content of its directory is in "
+                        + recovered.kept() + ".",
+                story,
+                shell);
         if (!recovered.lostChunks().isEmpty()) {
             warn(loss(recovered.lostChunks()), story, shell);
         }
