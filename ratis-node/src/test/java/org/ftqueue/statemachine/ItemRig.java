@@ -2,7 +2,13 @@ package org.ftqueue.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,6 +33,7 @@ import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.Reason;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.ordering.OrderedEntry;
@@ -110,6 +117,29 @@ final class ItemRig {
 
     byte[] apply(Object command) {
         return reply(ask(command));
+    }
+
+    /** Sends a command or a whole envelope, and checks that it is rejected and leaves queues and rights as they were. */
+    void assertRefuses(Object request, Reason reason, String hint) {
+        byte[] before = contentHash();
+        Outcome outcome = request instanceof Envelope whole ? deliver(whole).get(0) : ask(request);
+        assertThat(outcome).isInstanceOfSatisfying(Outcome.Rejected.class, rejected -> {
+            assertThat(rejected.reason()).as(rejected.hint()).isEqualTo(reason);
+            assertThat(rejected.hint()).contains(hint);
+        });
+        assertThat(contentHash()).as("a rejection changes nothing").isEqualTo(before);
+    }
+
+    private byte[] contentHash() {
+        MessageDigest hash = DigestChain.sha256();
+        try (var out = new DataOutputStream(
+                new BufferedOutputStream(new DigestOutputStream(OutputStream.nullOutputStream(), hash)))) {
+            rig.queues.freeze().writeTo(out);
+            rig.host.access().freeze(Level.NEWEST).writeTo(out);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return hash.digest();
     }
 
     private static byte[] reply(Outcome outcome) {
