@@ -26,8 +26,7 @@ until on_first ssh n2 true '&&' ssh n3 true; do
 done 2>/dev/null
 on_first 'cat >commands; DEBIAN_FRONTEND=noninteractive bash -e commands' <<<"$commands" 2>&1
 
-for node in n3 n2 n1; do
-  on_first ssh "$node" systemctl poweroff || true # it may be gone before it answers
-done
+# Each machine shuts down in order at SIGTERM. Through ssh, its network can end first, and ssh would then wait for ever.
+kill $(jobs -p)
 wait
 rm -rf "$directory"/{root,n1,n2,n3}
