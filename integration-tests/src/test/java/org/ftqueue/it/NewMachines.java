@@ -33,7 +33,9 @@ public final class NewMachines {
     /** Runs the commands on n1, whose home directory has this package and the manual's configuration. Returns their output. */
     public static List<String> run(Path directory, Path debianPackage, String commands)
             throws IOException, InterruptedException {
-        succeed(SCRIPTS.resolve("new-root.sh").toString(), directory.resolve("root").toString());
+        succeed(
+                SCRIPTS.resolve("new-root.sh").toString(),
+                directory.resolve("root").toString());
         return succeed(
                 "unshare",
                 "--net",

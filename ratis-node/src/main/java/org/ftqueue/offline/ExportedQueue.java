@@ -38,7 +38,12 @@ final class ExportedQueue {
     }
 
     /** Writes the files into the directory; on return their bytes are durable. A file without jobs is left out. */
-    ExportedQueue(Label label, QueueContents contents, Chunks chunks, Function<QueueContents.Job, byte[]> line, Path directory)
+    ExportedQueue(
+            Label label,
+            QueueContents contents,
+            Chunks chunks,
+            Function<QueueContents.Job, byte[]> line,
+            Path directory)
             throws IOException {
         String plain = label.toString().replaceAll("[^\\w.-]", "_");
         String name = contents.queueId() + "-" + plain.substring(0, Math.min(plain.length(), LONGEST_NAME));

@@ -82,8 +82,8 @@ public final class RecoveryPlan {
                 : Optional.empty();
         if (changes.avoidBug()) {
             RunningMembers.among(recovery.newest().log().members())
-                    .forEach(member -> doubts.add(member.id() + " still runs at "
-                            + member.endpoints().raft()));
+                    .forEach(member -> doubts.add(
+                            member.id() + " still runs at " + member.endpoints().raft()));
         }
         recovery.lost().forEach(id -> doubts.add("the directory of " + id + " was not given"));
         recovery.survivors().stream()
@@ -287,8 +287,9 @@ public final class RecoveryPlan {
             notes.addAll(queue.lines(application.exported, "recovery-" + cluster.index(), doubts.isEmpty()));
         }
         if (!notes.isEmpty() && !application.exported.endsWith(EXPORTED + 1)) {
-            notes.add("Warning: the other " + EXPORTED + "* directories are from earlier attempts or recoveries, and can"
-                    + " have the same jobs. Import only the files above.");
+            notes.add(
+                    "Warning: the other " + EXPORTED + "* directories are from earlier attempts or recoveries, and can"
+                            + " have the same jobs. Import only the files above.");
         }
         return new Applied(cluster, notes);
     }

@@ -65,9 +65,8 @@ class RareSqsRequestsTest {
 
     @Test
     void aTagTooManyIsRefusedAndItsTokenStaysUnused() {
-        Map<String, String> all = IntStream.range(0, SqsCommands.MAX_TAGS)
-                .boxed()
-                .collect(Collectors.toMap(i -> "t" + i, i -> "v"));
+        Map<String, String> all =
+                IntStream.range(0, SqsCommands.MAX_TAGS).boxed().collect(Collectors.toMap(i -> "t" + i, i -> "v"));
         cluster.apply(new SqsSetQueue(JOBS, "", false, Map.of(), Optional.empty(), all, List.of()));
 
         cluster.assertRefuses(tagging(Map.of("new", "v"), List.of()), Reason.MALFORMED, "at most 50 tags");
@@ -161,7 +160,11 @@ class RareSqsRequestsTest {
                         new SqsSend(JOBS, "", List.of(plain("a"))),
                         new SqsReceive(JOBS, "receive", 1, 30, "w"),
                         new SqsReceive(MISSING, "receive", 2, 30, "w"),
-                        new PushJobs(MISSING, "push", List.of(new QueueCommand.Push(ItemRig.queue("missing"), job.items())), 0),
+                        new PushJobs(
+                                MISSING,
+                                "push",
+                                List.of(new QueueCommand.Push(ItemRig.queue("missing"), job.items())),
+                                0),
                         tagging(Map.of(), List.of())))
                 .noneMatch(this::isRetry);
     }

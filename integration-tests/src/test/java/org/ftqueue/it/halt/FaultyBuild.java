@@ -89,7 +89,8 @@ final class FaultyBuild {
 
     /** Puts the bugs into the node's jar, in a copy of the distribution. */
     void plantIn(Path home) {
-        String jar = home.resolve("lib/ratis-node-" + FtqNode.version() + ".jar").toString();
+        String jar =
+                home.resolve("lib/ratis-node-" + FtqNode.version() + ".jar").toString();
         assertThat(ToolProvider.findFirst("jar")
                         .orElseThrow()
                         .run(System.out, System.err, "uf", jar, "-C", classes.toString(), "."))

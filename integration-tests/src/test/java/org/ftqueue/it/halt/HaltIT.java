@@ -207,11 +207,7 @@ class HaltIT {
             done("queue resume " + label);
             System.out.printf(
                     "%s%n%s%nthree members after %d s; confirmed jobs: %d and %d%n",
-                    halt,
-                    report,
-                    seconds,
-                    other.assertEachOnce(),
-                    own.assertEachOnce());
+                    halt, report, seconds, other.assertEachOnce(), own.assertEachOnce());
             done("cluster verify");
         }
     }

@@ -101,7 +101,8 @@ public final class Fuzzer {
                 "-artifact_prefix=" + directory + "/",
                 "-timeout=" + INPUT_TIMEOUT_SECONDS,
                 "-print_final_stats=1",
-                // The default schedule searches its list of rare features for each feature of a run, and a replica has 50,000.
+                // The default schedule searches its list of rare features for each feature of a run, and a replica has
+                // 50,000.
                 "-entropic=0",
                 "-use_counters=" + (target.tracesDetails() ? 1 : 0),
                 corpus.toString()));

@@ -179,7 +179,8 @@ public final class RecoverCommand extends ShellCommand {
             return;
         }
         confirm(recovery, shell);
-        RecoveryPlan.Applied applied = plan.apply(Randomness.system().uuid(), job -> ExportLines.of(job.item(), job.uniqueKey()));
+        RecoveryPlan.Applied applied =
+                plan.apply(Randomness.system().uuid(), job -> ExportLines.of(job.item(), job.uniqueKey()));
         report(recovery, applied.cluster(), story, shell);
         applied.lines().forEach(line -> warn(line, story, shell));
     }
