@@ -114,7 +114,7 @@ class HaltIT {
                             .doesNotContain("bad-command"));
             String before = advice(N1);
             assertThat(recover("--apply")).contains("exit 1", before);
-            assertThat(recover(before + "000")).contains("exit 7", "has no entry");
+            assertThat(recover(before + "000")).contains("exit 7", "has no entry", "has '" + before + "'");
             assertThat(recover(before + " --empty-queue nothing")).contains("exit 7", "no queue 'nothing'");
             assertThat(recover(before))
                     .contains("exit 0", ": push", "Stop its caller", "No confirmed request is lost")
@@ -158,10 +158,13 @@ class HaltIT {
                     .until(() ->
                             cluster.nodes().stream().filter(cluster::hasExited).count() >= 2);
             long haltedNanos = System.nanoTime();
-            NodeId kept = cluster.nodes().stream()
-                    .filter(cluster::hasExited)
-                    .findFirst()
-                    .orElseThrow();
+            NodeId kept = haltedFollower();
+            String halt = Files.readString(haltFile(kept));
+            String advice = advice(kept);
+            if (label.equals("suspect")) {
+                // Like the node that has the entry, but never learns that it is committed.
+                Files.delete(haltFile(kept));
+            }
             List<NodeId> others =
                     cluster.nodes().stream().filter(id -> !id.equals(kept)).toList();
             cluster.killAll();
@@ -170,7 +173,7 @@ class HaltIT {
                     .isPresent();
 
             List<Path> directories = new ArrayList<>(List.of(cluster.dataOf(kept)));
-            assertThat(recover(directories, advice(kept) + " --apply")).contains("exit 1", "was not given");
+            assertThat(recover(directories, advice + " --apply")).contains("exit 1", "was not given");
             for (NodeId id : others) {
                 Path copy = Files.createDirectory(home.resolve(id.value()));
                 assertThat(new ProcessBuilder(
@@ -184,8 +187,9 @@ class HaltIT {
                         .isZero();
                 directories.add(copy);
             }
-            String report = recover(directories, advice(kept) + " --apply");
+            String report = recover(directories, advice + " --apply");
             assertThat(report).contains("exit 0", "No confirmed request is lost");
+            assertThat(recover(directories, advice + " --apply")).contains("exit 7", kept + " is already recovered");
             cluster.restart(kept);
             for (NodeId id : others) {
                 cluster.startAnew(id);
@@ -203,11 +207,7 @@ class HaltIT {
             done("queue resume " + label);
             System.out.printf(
                     "%s%n%s%nthree members after %d s; confirmed jobs: %d and %d%n",
-                    Files.readString(cluster.dataOf(kept).resolve("before-recovery-1/halt.txt")),
-                    report,
-                    seconds,
-                    other.assertEachOnce(),
-                    own.assertEachOnce());
+                    halt, report, seconds, other.assertEachOnce(), own.assertEachOnce());
             done("cluster verify");
         }
     }
@@ -314,7 +314,7 @@ class HaltIT {
                             new BatchDefinition(Label.of("b"), Label.of("good"), Item.of("end"))))
                     .join();
             done(
-                    "queue create bad-timer; queue push bad-timer g1 g2 --group g; queue push bad-timer h1 --group h --batch b; queue push bad-timer late --delay 1h");
+                    "queue create bad-timer; queue push bad-timer g1 g2 --group g; queue push bad-timer h1 --group h --batch b; queue push bad-timer late --delay 1h --unique k");
             client.settle(new QueueCommand.Extend(take(client, "bad-timer"), 100))
                     .join();
             client.abort();
@@ -322,9 +322,13 @@ class HaltIT {
         cluster.awaitEnded(N1);
         assertThat(recover(advice(N1).replaceAll(" --empty.*", " --apply")))
                 .contains("exit 1", "would halt again", "add --empty-queue=bad-timer");
-        assertThat(recover(advice(N1))).contains("Batch 'b'", "Jobs that go to files: 4");
-        assertThat(recover(advice(N1) + " --apply")).contains("exit 0", "repeats 'once' and steps");
-        Path files = cluster.dataOf(N1).resolve("exported-1");
+        assertThat(recover(advice(N1)))
+                .contains("Batch 'b'", "Jobs that go to files: 4", "stop the producers of 'bad-timer'")
+                .doesNotContain("unique keys");
+        Files.createDirectory(cluster.dataOf(N1).resolve("exported-1"));
+        String report = recover(advice(N1) + " --apply");
+        assertThat(report).contains("exit 0", "Import only the files above", "repeats 'once' and steps", "Start it");
+        Path files = cluster.dataOf(N1).resolve("exported-2");
         assertThat(files.resolve("2-bad-timer.jsonl")).content().hasLineCount(2).contains("h1", "late", "dueAt");
         assertThat(files.resolve("2-bad-timer.delivered.jsonl"))
                 .content()
@@ -335,6 +339,8 @@ class HaltIT {
             assertThat(client.resume(QueueRef.of(2)).join()).as("it was paused").isTrue();
             assertThat(client.purge(QueueRef.of(2)).join()).isZero();
         }
+        importAll(report);
+        assertThat(run("queue push bad-timer again --unique k").err()).contains("waits with this unique key");
 
         run("schedule add bad-step --every 1s good x");
         cluster.awaitEnded(N1);
@@ -414,6 +420,16 @@ class HaltIT {
 
     private void awaitLog(NodeId id, String text) {
         Awaitility.await().until(() -> cluster.log(id).contains(text));
+    }
+
+    private NodeId haltedFollower() throws IOException {
+        for (NodeId id : cluster.nodes()) {
+            if (cluster.hasExited(id)
+                    && !HaltFile.in(cluster.dataOf(id)).orElseThrow().ordered()) {
+                return id;
+            }
+        }
+        throw new AssertionError("no follower has halted");
     }
 
     private Path haltFile(NodeId id) {

@@ -179,7 +179,8 @@ public final class RecoverCommand extends ShellCommand {
             return;
         }
         confirm(recovery, shell);
-        RecoveryPlan.Applied applied = plan.apply(Randomness.system().uuid(), job -> ExportLines.of(List.of(job)));
+        RecoveryPlan.Applied applied =
+                plan.apply(Randomness.system().uuid(), job -> ExportLines.of(job.item(), job.uniqueKey()));
         report(recovery, applied.cluster(), story, shell);
         applied.lines().forEach(line -> warn(line, story, shell));
     }
@@ -188,7 +189,7 @@ public final class RecoverCommand extends ShellCommand {
         if (changes.avoidBug() && !plan.doubts().isEmpty() && !allowLostRequests) {
             return Optional.of(
                     doubts(plan)
-                            + ". Give the directory of every member. If the other nodes or the earlier version get past the bug, run those instead; --allow-lost-requests accepts the loss");
+                            + ". Stop every member, and then give its directory or a new copy. If the other nodes or the earlier version get past the bug, run those instead; --allow-lost-requests accepts the loss");
         } else if (changes.avoidBug()
                 && !recovery.newest().equals(recovery.survivors().get(0))) {
             return Optional.of(
@@ -211,9 +212,12 @@ public final class RecoverCommand extends ShellCommand {
     }
 
     private static void report(Recovery recovery, Recovery.Recovered recovered, List<String> story, Invocation shell) {
-        story.add(recovery.newest().id() + " is cluster " + recovered.clusterId()
-                + " now. Start it, and add nodes to it. The earlier content of its directory is in " + recovered.kept()
-                + ".");
+        warn(
+                recovery.newest().id() + " is cluster " + recovered.clusterId()
+                        + " now. Start it, and add nodes to it. The earlier content of its directory is in "
+                        + recovered.kept() + ".",
+                story,
+                shell);
         if (!recovered.lostChunks().isEmpty()) {
             warn(loss(recovered.lostChunks()), story, shell);
         }
