@@ -1,6 +1,7 @@
 """One billing job with a plain transaction, with `once`, and with `once` and a kill, in several deployments."""
 
 import os
+import random
 import signal
 import threading
 import uuid
@@ -117,6 +118,70 @@ class DeploymentCases:
                 stop.set()
         self.assertEqual(received, list(range(510)))
 
+    def test_generated_deployments_bill_alike_with_once_and_after_a_kill(self):
+        thorough = os.environ.get("EVERY_SCENARIO") == "1"
+        first = int(os.environ.get("DEPLOYMENT_SEED", random.randrange(2**32) if thorough else 1))
+        for seed in range(first, first + (15 if thorough else 1)):
+            with self.subTest(DEPLOYMENT_SEED=seed), mock.patch.dict(vars(known.given), vars(known.Given())):
+                self.check_deployment(random.Random(seed))
+
+    def check_deployment(self, dice):
+        isolation = dice.choice(["READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE"])
+        self.engine = create_engine(self.url, poolclass=NullPool, isolation_level=isolation)
+        named, killed_after = dice.random() < 0.6, dice.randrange(9)
+        if named:
+            ftqueue.add_once_database(self.engine, [self.schema])
+            killed_after = dice.choice([killed_after, 9])
+        for _ in range(dice.choice([0, 9])):
+            ftqueue.add_once_database(create_engine(self.url, poolclass=NullPool))
+        self.client.configure(self.mail, max_items=dice.choice([10, 1000]))
+        options = dice.choice([{}, {"processes": 1}, {"processes": 1, "jobs_per_process": 1}])
+        outcomes = []
+        for once in (False, True):
+            self.client.push(self.jobs, "")
+            self.client.work(self.jobs, partial(self.bill, once=once), count=1, **options)
+            outcomes.append(self.outcome())
+        killed = self.kill(partial(self.bill, killed_after=killed_after))
+        if named and dice.random() < 0.4:
+            self.client.cancel(self.jobs, killed)
+            self.client.work(self.jobs, self.bill, until_empty=True, **options)
+            self.client.push(self.jobs, "")
+        self.client.work(self.jobs, self.bill, count=1, **options)
+        self.assertEqual([*outcomes, self.outcome()], 3 * [(list(range(10)), list(range(10)))])
+
+    def switch_inside(self, statement, tenant_has_table, fails_first=False):
+        """Delivers a job twice on one connection. Returns its errors, and how often the function was called."""
+        errors, calls = [], []
+
+        def function(connection):
+            calls.append(connection.exec_driver_sql(statement.format(self.schema)))
+            connection.exec_driver_sql("INSERT INTO bills VALUES (0)")
+            ftqueue.current_item().push(self.mail, "0")
+            if fails_first and len(calls) == 1:
+                raise OSError("on purpose")
+
+        def handler(item):
+            try:
+                item.once(connection, "bill", function)
+            except Exception as error:
+                errors.append(str(error))
+            if item.deliveries == 1:
+                raise OSError("on purpose")
+
+        if not tenant_has_table:
+            self.sql("DROP TABLE IF EXISTS ftq_once")
+        self.client.push(self.jobs, "")
+        with self.engine.connect() as connection:
+            self.client.work(self.jobs, handler, count=2, backoff=(0.001, 0.001))
+        return errors, len(calls)
+
+    def test_a_lasting_switch_in_the_function_is_refused_and_undone(self):
+        for tenant_has_table, fails_first in ((True, False), (True, True), (False, False)):
+            errors, calls = self.switch_inside(self.switch, tenant_has_table, fails_first)
+            self.assertEqual((calls, self.outcome()), (2, ([], [])))
+            self.assertRegex(errors[0], "on purpose" if fails_first else "Choose the tenant before once")
+            self.assertIn("Choose the tenant before once", errors[1])
+
     def test_recycled_processes_share_one_range_of_serials(self):
         for orders in "123":
             self.client.push(self.jobs, orders)
@@ -150,13 +215,14 @@ class DeploymentCases:
                 self.client.work(self.jobs, lambda item: None, count=1)
         self.assertIn(f"{self.schema}-skipped", logged.output[0])
 
-    def test_a_row_of_a_second_cluster_is_logged(self):
+    def test_a_fresh_row_of_a_second_cluster_is_logged(self):
         async def clean(connection):
             async with drivers.opened(connection) as database:
                 await call.cleanup.run(database, self.client)
 
         name = f"ftq.pushes {1:016x} {1:08x} {1:016x} {1:016x}"
-        self.sql(f"INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) VALUES ('1-1@1', '{name}', '1-1@1 q', 0, 0)")
+        values = f"'1-1@1', '{name}', '1-1@1 q', 0, {owed.UNCONFIRMED}"
+        self.sql(f"INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) VALUES ({values})")
         with self.tenant() as connection, self.assertLogs("ftqueue", "WARNING") as logged:
             drivers.finish(None, clean(connection))
         self.assertIn("another cluster", logged.output[0])

@@ -252,6 +252,14 @@ class Alchemy(SessionCases):
 class PostgresDeploymentTest(DeploymentCases, TestCase):
     url, switch = POSTGRES.replace(":", "+psycopg:", 1), "SET search_path = {}"
 
+    def test_a_local_switch_in_the_function_gives_one_bill(self):
+        for switch, has_table in (("SET LOCAL search_path = {}", True), ("SELECT set_config('search_path', '{}', true)", False)):
+            self.assertEqual(self.switch_inside(switch, has_table), ([], 1))
+            self.assertEqual(self.outcome(), ([0], [0]))
+        self.assertEqual(self.switch_inside(switch, has_table, fails_first=True), (["on purpose"], 2))
+        self.assertEqual(self.outcome(), ([0], [0]))
+        self.assertIn("SET LOCAL", self.switch_inside(switch.replace("true", "false"), has_table)[0][0])
+
 
 class MySqlDeploymentTest(DeploymentCases, TestCase):
     url, switch = f"mysql+pymysql://root@127.0.0.1:{MYSQL['port']}/{MYSQL['database']}", "USE {}"

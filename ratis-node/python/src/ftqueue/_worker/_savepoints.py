@@ -2,6 +2,7 @@
 
 import re
 
+from . import _search_path
 from ._output import next_number
 from ._run import current_run, inside_once
 
@@ -37,6 +38,7 @@ def follow(connection: object, statement: object) -> int | None:
     """Takes any SQL, and returns as `rolls_back`. It reads the commands on savepoints at its start."""
     if not (text := _text_of(statement)) or not inside_once.get() or not (run := current_run()):
         return None
+    _search_path.follow(text)
     # Under a name alone, this has the number of open savepoints with that name. The newest hides the others.
     known = run.output.by_context().savepoints
     since, position = None, 0

@@ -16,6 +16,7 @@ from ..._connection._failures import MisuseError
 from ..._wire import _checkpoints, _pushes, _serials, _tracing
 from ...commands import Command, Duration
 from ...errors import PermanentFailureError, WorkerFaultError
+from .. import _search_path
 from .._output import Committed, commands_of
 from .._presence import warn_once
 from .._run import Run, inside_once, note_rollback
@@ -102,8 +103,7 @@ class _Call:
             found = await self._commit(run, database, identity[0])
             if self._of_earlier_run and not earlier and run.cluster and run.taken_millis:
                 # That commit may have ended while this call waited.
-                await owed.adopt_in_doubt(run, database, identity)
-                await owed.adopt(run, database, again=True)
+                await owed.adopt(run, database, found=identity)
         effects.returned[identity] = scope
         effects.skipped += not self._called
         if self._owed:
@@ -133,9 +133,7 @@ class _Call:
                 " end that first, or move its statements into the function"
             )
         self._report = await owed.recent_report(run, database.is_async)
-        if owed.may_be_repeat(run, self._report):
-            await owed.adopt(run, database)
-        await owed.adopt_in_doubt(run, database)
+        await owed.adopt(run, database, owed.may_be_repeat(run, self._report))
         if cluster:
             await cleanup.run_if_due(database, cluster, self._keep_millis)
         job = f"{item.idempotency_key} {quote_plus(item.queue) if isinstance(item.queue, str) else ''}" if item.queue else ""
@@ -166,7 +164,8 @@ class _Call:
 
     async def _first_run(self, run: Run, database: Database, row: Row) -> Outcome:
         try:
-            made, steps = self._split(run, await self._record(run, database))
+            with _search_path.watching(row.switches):
+                made, steps = self._split(run, await self._record(run, database))
         except Exception as error:
             # At a deadlock, it is the database that has rolled back.
             if not dialects.is_caused_by_contention(error) and not database.has_rolled_back() and await row.is_lost():
@@ -176,7 +175,7 @@ class _Call:
             self._row_lost = True
             raise self._rolled_back()
         if steps and self._report:
-            await known.given.warn_if_unnamed(database)
+            await known.given.warn_if_unnamed(row.table)
             self._owed = await owed.insert(run, self._report, row, steps, database.is_async)
         elif made.steps and self._key and run.cluster and run.taken_millis:
             await replays.add_note(run, row, made)

@@ -125,6 +125,10 @@ def unprepared(driver: Any) -> Iterator[None]:
             driver.prepare_threshold = threshold
 
 
+def text_of(column: str | bytes) -> str:
+    return column if isinstance(column, str) else column.decode(errors="replace")
+
+
 def with_marks(sql: str, style: str) -> str:
     """Replaces each `?` for a driver with this `paramstyle`."""
     if style == "numeric_dollar":

@@ -14,6 +14,7 @@ class Dialect:
     #: The database's time, in milliseconds since 1970.
     now: str
     #: The end of an INSERT of the values `{}`. It waits for a transaction with the same key, and counts 1 only for a new row.
+    #: PostgreSQL returns that row instead, with the schema of its table last.
     insert: str
     #: A query whose first row tells this database from others.
     identity: str
@@ -35,7 +36,8 @@ POSTGRESQL = Dialect(
     # Without a lock timeout, a wait would notice no interrupt. The odd value marks ours, which the function must not inherit.
     " AND CASE current_setting('lock_timeout') WHEN '0' THEN set_config('lock_timeout', '3001ms', true) <> '' ELSE TRUE END"
     " ON CONFLICT DO NOTHING"
-    " RETURNING CASE current_setting('lock_timeout') WHEN '3001ms' THEN set_config('lock_timeout', '0', true) END",
+    " RETURNING CASE current_setting('lock_timeout') WHEN '3001ms' THEN set_config('lock_timeout', '0', true) END,"
+    " (pg_identify_object_as_address('pg_class'::regclass, tableoid, 0)).object_names[1]",
     "SELECT current_database(), current_schema(), pg_postmaster_start_time()",
     _DURABLY,
 )
@@ -63,6 +65,11 @@ def named(vendor: str) -> Dialect:
 
 def is_missing_table(error: BaseException) -> bool:
     return _has_code(error, "42P01", 1146, "no such table: ftq_once")
+
+
+def is_out_of_reach(error: BaseException) -> bool:
+    """Tells whether MySQL finds no `ftq_once` that the user may change."""
+    return _has_code(error, 1146, 1142, 1046)
 
 
 def is_contention(error: BaseException) -> bool:

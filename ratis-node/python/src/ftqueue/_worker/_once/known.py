@@ -10,8 +10,9 @@ import math
 import os
 import time
 import weakref
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Awaitable, Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
+from functools import partial
 from typing import Any
 
 from ..._connection._failures import describe
@@ -161,11 +162,7 @@ async def _may_be_repeat(run: Run, suspends: bool) -> bool:
 
 async def _adopt(run: Run, source: Source, began: float) -> None:
     try:
-        with source.connect(for_sweep=False) as connection:
-            if connection is not None:
-                async with drivers.opened(connection) as database:
-                    if not await database.is_in_transaction():
-                        await _adopt_from(run, source, database)
+        await each_table(source, f"item {run.id}", "job_key = ?", run.item.idempotency_key, partial(owed.adopt, run), False)
     except Exception as error:
         is_useless = not source.schemas if isinstance(error, WorkerFaultError) else time.monotonic() > began + _SLOW_SECONDS
         if is_useless and not isinstance(error, owed.LevelTooLowError):
@@ -173,9 +170,21 @@ async def _adopt(run: Run, source: Source, began: float) -> None:
         raise
 
 
-async def _adopt_from(run: Run, source: Source, database: Database) -> None:
-    named = await schemas.named(database, source.schemas)
-    for schema in await schemas.with_row(database, named, "job_key = ?", run.item.idempotency_key):
-        with logging_failure(f"item {run.id}", f"the schema {schema!r}"):
-            await owed.adopt(run, schemas.within(database, schema))
-    await owed.adopt(run, database)
+async def each_table(
+    source: Source, whose: str, condition: str, parameter: object, visit: Callable[[Database], Awaitable[None]], for_sweep: bool
+) -> None:
+    """Visits the named schemas that may have a row with this condition, and then the table that a connection finds by itself."""
+    with source.connect(for_sweep) as connection:
+        if connection is None:
+            return
+        async with drivers.opened(connection) as database:
+            if not for_sweep and await database.is_in_transaction():
+                return
+            named = await schemas.named(database, source.schemas)
+            if for_sweep and source.logged != len(named):
+                source.logged = len(named)
+                log.info("once sweeps %s", source.label + (f", and {len(named)} named schemas" if source.schemas else ""))
+            for schema in await schemas.with_row(database, named, condition, parameter):
+                with logging_failure(whose, f"the schema {schema!r}"):
+                    await visit(schemas.within(database, schema))
+            await visit(database)

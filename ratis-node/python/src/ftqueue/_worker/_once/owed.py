@@ -23,9 +23,9 @@ from .._messages import Save
 from .._output import Committed, Origin, commands_of
 from .._run import Cluster, Run
 from . import outcome, replays
-from .database import Database
+from .database import Database, text_of
 from .outcome import Outcome
-from .row import Row, explaining_missing_table, text_of
+from .row import Row, explaining_missing_table
 
 T = TypeVar("T")
 
@@ -171,11 +171,6 @@ def pattern_of(report: SentReport) -> str:
     return f"{FIRST}% {report.set_id:016x}"
 
 
-def is_foreign(name: str, report: SentReport) -> bool:
-    """Tells whether it is the name of a row of pushes from another cluster."""
-    return bool(_NAME.fullmatch(name)) and not name.endswith(f"{report.set_id:016x}")
-
-
 async def heads(database: Database, condition: str, *parameters: object) -> list[Head]:
     """Reads one page in a transaction of its own. `{now}` in the condition is as in a Head."""
     now = f"{UNCONFIRMED} + {database.dialect.now}"
@@ -224,33 +219,32 @@ async def _claim(database: Database, rows: Sequence[Head]) -> list[tuple[str, Co
     return claimed
 
 
-async def adopt(run: Run, database: Database, again: bool = False) -> None:
-    """Adds what earlier runs owe to this one. For the same database it looks only `again`, and then at their newer rows."""
-    assert run.cluster
-    place, through = await _place_of(database), run.effects.adopted_through
-    if place not in through:
-        await replays.find(run, database)
-    if again or place not in through:
-        last, before = through.get(place, FIRST), _prefix(run) if place in through else _LAST
-        async for name, committed in unsent(database, run.cluster, run.item.idempotency_key, last, before):
-            last = name
-            if committed:
-                await add(run, committed, database.is_async, Origin.LATE if again else Origin.EARLIER_RUN)
-        through[place] = last
+async def adopt(run: Run, database: Database, is_repeat: bool = True, found: tuple[str, str] | None = None) -> None:
+    """Adds to the run what only this table has: the pushes of earlier runs, and of its own commits that have seemed to fail.
 
-
-async def adopt_in_doubt(run: Run, database: Database, found: tuple[str, str] | None = None) -> None:
-    """Adds the pushes of commits that have seemed to fail, so that the next effect of their run does not overtake them.
-
-    It asks each database once, and again for the effect that a call has `found`: that commit may have ended meanwhile.
+    It reads each table once, and again after a call has `found` its effect: that commit may have ended while the call waited.
     """
-    for effect, (name, asked) in list(run.effects.in_doubt.items()):
-        if run.cluster and ((place := await _place_of(database)) not in asked or effect == found):
-            async for _, committed in unsent(database, run.cluster, run.item.idempotency_key, name[:-1], name + "!"):
-                if committed:
-                    await add(run, committed, database.is_async, Origin.LATE)
-                    del run.effects.in_doubt[effect]
+    cluster, doubts, through = run.cluster, run.effects.in_doubt, run.effects.adopted_through
+    if not cluster or not (is_repeat or doubts):
+        return
+
+    async def read(after: str, before: str, origin: Origin) -> str:
+        async for name, committed in unsent(database, cluster, run.item.idempotency_key, after, before):
+            after = name
+            if committed:
+                await add(run, committed, database.is_async, origin)
+        return after
+
+    place = await _place_of(database)
+    for effect, (name, asked) in list(doubts.items()):
+        if place not in asked or effect == found:
+            await read(name[:-1], name + "!", Origin.LATE)
             asked.add(place)
+    if is_repeat and place not in through:
+        await replays.find(run, database)
+        through[place] = await read(FIRST, _LAST, Origin.LATE if found else Origin.EARLIER_RUN)
+    elif found:
+        through[place] = await read(through[place], _prefix(run), Origin.LATE)
 
 
 async def _place_of(database: Database) -> object:

@@ -11,9 +11,9 @@ from ..._wire import _checkpoints
 from ..._wire._pushes import read_push
 from .._run import Run
 from . import outcome
-from .database import Database
+from .database import Database, text_of
 from .dialects import MYSQL
-from .row import Row, explaining_missing_table, text_of
+from .row import Row, explaining_missing_table
 
 _PAGE_ROWS, _MOST_NAMED = 500, 100
 #: A larger outcome is read alone.

@@ -2,13 +2,13 @@
 
 import logging
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from typing import Any, NamedTuple
 
 from ..._connection._failures import describe
 from ...errors import WorkerFaultError
-from . import dialects
-from .database import Database
+from . import dialects, schemas
+from .database import Database, text_of
 from .dialects import MYSQL, POSTGRESQL
 
 #: A row whose job has not ended is checked so many times within its `keep_ms`.
@@ -21,6 +21,11 @@ _BY_KEY = "WHERE job_key = ? AND name = ?"
 _STORE_BY_UPSERT = (
     "INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) SELECT ?, ?, '', 0, 0"
     " WHERE current_setting('ftq.once', true) = 'on' ON CONFLICT (job_key, name) DO UPDATE SET outcome = ?"
+)
+_STILL_CURRENT = " RETURNING coalesce(tableoid = to_regclass('ftq_once'), FALSE)"
+_SWITCHED = (
+    "the function of once has left its connection in another schema, where a retry would not find its row; nothing is"
+    " committed. Choose the tenant before once, or "
 )
 
 log = logging.getLogger("ftqueue")
@@ -41,6 +46,10 @@ class Row:
         self._database, self._job, self._keep_millis = database, job, keep_millis
         self._check_at = f"{database.dialect.now} + {keep_millis // CHECKS_PER_KEEP}"
         self.identity = key, name
+        #: The table that has the row. The function may switch the connection to another.
+        self.table = database
+        #: Is for `_search_path.watching`.
+        self.switches: set[bool] = set()
         # MySQL would put '?' for each character that the connection's character set lacks.
         self._key = (key.encode(), name.encode()) if database.dialect is MYSQL else (key, name)
 
@@ -50,6 +59,8 @@ class Row:
         sql = f"INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) {values}"
         with explaining_missing_table():
             answer = await self._database.execute(sql, *self._key, self._job)
+        if answer.rows:
+            self.table = schemas.within(self._database, answer.rows[0][-1])
         return answer.changed == 1 or bool(answer.rows)
 
     async def insert_beside(self, key: str, name: str, outcome: bytes, check_after_millis: int) -> None:
@@ -57,33 +68,64 @@ class Row:
         mark, value = self._binary(outcome)
         values = f"?, ?, ?, {mark}, {self._keep_millis}, {check_after_millis} + {self._database.dialect.now}"
         sql = f"INSERT INTO ftq_once (job_key, name, jobs, outcome, keep_ms, check_at_ms) VALUES ({values})"
-        await self._database.execute(sql, key, name, self._job, value)
+        await self.table.execute(sql, key, name, self._job, value)
 
     def _binary(self, data: bytes) -> tuple[str, object]:
         return ("UNHEX(?)", data.hex()) if self._database.dialect is MYSQL else ("?", data)
 
     async def store(self, outcome: bytes) -> bool:
-        """Returns False if the transaction that inserted the row has rolled back. Raises RuntimeError if it has failed."""
-        execute, dialect = self._database.execute, self._database.dialect
+        """Returns False if the transaction that inserted the row has rolled back.
+
+        Raises RuntimeError if it has failed, or if the function has switched to another table for longer than the transaction.
+        A later run skips the function, so neither that run's call nor the code after it could rely on such a switch.
+        """
+        execute, dialect = self.table.execute, self._database.dialect
         mark, value = self._binary(outcome)
         sql = f"UPDATE ftq_once SET outcome = {mark} {_BY_KEY} AND outcome IS NULL"
         try:
-            if dialect is POSTGRESQL and (await execute(_STORE_BY_UPSERT, *self._key, outcome)).changed == 1:
+            if dialect is POSTGRESQL:
+                rows = (await execute(_STORE_BY_UPSERT + _STILL_CURRENT, *self._key, outcome)).rows
+                rows = rows or (await execute(sql + _STILL_CURRENT, value, *self._key)).rows
+                if rows and not rows[0][0] and self.switches != {True}:
+                    raise RuntimeError(_SWITCHED + "switch only by executing SET LOCAL search_path")
+                return bool(rows)
+            if (await execute(sql, value, *self._key)).changed == 1:
                 return True
-            return (await execute(sql, value, *self._key)).changed == 1
         except Exception as error:
             if dialects.is_aborted(error):
                 raise RuntimeError(
                     "the transaction of once has failed inside the function; let errors of the database pass, or use a savepoint"
                 ) from None
-            raise
+            if not dialects.is_out_of_reach(error) or await self._is_in(self.table):
+                raise
+        if await self._return_to_row():
+            raise RuntimeError(_SWITCHED + "switch back before the function returns")
+        return False
 
     async def is_lost(self) -> bool:
         """Tells whether the inserted row was rolled back. Returns False if the transaction or the connection has failed."""
         try:
-            return not (await self._database.execute(f"SELECT 1 FROM ftq_once {_BY_KEY} AND outcome IS NULL", *self._key)).rows
+            return not await self._is_in(self.table) and not await self._return_to_row()
         except Exception:
             return False
+
+    async def _return_to_row(self) -> bool:
+        """Undoes a USE, which no rollback does. Returns False if no database of MySQL has the row."""
+        database = self._database
+        for schema in await schemas.with_table(database) if database.dialect is MYSQL else ():
+            with suppress(ValueError):
+                if await self._is_in(schemas.within(database, schema)):
+                    await database.execute(f"USE {schemas.quoted(database, schema)}")
+                    return True
+        return False
+
+    async def _is_in(self, table: Database) -> bool:
+        try:
+            return bool((await table.execute(f"SELECT 1 FROM ftq_once {_BY_KEY} AND outcome IS NULL", *self._key)).rows)
+        except Exception as error:
+            if dialects.is_out_of_reach(error):
+                return False
+            raise
 
     async def mark_incomplete(self) -> None:
         """Commits the row without an outcome, so that each later run stops at it. Logs a failure."""
@@ -113,10 +155,6 @@ class Row:
 def lines_of(jobs: str | bytes) -> list[str]:
     """Splits the column `jobs`. Each line has an idempotency key, a space and the URL-encoded name of a queue."""
     return text_of(jobs).splitlines()
-
-
-def text_of(column: str | bytes) -> str:
-    return column if isinstance(column, str) else column.decode(errors="replace")
 
 
 @contextmanager

@@ -4,9 +4,8 @@ import re
 from collections.abc import Collection, Sequence
 from copy import copy
 
-from .database import Answer, Database
+from .database import Answer, Database, text_of
 from .dialects import MYSQL, POSTGRESQL, SQLITE
-from .row import text_of
 
 _TABLE = re.compile(r"\b(FROM|INTO|UPDATE|DELETE) ftq_once\b")
 _PER_QUERY = 100
@@ -14,28 +13,29 @@ _WITH_TABLE = {
     POSTGRESQL: "SELECT schemaname FROM pg_tables WHERE tablename = 'ftq_once'",
     MYSQL: "SELECT table_schema FROM information_schema.tables WHERE table_name = 'ftq_once'",
 }
-_ON_POSTGRES = (
-    "SELECT (pg_identify_object_as_address('pg_class'::regclass, 'ftq_once'::regclass, 0)).object_names[1],"
-    " replace(reset_val, '$user', current_user) FROM pg_settings WHERE name = 'search_path'"
-)
+_DEFAULT_PATH = "SELECT replace(reset_val, '$user', current_user) FROM pg_settings WHERE name = 'search_path'"
 
 
 def matches(schema: str, patterns: Collection[str]) -> bool:
     return any(re.fullmatch(".*".join(map(re.escape, each.split("*"))), schema) for each in patterns)
 
 
-def _table(database: Database, schema: str) -> str:
-    if "?" in schema or "%" in schema:
-        raise ValueError(f"the drivers would read the schema {schema!r} as a parameter; rename it")
+def quoted(database: Database, schema: str) -> str:
+    """The drivers would read `?` and `%` as parameters."""
     quote = "`" if database.dialect is MYSQL else '"'
-    return f"{quote}{schema.replace(quote, 2 * quote)}{quote}.ftq_once"
+    name = quote + schema.replace(quote, 2 * quote) + quote
+    if "?" not in name and "%" not in name:
+        return name
+    if database.dialect is MYSQL:
+        raise ValueError(f"the drivers would read the schema {schema!r} as a parameter; rename it")
+    return "U&" + re.sub(r"[?%\\]", lambda found: f"\\{ord(found[0]):04x}", name)
 
 
 def within(database: Database, schema: str) -> Database:
     """Returns the same connection with the table of this schema; for an empty name, with the one that it finds by itself."""
     if not schema:
         return database
-    table, other = _table(database, schema), copy(database)
+    table, other = f"{quoted(database, schema)}.ftq_once", copy(database)
 
     async def execute(sql: str, *parameters: object) -> Answer:
         return await database.execute(_TABLE.sub(lambda found: f"{found[1]} {table}", sql), *parameters)
@@ -49,8 +49,11 @@ async def named(database: Database, patterns: Collection[str]) -> list[str]:
     if not patterns or database.dialect is SQLITE:
         return []
     async with database.transaction():
-        rows = (await database.execute(_WITH_TABLE[database.dialect])).rows
-    return [name for (column,) in rows if matches(name := text_of(column), patterns)]
+        return [each for each in await with_table(database) if matches(each, patterns)]
+
+
+async def with_table(database: Database) -> list[str]:
+    return [text_of(name) for (name,) in (await database.execute(_WITH_TABLE[database.dialect])).rows]
 
 
 async def with_row(database: Database, schemas: Sequence[str], condition: str, parameter: object) -> list[str]:
@@ -59,7 +62,8 @@ async def with_row(database: Database, schemas: Sequence[str], condition: str, p
     for start in range(0, len(schemas), _PER_QUERY):
         some = schemas[start : start + _PER_QUERY]
         try:
-            parts = [f"(SELECT {at} FROM {_table(database, each)} WHERE {condition} LIMIT 1)" for at, each in enumerate(some)]
+            tables = [f"{quoted(database, each)}.ftq_once" for each in some]
+            parts = [f"(SELECT {at} FROM {each} WHERE {condition} LIMIT 1)" for at, each in enumerate(tables)]
             async with database.transaction():
                 rows = (await database.execute(" UNION ALL ".join(parts), *[parameter] * len(some))).rows
             found += [some[at] for (at,) in rows]
@@ -69,10 +73,10 @@ async def with_row(database: Database, schemas: Sequence[str], condition: str, p
 
 
 async def chosen(database: Database, configured: str | None) -> str:
-    """Returns the schema of the table if the session has switched to it, else "". `configured` is the database of the URL."""
+    """Returns the schema of a row's `table` if the session has switched to it, else "". `configured` is the URL's database."""
     if database.dialect is POSTGRESQL:
-        schema, path = (await database.execute(_ON_POSTGRES)).rows[0]
-        return "" if schema in [each.strip(' "') for each in path.split(",")] else str(schema)
+        path = (await database.execute(_DEFAULT_PATH)).rows[0][0]
+        return "" if database.schema in [each.strip(' "') for each in path.split(",")] else database.schema
     if database.dialect is MYSQL and configured:
         schema = text_of((await database.execute("SELECT DATABASE()")).rows[0][0])
         return "" if schema == configured else schema

@@ -20,6 +20,8 @@ class Source(ABC):
     usable_from = 0.0
     #: The last process that has given it to `once`.
     pid = 0
+    #: The number of schemas that the log has last named.
+    logged = -1
 
     def __init__(self, label: str, configured: str | None = None) -> None:
         self.label, self.configured = label, configured

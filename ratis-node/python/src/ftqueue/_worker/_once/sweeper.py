@@ -1,24 +1,22 @@
 """Sends the pushes that no run will send, for one worker: when it starts, each minute, and when it ends."""
 
 import asyncio
-import logging
 import threading
 import time
 from collections.abc import Callable
 from concurrent.futures import Future, wait
+from functools import partial
 
 from .._run import Cluster
-from . import drivers, owed, schemas
-from .known import Listing, logging_failure
-from .sources import Source
+from . import drivers, owed
+from .database import Database
+from .known import Listing, each_table, logging_failure
 from .sweep import Sweep
 
 _PAUSE_SECONDS = 60.0
 _AT_THE_END_SECONDS = 1.5
 _BETWEEN_SCHEMAS_SECONDS = 0.005
 _WHOSE = "ended jobs"
-
-log = logging.getLogger("ftqueue")
 
 
 class Sweeper:
@@ -29,7 +27,6 @@ class Sweeper:
         self._thread = threading.Thread(target=self._repeat, name="ftqueue-sweep", daemon=True)
         self._ends, self._left = threading.Event(), False
         self._ended: Future[None] = Future()
-        self._logged: set[str] = set()
 
     def __enter__(self) -> "Sweeper":
         self._thread.start()
@@ -62,25 +59,15 @@ class Sweeper:
         with logging_failure(_WHOSE, "all databases"):
             cluster, listed = self._cluster, [] if self._left else list(self._listing())
             if cluster and listed and (report := owed.read_report(cluster)) and report.set_id:
+                # After a restore, the confirmed rows count too.
+                since, sweep = 0 if report.era else owed.UNCONFIRMED, partial(self._sweep, cluster, Sweep())
                 for source in listed:
-                    if self._left:
-                        return
-                    with logging_failure(_WHOSE, source.label), source.connect(for_sweep=True) as connection:
-                        if connection is not None:
-                            drivers.finish(None, self._visit(cluster, source, connection, restored=bool(report.era)))
+                    if not self._left:
+                        with logging_failure(_WHOSE, source.label):
+                            drivers.finish(None, each_table(source, _WHOSE, "check_at_ms >= ?", since, sweep, True))
 
-    async def _visit(self, cluster: Cluster, source: Source, connection: object, restored: bool) -> None:
-        async with drivers.opened(connection) as database:
-            named, rounds = await schemas.named(database, source.schemas), Sweep()
-            if (line := source.label + (f", and {len(named)} named schemas" if source.schemas else "")) not in self._logged:
-                self._logged.add(line)
-                log.info("once sweeps %s", line)
-            due = await schemas.with_row(database, named, "check_at_ms >= ?", owed.UNCONFIRMED)
-            for schema in dict.fromkeys(["", *due, *(named if restored else [])]):
-                if self._left:
-                    return
-                time.sleep(_BETWEEN_SCHEMAS_SECONDS if schema else 0)  # noqa: ASYNC251  # It runs without an event loop.
-                with logging_failure(_WHOSE, f"the schema {schema!r}" if schema else source.label):
-                    # A row that stays is due again at once, so that it is not hidden from a worker or relay with more rights.
-                    while await rounds.run(schemas.within(database, schema), cluster, 0) and not self._left:
-                        pass
+    async def _sweep(self, cluster: Cluster, rounds: Sweep, table: Database) -> None:
+        time.sleep(_BETWEEN_SCHEMAS_SECONDS if table.schema else 0)  # noqa: ASYNC251  # It runs without an event loop.
+        # A row that stays is due again at once, so that it is not hidden from a worker or relay with more rights.
+        while not self._left and await rounds.run(table, cluster, 0):
+            pass

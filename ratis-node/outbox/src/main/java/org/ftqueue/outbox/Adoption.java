@@ -1,19 +1,16 @@
 package org.ftqueue.outbox;
 
 import java.sql.SQLException;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.sql.DataSource;
 import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkItem;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Adds to one run the pushes that its job owes and that only a database has: those of earlier runs, and those of its own commits that have
@@ -22,26 +19,25 @@ import org.jspecify.annotations.Nullable;
 final class Adoption {
     private final WorkItem item;
     private final JobRun run;
-    /** Needs no lock: a call adds to it while it has a connection, for which the holder of the lock may wait. */
-    private final Queue<Found> found = new ConcurrentLinkedQueue<>();
-    /** Guards all below. No monitor, since a virtual thread waits for a connection with it. */
+
+    /** Is held while a table is read. No monitor, since a virtual thread waits for a connection with it. */
     private final ReentrantLock lock = new ReentrantLock();
-    /** For each effect whose commit has seemed to fail, the name of its row of pushes; the oldest first. */
-    private final Map<OnceTable.Id, String> inDoubt = new LinkedHashMap<>();
 
-    private final IdentityHashMap<DataSource, Map<TablePlace, Progress>> databases = new IdentityHashMap<>();
+    // These need no lock: a call changes them while it has a connection, for which the holder of the lock may wait.
+    /** For each effect whose commit has seemed to fail, the name of its row of pushes. */
+    private final Map<OnceTable.Id, String> inDoubt = new ConcurrentHashMap<>();
 
-    private record Found(OnceTable.Id effect, DataSource database, TablePlace place) {}
+    private final Map<List<Object>, Progress> tables = new ConcurrentHashMap<>();
 
     /** What the run has read of one table. */
     private static final class Progress {
-        /** The last row of an earlier run; null before the first reading. */
-        @Nullable
-        String through;
+        /** The last row of an earlier run; empty before the first reading. */
+        String through = "";
 
-        boolean mayHaveNewer;
         /** The rows in doubt that were looked for. */
-        final Set<String> sought = new HashSet<>();
+        final Set<String> sought = ConcurrentHashMap.newKeySet();
+
+        final AtomicBoolean mayHaveNewer = new AtomicBoolean();
     }
 
     private Adoption(WorkItem item) {
@@ -55,73 +51,57 @@ final class Adoption {
 
     /** Notes that the commit of an effect with this row of pushes has seemed to fail. */
     void doubt(OnceTable.Id effect, OwedName pushes) {
-        lock.lock();
-        try {
-            inDoubt.remove(effect);
-            inDoubt.put(effect, pushes.toString());
-        } finally {
-            lock.unlock();
-        }
+        inDoubt.put(effect, pushes.toString());
     }
 
     /** Notes that a call has found this job's effect. Its commit may have ended only while that call waited. */
     void foundCommitted(OnceTable.Id effect, DataSource database, TablePlace place) {
-        found.add(new Found(effect, database, place));
+        Progress table = progressOf(database, place);
+        table.sought.remove(inDoubt.getOrDefault(effect, ""));
+        table.mayHaveNewer.set(true);
     }
 
     /** Returns whether {@link #catchUp} can find anything even in the first run of a job. */
     boolean hasOpenQuestions() {
-        lock.lock();
-        try {
-            return !inDoubt.isEmpty() || !found.isEmpty() || !databases.isEmpty();
-        } finally {
-            lock.unlock();
-        }
+        return !inDoubt.isEmpty() || !tables.isEmpty();
     }
 
     /** Reads what the run may lack of this table, if anything. Blocks and throws as {@link OwedPushes}. */
     void catchUp(DataSource database, TablePlace place, OnceTransactions reading, boolean mayBeRepeat)
             throws Exception {
+        Progress table = progressOf(database, place);
+        OwedPushes rows = new OwedPushes(reading, place.schema(), run.states());
         lock.lock();
+        boolean late = table.mayHaveNewer.getAndSet(false);
         try {
-            for (Found each = found.poll(); each != null; each = found.poll()) {
-                progressOf(each.database, each.place).mayHaveNewer = true;
-                progressOf(each.database, each.place).sought.remove(inDoubt.get(each.effect));
-            }
-            Progress progress = progressOf(database, place);
-            for (String name : inDoubt.values()) {
-                if (!progress.sought.contains(name)) {
-                    new OwedPushes(reading, place.schema(), run.states())
-                            .forEach(
-                                    Once.keyOf(item), name.substring(0, name.length() - 1), name + "!", run::adoptLate);
-                    progress.sought.add(name);
+            for (String name : new TreeSet<>(inDoubt.values())) {
+                if (table.sought.add(name)) {
+                    adopt(rows, OwedName.Range.only(name), true);
                 }
             }
-            if (progress.mayHaveNewer || (mayBeRepeat && progress.through == null)) {
-                readEarlierRuns(progress, place, reading);
+            if (table.through.isEmpty() && (late || mayBeRepeat)) {
+                reading.commit(connection -> showReplayable(new OnceTable(connection, place.schema())));
+                table.through = adopt(rows, OwedName.Range.ALL, late);
+            } else if (late) {
+                String own = new OwedName(run.takenMillis(), item.lease().delivery(), 0, 0).toString();
+                table.through = adopt(rows, new OwedName.Range(table.through, own), true);
             }
+        } catch (Exception | Error e) {
+            table.sought.clear();
+            table.mayHaveNewer.compareAndSet(false, late);
+            throw e;
         } finally {
             lock.unlock();
         }
     }
 
-    private Progress progressOf(DataSource database, TablePlace place) {
-        return databases
-                .computeIfAbsent(database, absent -> new HashMap<>())
-                .computeIfAbsent(place, absent -> new Progress());
+    private String adopt(OwedPushes rows, OwedName.Range names, boolean late) throws Exception {
+        return rows.forEach(Once.keyOf(item), names, false, late ? run::adoptLate : run::adopt);
     }
 
-    private void readEarlierRuns(Progress progress, TablePlace place, OnceTransactions reading) throws Exception {
-        String after = progress.through;
-        String before = new OwedName(run.takenMillis(), item.lease().delivery(), 0, 0).toString();
-        if (after == null) {
-            reading.commit(connection -> showReplayable(new OnceTable(connection, place.schema())));
-            after = OwedName.FIRST;
-            before = OwedName.LAST;
-        }
-        progress.through = new OwedPushes(reading, place.schema(), run.states())
-                .forEach(Once.keyOf(item), after, before, progress.mayHaveNewer ? run::adoptLate : run::adopt);
-        progress.mayHaveNewer = false;
+    /** A proxy of a DataSource may have no hash code. */
+    private Progress progressOf(DataSource database, TablePlace place) {
+        return tables.computeIfAbsent(List.of(System.identityHashCode(database), place), absent -> new Progress());
     }
 
     private void showReplayable(OnceTable table) throws SQLException {

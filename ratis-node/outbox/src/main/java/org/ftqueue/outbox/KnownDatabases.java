@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,6 +45,8 @@ final class KnownDatabases {
         private final WeakReference<DataSource> reference;
         private final Set<String> patterns = ConcurrentHashMap.newKeySet();
         private volatile @Nullable DataSource held;
+        private volatile @Nullable TablePlace own;
+        private volatile int loggedSchemas = -1;
         private volatile boolean named;
         private volatile long usableFromNanos = Clock.system().monotonicNanos();
 
@@ -51,24 +55,57 @@ final class KnownDatabases {
         }
 
         /** Returns empty if the application has let go of it. */
-        Optional<OnceDatabase> database() {
+        private Optional<OnceDatabase> database() {
             return Optional.ofNullable(held)
                     .or(() -> Optional.ofNullable(reference.get()))
                     .map(OnceDatabase::new);
         }
 
-        /** Returns whether the program's next start will know it too, before any job. */
-        boolean isNamed() {
-            return named;
+        /**
+         * Visits the named schemas that may have a row with this condition, and then the table that a connection finds by itself. Blocks.
+         *
+         * @param condition has one parameter
+         */
+        void forEachTable(String condition, Object parameter, Consumer<OnceDatabase> visit) throws SQLException {
+            OnceDatabase database = database().orElse(null);
+            if (database == null) {
+                return;
+            }
+            List<String> schemas = patterns.isEmpty()
+                    ? List.of()
+                    : database.autoCommitted(OnceTable::schemas).stream().filter(matcher()).toList();
+            database.withRow(schemas, condition, parameter)
+                    .forEach(schema -> visit.accept(new OnceDatabase(database.source(), schema)));
+            boolean exists = database.autoCommitted(OnceTable::exists);
+            if ((exists || !schemas.isEmpty()) && loggedSchemas != schemas.size()) {
+                own = database.autoCommitted(OnceTable::place);
+                loggedSchemas = schemas.size();
+                String further = schemas.isEmpty() ? "" : ", and " + schemas.size() + " named schemas";
+                Sweeper.LOG.log(System.Logger.Level.INFO, "once sweeps " + own + further);
+            }
+            if (exists) {
+                visit.accept(database);
+            }
         }
 
-        /** Returns the named schemas that have the table. Blocks. */
-        List<String> schemas(OnceDatabase database) throws SQLException {
-            Pattern any = Pattern.compile(patterns.stream()
-                    .map(each ->
-                            Stream.of(each.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")))
-                    .collect(Collectors.joining("|")));
-            return patterns.isEmpty() ? List.of() : database.schemas(any.asMatchPredicate());
+        /** Returns whether the program's next start will know this table through it, before any job. Blocks. */
+        boolean names(TablePlace table) throws SQLException {
+            OnceDatabase database = database().orElse(null);
+            if (!named || database == null) {
+                return false;
+            }
+            TablePlace found = own;
+            if (found == null || found.schema().isEmpty()) {
+                own = found = database.autoCommitted(OnceTable::place);
+            }
+            return found.equals(table) || (found.url().equals(table.url()) && matcher().test(table.schema()));
+        }
+
+        private Predicate<String> matcher() {
+            return Pattern.compile(patterns.stream()
+                            .map(each -> Stream.of(each.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")))
+                            .collect(Collectors.joining("|")))
+                    .asMatchPredicate();
         }
     }
 
@@ -156,22 +193,16 @@ final class KnownDatabases {
             if (!KNOWN.isEmpty()
                     && run.hasReliableKey()
                     && run.mayBeRepeat(run.states().recentReport())) {
-                all().forEach(known -> known.database().ifPresent(database -> adopt(item, known, database)));
+                all().forEach(known -> adopt(item, known));
             }
         });
     }
 
-    private static void adopt(WorkItem item, Known known, OnceDatabase database) {
+    private static void adopt(WorkItem item, Known known) {
         long beganNanos = Clock.system().monotonicNanos();
         boolean failed = beganNanos - known.usableFromNanos >= 0
-                && !attempt(item, () -> {
-                    for (String schema : database.withRow(known.schemas(database), "job_key = ?", Once.keyOf(item))) {
-                        attempt(item, () -> catchUp(item, new OnceDatabase(database.source(), schema)));
-                    }
-                    if (database.autoCommitted(OnceTable::exists)) {
-                        catchUp(item, database);
-                    }
-                });
+                && !attempt(item, () -> known.forEachTable(
+                        "job_key = ?", Once.keyOf(item), table -> attempt(item, () -> catchUp(item, table))));
         long nowNanos = Clock.system().monotonicNanos();
         if (failed && nowNanos - beganNanos > SLOW_NANOS) {
             known.usableFromNanos = nowNanos + PAUSE_NANOS;

@@ -45,12 +45,16 @@ final class OnceCall implements OnceTransactions.Steps {
     /** The table of this call, which a tenant's connection decides; null until a transaction has told it. */
     private @Nullable TablePlace place;
 
+    /** The effect has called a method of its connection. */
+    private volatile boolean used;
+
     private boolean owes;
     private boolean postgres;
     /** An earlier run of this job has committed the effect. */
     private boolean ofEarlierRun;
 
-    private boolean first;
+    /** Null if the row was there before. */
+    private @Nullable ClaimedRow claimed;
 
     /** The effect has returned outside the transaction in which it began. */
     private boolean rowLost;
@@ -101,19 +105,27 @@ final class OnceCall implements OnceTransactions.Steps {
             transactions.commit(connection -> place = new OnceTable(connection).exactPlace());
             adoption.catchUp(database, place(), forReading(transactions), mayBeRepeat);
         }
+        Sweeper sweeper = Sweeper.of(run.states());
         try {
             commitWhenFree(transactions);
         } finally {
             unconfirmed.ifPresent(name -> adoption.doubt(row, name));
             if (place != null && run.policy().commitsAreShared()) {
-                Sweeper.of(run.states()).used(database, place, keep, owes);
+                sweeper.used(database, place, keep, owes);
+                Optional.ofNullable(claimed).flatMap(ClaimedRow::copy).ifPresent(copy -> sweeper.used(database, copy, keep, false));
             }
         }
         KnownDatabases.hasAnswered(database);
+        if (claimed != null && !used && !transactions.gatesResults() && !sweeper.warnedOfUnusedConnection.getAndSet(true)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the function of " + this + " has not used the connection that it got; if it writes on another"
+                            + " connection, a retry can repeat that write. This is logged once");
+        }
         if (ofEarlierRun) {
             adoption.catchUp(database, place(), forReading(transactions), false);
         }
-        Sweeper.of(run.states()).sweepHereIfNeeded(place());
+        sweeper.sweepHereIfNeeded(place());
         return value;
     }
 
@@ -185,8 +197,8 @@ final class OnceCall implements OnceTransactions.Steps {
         OnceTable table = new OnceTable(connection);
         postgres = table.dialect() == OnceDialect.POSTGRESQL;
         Optional<OnceTable.Stored> stored = claim(table);
-        first = stored.isEmpty();
         if (stored.isEmpty()) {
+            used = false;
             value = callEffect(connection);
             return;
         }
@@ -199,6 +211,11 @@ final class OnceCall implements OnceTransactions.Steps {
             boolean replays = ofEarlierRun ? !outcome.forOtherJobs() : pushes == Pushes.EACH_JOB;
             part.replay(replays ? output : new JobRun.Output(List.of(), output.result(), 0));
         }
+    }
+
+    @Override
+    public void used() {
+        used = true;
     }
 
     @Override
@@ -221,14 +238,13 @@ final class OnceCall implements OnceTransactions.Steps {
     /** At a deadlock, it is the database that has rolled back. */
     private boolean hasRolledBack(Connection connection, Throwable failure) {
         try {
-            OnceTable table = new OnceTable(connection);
+            OnceDialect dialect = OnceDialect.of(connection);
             return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                             .limit(MAX_CAUSES)
                             .flatMap(cause -> Stream.concat(Stream.of(cause), Stream.of(cause.getSuppressed())))
                             .noneMatch(cause -> cause instanceof SQLException e
-                                    && (table.dialect().isContention(e)
-                                            || table.dialect().hasLostSavepoint(e)))
-                    && !table.isIncomplete(row);
+                                    && (dialect.isContention(e) || dialect.hasLostSavepoint(e)))
+                    && Objects.requireNonNull(claimed).returnToRow(connection).isEmpty();
         } catch (SQLException abortedOrClosed) {
             return false;
         }
@@ -237,7 +253,7 @@ final class OnceCall implements OnceTransactions.Steps {
     /** Locks the row until the transaction ends. Returns empty if it is new. */
     private Optional<OnceTable.Stored> claim(OnceTable table) throws SQLException, Contended {
         try {
-            while (!table.insert(row, RowJobs.of(item), keep)) {
+            while ((claimed = ClaimedRow.insert(table, row, RowJobs.of(item), keep).orElse(null)) == null) {
                 Optional<OnceTable.Stored> stored = table.reuse(row, RowJobs.of(item), keep);
                 if (stored.isPresent()) {
                     return stored;
@@ -272,23 +288,22 @@ final class OnceCall implements OnceTransactions.Steps {
         if (item.wasInterrupted() && Thread.currentThread().isInterrupted()) {
             throw new CancellationException("the job was interrupted, so its transaction is rolled back");
         }
-        if (first) {
-            store(new OnceTable(connection));
+        if (claimed != null) {
+            store(claimed, connection);
         }
         connection.clearWarnings();
     }
 
-    private void store(OnceTable table) throws SQLException {
+    private void store(ClaimedRow own, Connection connection) throws SQLException {
         JobRun.Split output = part.split(cluster.isPresent(), pushes == Pushes.EACH_JOB);
         boolean forOtherJobs = pushes == Pushes.EACH_JOB && output.owed().isPresent();
-        if (!table.complete(row, new OnceOutcome(value, item.batch(), output.replayed(), forOtherJobs).encode())) {
+        OnceTable table = own.complete(connection, new OnceOutcome(value, item.batch(), output.replayed(), forOtherJobs).encode()).orElse(null);
+        if (table == null) {
             rowLost = true;
             throw new SQLException(rolledBack());
         }
         owes = output.owed().isPresent();
-        if (place == null) {
-            place = owes ? table.exactPlace() : table.place();
-        }
+        place = table.place();
         if (owes) {
             JobRun.Output owed = output.owed().get();
             OwedName name = new OwedName(

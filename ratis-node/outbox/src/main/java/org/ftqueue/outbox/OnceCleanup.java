@@ -1,7 +1,6 @@
 package org.ftqueue.outbox;
 
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.RejectionDetail;
+import org.ftqueue.api.SentReport;
 import org.ftqueue.client.JobStates;
 import org.ftqueue.wire.queue.JobOps;
 
@@ -29,7 +29,6 @@ record OnceCleanup(OnceDatabase database, JobStates states, Consumer<String> pro
     /** An answer has the job's body, and shares its connection with the worker's acknowledgements. */
     private static final int MAX_IN_FLIGHT = 64;
 
-    private static final RareWarning SECOND_CLUSTER = new RareWarning(Duration.ofHours(1));
 
     private enum State {
         ENDED,
@@ -39,8 +38,8 @@ record OnceCleanup(OnceDatabase database, JobStates states, Consumer<String> pro
 
     /** Checks some due rows. Returns whether more are due, and no other worker is checking the same ones. Blocks. */
     boolean round() throws SQLException {
+        warnOfSecondCluster();
         List<OnceTable.Due> due = database.autoCommitted(table -> table.due(ROUND_ROWS));
-        warnOfSecondCluster(due);
         Semaphore window = new Semaphore(MAX_IN_FLIGHT);
         List<CompletableFuture<State>> answers =
                 due.stream().map(row -> ask(row.jobs(), window)).toList();
@@ -62,17 +61,13 @@ record OnceCleanup(OnceDatabase database, JobStates states, Consumer<String> pro
     }
 
     /** Only the rows of pushes name their cluster. */
-    private void warnOfSecondCluster(List<OnceTable.Due> rows) {
-        OwedRows.Head.among(rows).stream()
-                .filter(head -> states.recentReport()
-                        .filter(own -> own.setId() != head.name().setId())
-                        .isPresent())
-                .findAny()
-                .ifPresent(
-                        head -> SECOND_CLUSTER.accept(
-                                "ftq_once has rows of another cluster, such as of job "
-                                        + head.row().id().key()
-                                        + "; they are deleted as ended, so their effects can repeat. If that cluster still runs, give it its own schema"));
+    private void warnOfSecondCluster() throws SQLException {
+        long setId = states.recentReport().map(SentReport::setId).orElse(0L);
+        if (setId != 0) {
+            database.autoCommitted(table -> new OwedRows(table).foreignJob(setId))
+                    .ifPresent(job -> Sweeper.of(states).secondCluster.accept("ftq_once has rows of another cluster, such as of job " + job
+                            + "; they are deleted as ended, so their effects can repeat. If that cluster still runs, give it its own schema"));
+        }
     }
 
     private static Optional<OnceTable.Verdict> verdict(OnceTable.Due row, State state) {

@@ -4,7 +4,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
@@ -24,13 +23,6 @@ record OnceDatabase(DataSource source, String schema) {
     /** Each statement commits by itself, so a worker that freezes holds no lock. */
     <T> T autoCommitted(OnceTable.Work<T> work) throws SQLException {
         return Statements.autoCommitted(source, connection -> work.on(new OnceTable(connection, schema)));
-    }
-
-    /** Returns the accepted schemas that have the table. */
-    List<String> schemas(Predicate<String> accepted) throws SQLException {
-        return autoCommitted(table -> table.query(table.dialect().schemasWithTable(), row -> row.getString(1))).stream()
-                .filter(accepted)
-                .toList();
     }
 
     /** Returns those of the schemas that may have a row with this condition, which has one parameter. */

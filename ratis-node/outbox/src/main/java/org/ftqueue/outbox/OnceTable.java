@@ -11,40 +11,32 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.ftqueue.client.WorkerFaultException;
-import org.jspecify.annotations.Nullable;
 
 /** The statements on {@code ftq_once}, for one connection. All methods block. */
 final class OnceTable {
     /** A job that may still run is looked up so many times within the time for which its row is kept. */
     static final int CHECKS_PER_KEEP = 24;
 
+    static final String ONE_ROW = " WHERE job_key = ? AND name = ?";
+
     /** A driver ignores interrupts, so a wait for a lock must end by itself. */
     private static final int LOCK_SECONDS = 5;
 
     private static final int CHANGED_AT_ONCE = 100;
     private static final String DUPLICATE = "23505";
-    private static final String ABORTED = "25P02";
-    private static final String ONE_ROW = " WHERE job_key = ? AND name = ?";
 
-    private static final Pattern TABLE = Pattern.compile("(?<=FROM |INTO |UPDATE |DELETE )ftq_once");
+    private static final List<String> BEFORE_TABLE = List.of("FROM ", "INTO ", "UPDATE ", "DELETE ");
     private static final String SCHEMA_ON_POSTGRES =
             "(pg_identify_object_as_address('pg_class'::regclass, %s, 0)).object_names[1]";
 
-    /** At SERIALIZABLE an UPDATE would lock the index page on which other jobs insert, and make them fail. An upsert takes no such lock. */
-    private static final String COMPLETE_ON_POSTGRES = """
-            INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) VALUES (?, ?, '', 0, 0)
-            ON CONFLICT (job_key, name) DO UPDATE SET outcome = ? WHERE ftq_once.outcome IS NULL RETURNING outcome IS NOT NULL,""" + SCHEMA_ON_POSTGRES.formatted("tableoid");
+    private static final String ORIGIN_ON_POSTGRES =
+            " RETURNING " + SCHEMA_ON_POSTGRES.formatted("tableoid") + ", current_setting('search_path')";
 
     private final Connection connection;
     private final OnceDialect dialect;
     /** Empty for the table that the connection finds by itself. */
     private final String schema;
-
-    /** Where {@link #complete} has found the table, which saves {@link #place} a query. */
-    private @Nullable String foundIn;
 
     /** The primary key. */
     record Id(String key, String name) {}
@@ -56,6 +48,9 @@ final class OnceTable {
      * @param nowMillis the database's time when it was read
      */
     record Due(Id id, RowJobs jobs, boolean ended, long checkAtMillis, long nowMillis) {}
+
+    /** Where PostgreSQL has put a new row. Both are empty for the other databases, which would need a query. */
+    record Origin(String schema, String searchPath) {}
 
     /** What a later run finds. {@code outcome} has no bytes for NULL. */
     record Stored(RowJobs jobs, byte[] outcome) {}
@@ -84,8 +79,8 @@ final class OnceTable {
 
     /** Returns where the table is. Without a table, the schema may be empty. */
     TablePlace place() throws SQLException {
-        String found = schema.isEmpty() ? foundIn : schema;
-        if (found == null) {
+        String found = schema;
+        if (schema.isEmpty()) {
             found = switch (dialect) {
                 case POSTGRESQL ->
                     query(
@@ -104,11 +99,15 @@ final class OnceTable {
 
     /** As {@link #place}, and asks the server: a driver of MySQL may not have seen a USE. */
     TablePlace exactPlace() throws SQLException {
-        if (dialect == OnceDialect.MYSQL) {
-            foundIn = query("SELECT coalesce(DATABASE(), '')", row -> row.getString(1))
-                    .get(0);
-        }
-        return place();
+        String asked = dialect == OnceDialect.MYSQL && schema.isEmpty()
+                ? query("SELECT coalesce(DATABASE(), '')", row -> row.getString(1)).get(0)
+                : schema;
+        return new OnceTable(connection, asked).place();
+    }
+
+    /** Returns all schemas that have the table. */
+    List<String> schemas() throws SQLException {
+        return query(dialect.schemasWithTable(), row -> row.getString(1));
     }
 
     OnceDialect dialect() {
@@ -134,23 +133,20 @@ final class OnceTable {
 
     // ---- in the transaction of an effect
 
-    /** Adds a row without an outcome, and returns true, unless it exists. Waits for an open transaction that has added it. */
-    boolean insert(Id id, RowJobs job, Duration keep) throws SQLException {
+    /** Adds a row without an outcome; returns empty if it exists. Waits for an open transaction that has added it. */
+    Optional<Origin> insert(Id id, RowJobs job, Duration keep) throws SQLException {
         String sql = "INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) "
                 + dialect.valuesIfNew("?, ?, ?, ?, " + dialect.nowMillis() + " + ?");
+        Object[] values = {id.key(), id.name(), job.text(), keep.toMillis(), keep.toMillis() / CHECKS_PER_KEEP};
         try {
-            return update(
-                            LOCK_SECONDS,
-                            sql,
-                            id.key(),
-                            id.name(),
-                            job.text(),
-                            keep.toMillis(),
-                            keep.toMillis() / CHECKS_PER_KEEP)
-                    == 1;
+            if (dialect == OnceDialect.POSTGRESQL) {
+                Statements.Reader<Origin> origin = row -> new Origin(row.getString(1), row.getString(2));
+                return queryWithin(LOCK_SECONDS, sql + ORIGIN_ON_POSTGRES, origin, values).stream().findFirst();
+            }
+            return update(LOCK_SECONDS, sql, values) == 1 ? Optional.of(new Origin("", "")) : Optional.empty();
         } catch (SQLException e) {
             if (DUPLICATE.equals(e.getSQLState())) {
-                return false;
+                return Optional.empty();
             }
             throw e;
         }
@@ -179,39 +175,6 @@ final class OnceTable {
             update(0, "UPDATE ftq_once SET jobs = ?" + ONE_ROW, all.text(), id.key(), id.name());
         }
         return Optional.of(stored);
-    }
-
-    /** Stores the outcome. Returns false if the transaction that has added the row is gone, which a commit would not report. */
-    boolean complete(Id id, byte[] outcome) throws SQLException {
-        try {
-            if (dialect == OnceDialect.POSTGRESQL) {
-                return query(
-                                COMPLETE_ON_POSTGRES,
-                                row -> {
-                                    foundIn = row.getString(2);
-                                    return row.getBoolean(1);
-                                },
-                                id.key(),
-                                id.name(),
-                                outcome)
-                        .contains(true);
-            }
-            return update(
-                            0,
-                            "UPDATE ftq_once SET outcome = ?" + ONE_ROW + " AND outcome IS NULL",
-                            outcome,
-                            id.key(),
-                            id.name())
-                    == 1;
-        } catch (SQLException e) {
-            if (ABORTED.equals(e.getSQLState())) {
-                throw new SQLException(
-                        "the transaction of once has failed inside the effect; let errors of the database pass, or use a savepoint",
-                        ABORTED,
-                        e);
-            }
-            throw e;
-        }
     }
 
     /** Adds a complete row beside that of the effect. {@code checkAt} is an expression. */
@@ -262,12 +225,6 @@ final class OnceTable {
             throw new WorkerFaultException("the database lacks the table ftq_once; create it with Once.createTable,"
                     + " 'ftq outbox create-tables' or the SQL of 'ftq outbox schema'");
         }
-    }
-
-    /** Returns whether the row exists without an outcome. */
-    boolean isIncomplete(Id id) throws SQLException {
-        return !query("SELECT 1 FROM ftq_once" + ONE_ROW + " AND outcome IS NULL", row -> true, id.key(), id.name())
-                .isEmpty();
     }
 
     // ---- the cleanup
@@ -373,16 +330,26 @@ final class OnceTable {
     }
 
     <T> List<T> query(String sql, Statements.Reader<T> reader, Object... parameters) throws SQLException {
+        return queryWithin(Statements.TIMEOUT_SECONDS, sql, reader, parameters);
+    }
+
+    <T> List<T> queryWithin(int timeoutSeconds, String sql, Statements.Reader<T> reader, Object... parameters)
+            throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(inSchema(sql))) {
-            execute(statement, Statements.TIMEOUT_SECONDS, parameters);
+            execute(statement, timeoutSeconds, parameters);
             return Statements.rows(statement, reader);
         }
     }
 
     private String inSchema(String sql) {
-        return schema.isEmpty()
-                ? sql
-                : TABLE.matcher(sql).replaceAll(Matcher.quoteReplacement(dialect.tableIn(schema)));
+        if (schema.isEmpty()) {
+            return sql;
+        }
+        String table = dialect.tableIn(schema);
+        for (String word : BEFORE_TABLE) {
+            sql = sql.replace(word + "ftq_once", word + table);
+        }
+        return sql;
     }
 
     private void execute(PreparedStatement statement, int timeoutSeconds, Object... parameters) throws SQLException {

@@ -17,6 +17,9 @@ public interface OnceTransactions {
         /** Runs first in the transaction. */
         void work(Connection connection) throws Exception;
 
+        /** The connection was used. Only transactions that do not {@link #gatesResults} tell this; any thread. */
+        default void used() {}
+
         /** The effect has set a savepoint. Returns what follows a rollback to it. */
         default Runnable savepoint() {
             return () -> {};

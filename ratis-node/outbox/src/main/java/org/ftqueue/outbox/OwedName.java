@@ -13,13 +13,21 @@ import java.util.regex.Pattern;
  * @param setId names the cluster
  */
 record OwedName(long takenMillis, int delivery, long serial, long setId) {
-    /** All such names are between these two. */
+    /** Begins all such names. */
     static final String FIRST = "ftq.pushes ";
 
-    static final String LAST = "ftq.pushes!";
     private static final Pattern FORM =
             Pattern.compile("ftq\\.pushes ([0-9a-f]{16}) ([0-9a-f]{8}) ([0-9a-f]{16}) ([0-9a-f]{16})");
     private static final HexFormat HEX = HexFormat.of();
+
+    /** The names between these two. */
+    record Range(String after, String before) {
+        static final Range ALL = new Range(FIRST, "ftq.pushes!");
+
+        static Range only(String name) {
+            return new Range(name.substring(0, name.length() - 1), name + "!");
+        }
+    }
 
     /** Returns empty for any other name. */
     static Optional<OwedName> parse(String name) {

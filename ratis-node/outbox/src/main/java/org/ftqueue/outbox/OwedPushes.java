@@ -29,13 +29,18 @@ record OwedPushes(OnceTransactions transactions, String schema, JobStates cluste
         }
     }
 
-    /** Passes them on in their order, from the rows between these names. Returns the last name that it has read. */
-    String forEach(String jobKey, String after, String before, Consumer<JobRun.Output> receiver) throws Exception {
-        String last = after;
+    /**
+     * Passes them on in their order, and returns the last name that it has read.
+     *
+     * @param undecidedToo whether to pass on those that the cluster may have stored and forgotten
+     */
+    String forEach(String jobKey, OwedName.Range names, boolean undecidedToo, Consumer<JobRun.Output> receiver)
+            throws Exception {
+        String last = names.after();
         List<OnceTable.Due> page;
         do {
-            page = page(jobKey, last, before);
-            List<Head> unsent = unsent(Head.among(page));
+            page = page(jobKey, last, names.before());
+            List<Head> unsent = unsent(Head.among(page), undecidedToo);
             for (int from = 0; from < unsent.size(); from += CLAIMED_AT_ONCE) {
                 claim(unsent.subList(from, Math.min(from + CLAIMED_AT_ONCE, unsent.size())))
                         .forEach(receiver);
@@ -59,7 +64,7 @@ record OwedPushes(OnceTransactions transactions, String schema, JobStates cluste
         return rows;
     }
 
-    private List<Head> unsent(List<Head> heads) {
+    private List<Head> unsent(List<Head> heads, boolean undecidedToo) {
         if (heads.isEmpty()) {
             return heads;
         }
@@ -72,12 +77,12 @@ record OwedPushes(OnceTransactions transactions, String schema, JobStates cluste
         return IntStream.range(0, heads.size())
                 .filter(i -> !report.sent().get(i))
                 .mapToObj(heads::get)
-                .filter(head -> head.isDecidableBy(report))
+                .filter(head -> undecidedToo || head.isDecidableBy(report))
                 .toList();
     }
 
     /** Returns the commands of the rows that still exist, once they are durable. */
-    List<JobRun.Output> claim(List<Head> heads) throws Exception {
+    private List<JobRun.Output> claim(List<Head> heads) throws Exception {
         List<JobRun.Output> claimed = new ArrayList<>();
         transactions.commit(connection -> {
             OwedRows rows = new OwedRows(new OnceTable(connection, schema));

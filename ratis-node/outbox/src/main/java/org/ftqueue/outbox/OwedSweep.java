@@ -20,8 +20,8 @@ import org.ftqueue.outbox.OwedRows.Head;
 import org.ftqueue.wire.queue.JobOps;
 
 /**
- * Confirms the rows of owed pushes that the cluster has, and sends those that no run of their job will send. Any number of workers and
- * relays may do so at once.
+ * Confirms the rows of owed pushes that the cluster has, and sends those that no run of their job will send. Any number of workers,
+ * relays and commands may do so at once.
  *
  * @param pauseMillis until a row that stays is looked at again
  * @param problems gets a line for each job whose pushes cannot be sent
@@ -91,20 +91,39 @@ record OwedSweep(OnceDatabase database, JobStates cluster, long pauseMillis, Con
     private boolean settle(Head head) {
         String key = head.row().id().key();
         try {
-            Job job = jobOf(cluster, head);
+            Job job = jobOf(head);
             if (job == Job.OVER || job == Job.UNKNOWN_FOR_LONG) {
-                new OwedPushes(new JdbcTransactions(database.source()), database.schema(), cluster)
-                        .forEach(key, OwedName.FIRST, OwedName.LAST, owed -> cluster.send(owed, job == Job.OVER));
+                send(key, OwedName.Range.ALL, false, job == Job.OVER);
             } else if (job == Job.NOT_IN_BACKUP) {
                 RestoreScan.warnOfDropped(List.of(head.row()));
             }
             return job != Job.WILL_RUN;
         } catch (UnavailableException | OutcomeUnknownException away) {
             throw away;
-        } catch (Exception e) {
+        } catch (SQLException | RuntimeException e) {
             problems.accept(
                     "the pushes of job " + key + " wait in ftq_once: " + e.getMessage() + "; see 'ftq outbox unsent'");
             return false;
+        }
+    }
+
+    /** Sends one row for an operator, whatever its state and that of its job. Blocks, and also throws the client's exceptions. */
+    void sendNow(Head head, boolean foreign) throws SQLException {
+        Job job = foreign ? Job.OVER : jobOf(head);
+        OnceTable.Id row = head.row().id();
+        send(row.key(), OwedName.Range.only(row.name()), true, job == Job.OVER || job == Job.NOT_IN_BACKUP);
+        database.autoCommitted(table -> new OwedRows(table).confirm(List.of(head.row())));
+    }
+
+    /** {@code late} as in {@link JobStates#send}. */
+    private void send(String key, OwedName.Range names, boolean undecidedToo, boolean late) throws SQLException {
+        try {
+            new OwedPushes(new JdbcTransactions(database.source()), database.schema(), cluster)
+                    .forEach(key, names, undecidedToo, owed -> cluster.send(owed, late));
+        } catch (SQLException | RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new SQLException(e);
         }
     }
 
@@ -119,13 +138,7 @@ record OwedSweep(OnceDatabase database, JobStates cluster, long pauseMillis, Con
         throw new UnavailableException("the cluster does not tell the status of jobs");
     }
 
-    /** Returns whether the row's job is known never to run again. Blocks and throws as {@link #statusOf}. */
-    static boolean isOver(JobStates cluster, Head head) {
-        Job job = jobOf(cluster, head);
-        return job == Job.OVER || job == Job.NOT_IN_BACKUP;
-    }
-
-    private static Job jobOf(JobStates cluster, Head head) {
+    private Job jobOf(Head head) {
         Outcome outcome = statusOf(cluster, head);
         if (outcome instanceof Outcome.Applied applied) {
             ItemState state = JobOps.STATUS.decodeReply(applied.reply()).state();

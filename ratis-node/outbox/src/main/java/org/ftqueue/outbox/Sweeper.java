@@ -2,12 +2,8 @@ package org.ftqueue.outbox;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -42,6 +38,11 @@ final class Sweeper {
     private static final long BETWEEN_TABLES_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int MOST_USED = 20_000;
 
+    /** Warnings of this client that other classes log. */
+    final RareWarning secondCluster = new RareWarning(Duration.ofHours(1));
+
+    final AtomicBoolean warnedOfUnusedConnection = new AtomicBoolean();
+
     private final JobStates cluster;
     private final ScheduledThreadPoolExecutor thread =
             new ScheduledThreadPoolExecutor(1, DaemonThreads.named("ftq-once-sweep"));
@@ -52,21 +53,21 @@ final class Sweeper {
     private final RareWarning undeleted = new RareWarning(Duration.ofHours(1));
     private final RareWarning failures = new RareWarning(Duration.ofHours(1));
 
-    // Confined to the thread.
-    private final Set<String> logged = new HashSet<>();
-    private final Set<TablePlace> named = new HashSet<>();
+    /** Confined to the thread. */
     private boolean warnedOfUnnamed;
 
     /** A table that a call has used. */
     private static final class Used {
+        final TablePlace place;
         volatile OnceDatabase database;
         volatile long pauseMillis = LONGEST_PAUSE_MILLIS;
         final AtomicBoolean hasPushes = new AtomicBoolean();
         /** The sweeper's thread has no tenant, and has not reached the table. */
         final AtomicBoolean needsCaller = new AtomicBoolean();
 
-        Used(OnceDatabase database) {
-            this.database = database;
+        Used(DataSource source, TablePlace place) {
+            this.place = place;
+            this.database = new OnceDatabase(source, place.schema());
         }
     }
 
@@ -117,17 +118,13 @@ final class Sweeper {
     CompletableFuture<Void> round() {
         return CompletableFuture.runAsync(
                 () -> {
-                    boolean more = true;
-                    while (more) {
+                    boolean more;
+                    do {
                         more = false;
-                        for (Map.Entry<TablePlace, Used> each : used.entrySet()) {
-                            Used table = each.getValue();
-                            more |= table.hasPushes.get()
-                                    && reaches(each.getKey(), table)
-                                    && attempt(() -> sweep(table.database));
+                        for (Used table : used.values()) {
+                            more |= table.hasPushes.get() && reaches(table) && sweep(table.database);
                         }
-                        more |= visitKnown();
-                    }
+                    } while (visitKnown() || more);
                 },
                 thread);
     }
@@ -139,13 +136,13 @@ final class Sweeper {
                     "once has used more than " + MOST_USED + " tables, so " + place + " is swept only if it is named");
             return;
         }
-        Used fresh = new Used(new OnceDatabase(source, place.schema()));
+        Used fresh = new Used(source, place);
         Used table = Objects.requireNonNullElse(used.putIfAbsent(place, fresh), fresh);
         table.database = fresh.database;
         long pause = Math.min(table.pauseMillis, keep.toMillis() / OnceTable.CHECKS_PER_KEEP);
         table.pauseMillis = Math.max(SHORTEST_PAUSE_MILLIS, pause);
         if (table.equals(fresh)) {
-            repeat(0, () -> reaches(place, table) && clean(table), () -> table.pauseMillis);
+            repeat(0, () -> reaches(table) && clean(table), () -> table.pauseMillis);
         }
         if (pushes && !table.hasPushes.getAndSet(true)) {
             thread.execute(() -> warnIfUnnamed(place));
@@ -175,12 +172,12 @@ final class Sweeper {
 
     // ---- where
 
-    private boolean reaches(TablePlace place, Used table) {
+    private boolean reaches(Used table) {
         boolean reached;
         try {
             reached = !cluster.isClosed()
                     && table.database.autoCommitted(
-                            found -> found.place().equals(place) && found.due(0).isEmpty());
+                            found -> found.place().equals(table.place) && found.due(0).isEmpty());
         } catch (SQLException | RuntimeException reportedByTheCaller) {
             reached = false;
         }
@@ -190,50 +187,25 @@ final class Sweeper {
 
     /** Connects to no database if the cluster has seen no once. */
     private boolean visitKnown() {
-        List<KnownDatabases.Known> all = KnownDatabases.all();
-        return !all.isEmpty()
-                && attempt(() -> {
-                    SentReport report = cluster.recentReport()
-                            .filter(each -> each.setId() != 0)
-                            .orElse(null);
-                    boolean more = false;
-                    for (KnownDatabases.Known known : all) {
-                        OnceDatabase database = known.database().orElse(null);
-                        if (report != null && database != null) {
-                            more |= attempt(() -> visit(known, database, report.era() != 0));
-                        }
-                    }
-                    return more;
-                });
-    }
-
-    private boolean visit(KnownDatabases.Known known, OnceDatabase database, boolean restored) throws SQLException {
-        TablePlace own = database.autoCommitted(OnceTable::place);
-        List<String> schemas = known.schemas(database);
-        boolean exists = attempt(() -> database.autoCommitted(OnceTable::exists));
-        if (known.isNamed()) {
-            named.add(own);
-            schemas.forEach(schema -> named.add(new TablePlace(own.url(), schema)));
+        AtomicBoolean more = new AtomicBoolean();
+        for (KnownDatabases.Known known : KnownDatabases.all()) {
+            attempt(() -> {
+                SentReport report = cluster.recentReport().orElse(null);
+                if (report != null && report.setId() != 0) {
+                    // After a restore, the confirmed rows count too.
+                    long from = report.era() == 0 ? OwedRows.UNCONFIRMED : 0;
+                    known.forEachTable("check_at_ms >= ?", from, table -> more.compareAndSet(false, sweep(table)));
+                }
+                return false;
+            });
         }
-        String line = "once sweeps " + own + (schemas.isEmpty() ? "" : ", and " + schemas.size() + " named schemas");
-        if ((exists || !schemas.isEmpty()) && logged.size() < MOST_USED && logged.add(line)) {
-            LOG.log(System.Logger.Level.INFO, line);
-        }
-        boolean more = exists && attempt(() -> sweep(database));
-        Set<String> due = new LinkedHashSet<>(database.withRow(schemas, "check_at_ms >= ?", OwedRows.UNCONFIRMED));
-        due.addAll(restored ? schemas : List.of());
-        for (String schema : due) {
-            more |= attempt(() -> sweep(new OnceDatabase(database.source(), schema)));
-        }
-        return more;
+        return more.get();
     }
 
     private void warnIfUnnamed(TablePlace place) {
-        if (warnedOfUnnamed || named.contains(place)) {
-            return;
-        }
-        visitKnown();
-        if (!named.contains(place) && !cluster.isClosed()) {
+        if (!warnedOfUnnamed
+                && KnownDatabases.all().stream().noneMatch(known -> attempt(() -> known.names(place)))
+                && !cluster.isClosed()) {
             warnedOfUnnamed = true;
             String schema = OneLine.of(place.schema());
             LOG.log(
@@ -250,14 +222,16 @@ final class Sweeper {
     // ---- what
 
     /** A row that stays is due again at once, so that it is not hidden from a worker or relay with more rights. */
-    private boolean sweep(OnceDatabase database) throws SQLException {
-        LockSupport.parkNanos(BETWEEN_TABLES_NANOS);
-        boolean scansOn = new RestoreScan(database, cluster).round();
-        return new OwedSweep(database, cluster, 0, unsent).round() || scansOn;
+    private boolean sweep(OnceDatabase table) {
+        LockSupport.parkNanos(table.schema().isEmpty() ? 0 : BETWEEN_TABLES_NANOS);
+        return attempt(() -> {
+            boolean scansOn = new RestoreScan(table, cluster).round();
+            return new OwedSweep(table, cluster, 0, unsent).round() || scansOn;
+        });
     }
 
     private boolean clean(Used table) {
-        boolean more = attempt(() -> sweep(table.database));
+        boolean more = sweep(table.database);
         return attempt(new OnceCleanup(
                         table.database,
                         cluster,

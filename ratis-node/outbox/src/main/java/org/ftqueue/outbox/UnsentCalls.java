@@ -103,20 +103,7 @@ public final class UnsentCalls {
     public void send(Call call) throws SQLException {
         for (Head head : Head.among(database.autoCommitted(table ->
                 table.select(Long.toString(OwedRows.UNDECIDED), "job_key = ? AND name = ?", call.job, call.row)))) {
-            boolean late = call.state == State.FOREIGN || OwedSweep.isOver(cluster, head);
-            claim(head).forEach(owed -> cluster.send(owed, late));
-            database.autoCommitted(table -> new OwedRows(table).confirm(List.of(head.row())));
-        }
-    }
-
-    private List<JobRun.Output> claim(Head head) throws SQLException {
-        try {
-            return new OwedPushes(new JdbcTransactions(database.source()), database.schema(), cluster)
-                    .claim(List.of(head));
-        } catch (Exception e) {
-            throw e instanceof SQLException failure
-                    ? failure
-                    : new SQLException("the row cannot be read: " + e.getMessage(), e);
+            new OwedSweep(database, cluster, 0, problem -> {}).sendNow(head, call.state == State.FOREIGN);
         }
     }
 

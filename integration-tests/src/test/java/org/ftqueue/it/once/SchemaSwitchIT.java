@@ -1,0 +1,128 @@
+package org.ftqueue.it.once;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.outbox.OnceScenario.book;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import org.ftqueue.client.WorkHandler;
+import org.ftqueue.client.WorkListener;
+import org.ftqueue.client.WorkOptions;
+import org.ftqueue.it.process.SharedDatabases;
+import org.ftqueue.outbox.Once;
+import org.ftqueue.outbox.OnceScenario;
+import org.ftqueue.outbox.Sql;
+import org.ftqueue.testing.InMemoryFtq;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The function of once switches to its tenant's schema. The pool has one connection, so each run gets what the last has left. */
+class SchemaSwitchIT {
+    private final InMemoryFtq ftq = new InMemoryFtq();
+    private final HikariDataSource pool = new HikariDataSource();
+    private int calls;
+
+    private void deploy(String url, boolean tenantHasTable) throws SQLException {
+        pool.setJdbcUrl(url);
+        pool.setMaximumPoolSize(1);
+        OnceScenario.prepare(pool);
+        boolean postgres = url.contains("postgresql");
+        Sql.run(pool, "DROP SCHEMA IF EXISTS acme");
+        Sql.run(pool, "CREATE SCHEMA acme");
+        Sql.run(pool, "CREATE TABLE acme.account AS SELECT * FROM account");
+        if (tenantHasTable) {
+            Sql.run(pool, "CREATE TABLE acme.ftq_once (LIKE ftq_once" + (postgres ? " INCLUDING ALL)" : ")"));
+        }
+        ftq.create("next");
+        ftq.push("jobs", "a");
+    }
+
+    @AfterEach
+    void close() {
+        ftq.close();
+        Once.removeDatabase(pool);
+        pool.close();
+    }
+
+    /** Each first delivery fails after its once. */
+    private void work(String switching, boolean throwsAtFirst) {
+        WorkHandler handler = item -> {
+            Once.run(pool, item, "book", connection -> {
+                Sql.run(connection, switching);
+                item.push("next", book(connection, 5));
+                if (++calls == 1 && throwsAtFirst) {
+                    throw new IOException("in the function");
+                }
+                return null;
+            });
+            if (item.deliveries() == 1) {
+                throw new IOException("after the commit");
+            }
+        };
+        ftq.client().work(WorkOptions.of("jobs"), handler, new WorkListener() {});
+        ftq.runDueJobs();
+    }
+
+    private void retry() {
+        ftq.advance(Duration.ofHours(1));
+        ftq.runDueJobs();
+    }
+
+    private void assertOneCredit() throws SQLException {
+        assertThat(Sql.run(pool, "SELECT balance FROM acme.account")).containsExactly("5");
+        assertThat(Sql.run(pool, "SELECT balance FROM public.account")).containsExactly("0");
+        assertThat(ftq.texts("next")).containsExactly("5");
+    }
+
+    private String lastFailure() {
+        return ftq.items("jobs").get(0).failure().orElseThrow().reason();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SET LOCAL, true, false", "SET LOCAL, false, true", "SET, true, true", "SET, false, false"})
+    void onPostgresTheTenantGetsOneCredit(String set, boolean tenantHasTable, boolean throwsAtFirst) throws Exception {
+        deploy(SharedDatabases.postgres().url(), tenantHasTable);
+        work(set + " search_path = acme", throwsAtFirst);
+        retry();
+        assertOneCredit();
+        assertThat(ftq.items("jobs")).isEmpty();
+        assertThat(calls).isEqualTo(throwsAtFirst ? 2 : 1);
+        assertThat(Sql.run(pool, "SELECT current_schema()")).containsExactly("public");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aConnectionThatOtherCodeHasLeftSwitchedDoublesNothing(boolean inTheFirstRun) throws Exception {
+        deploy(SharedDatabases.postgres().url(), true);
+        List<String> paths = inTheFirstRun ? List.of("acme", "DEFAULT") : List.of("DEFAULT", "acme");
+        Sql.run(pool, "SET search_path = " + paths.get(0));
+        work("SET search_path = acme", false);
+        Sql.run(pool, "SET search_path = " + paths.get(1));
+        retry();
+        assertOneCredit();
+        if (inTheFirstRun) {
+            assertThat(lastFailure()).contains("has committed before");
+        } else {
+            assertThat(ftq.items("jobs")).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mariadb, true, false", "mariadb, false, true", "mysql, true, true", "mysql, false, false"})
+    void useIsRefusedAndUndone(String driver, boolean tenantHasTable, boolean throwsAtFirst) throws Exception {
+        deploy(SharedDatabases.mariaDb().url().replace(":mariadb:", ":" + driver + ":"), tenantHasTable);
+        work("USE acme", throwsAtFirst);
+        retry();
+        assertThat(calls).isEqualTo(2);
+        assertThat(lastFailure()).contains("from 'shop' to 'acme'", "Choose the tenant before once");
+        assertThat(Sql.run(pool, "SELECT DATABASE()")).containsExactly("shop");
+        assertThat(Sql.run(pool, "SELECT count(*) FROM ftq_once")).containsExactly("0");
+        assertThat(Sql.run(pool, "SELECT balance FROM acme.account")).containsExactly("0");
+        assertThat(ftq.texts("next")).isEmpty();
+    }
+}
