@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +25,7 @@ import java.util.logging.StreamHandler;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
@@ -37,6 +40,7 @@ import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkOptions;
 import org.ftqueue.client.Worker;
+import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.Python;
 import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.it.sqs.SecuredSqsNode;
@@ -49,11 +53,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.sqlite.SQLiteDataSource;
 
-/** One billing job with a plain transaction and with once: with a schema for each tenant, least rights, and a bounded queue. */
+/** One billing job with a plain transaction and with once: with a schema for each tenant, least rights, a bounded queue, and in generated {@link Deployment}s. */
 class OnceDeploymentsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int ORDERS = 100;
@@ -101,6 +105,17 @@ class OnceDeploymentsIT {
 
     private static FtqClient connect() {
         return FtqClient.connect(ClientOptions.fromEnvironment(asBob));
+    }
+
+    /** In the second tier, the generated deployments cover MariaDB. */
+    static List<String> vendors() {
+        return Tier.sized(List.of("postgresql"), List.of("postgresql", "mysql"));
+    }
+
+    static List<Arguments> vendorsAndLanguages() {
+        List<Arguments> some = List.of(Arguments.of("postgresql", "java"), Arguments.of("mysql", "python"));
+        List<Arguments> rest = List.of(Arguments.of("mysql", "java"), Arguments.of("postgresql", "python"));
+        return Stream.concat(some.stream(), Tier.sized(Stream.empty(), rest.stream())).toList();
     }
 
     private void deploy(String vendor) throws Exception {
@@ -219,7 +234,7 @@ class OnceDeploymentsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"postgresql", "mysql"})
+    @MethodSource("vendors")
     void aTenantGetsItsReceiptsAfterACrash(String vendor) throws Exception {
         deploy(vendor);
         push("bill");
@@ -237,7 +252,7 @@ class OnceDeploymentsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"postgresql", "mysql"})
+    @MethodSource("vendors")
     void aWorkerSweepsOnlyNamedSchemasAlsoBesideManyDatabases(String vendor) throws Exception {
         deploy(vendor);
         ftq("queue cancel jobs " + crashAfter(3));
@@ -257,7 +272,7 @@ class OnceDeploymentsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"postgresql", "mysql"})
+    @MethodSource("vendors")
     void aLoopPassesABoundedQueueInOneRun(String vendor) throws Exception {
         deploy(vendor);
         ftq("queue set mail --max-items 400");
@@ -272,6 +287,101 @@ class OnceDeploymentsIT {
             await().atMost(TIMEOUT).until(() -> received.size() >= 510);
         }
         assertThat(received).isEqualTo(numbers(510));
+    }
+
+    static long[] seeds() {
+        return Tier.seeds(Tier.sized(2, 30));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aGeneratedDeploymentBillsAlikeWithOnceAndAfterAKill(long seed) throws Exception {
+        Deployment deployment = Deployment.of(seed);
+        System.out.println(deployment);
+        deploy(deployment.postgres() ? "postgresql" : "mysql");
+        deployment.install(tenants);
+        if (deployment.bounded()) {
+            ftq("queue set mail --max-items " + Deployment.ORDERS);
+        }
+        List<String> received = new CopyOnWriteArrayList<>();
+        Worker consumer = bob.work("mail", item -> received.add(item.text()));
+        try (consumer) {
+            List<Object> plain = billAll(deployment, false, deployment.tenants(), received);
+            assertThat(plain).as("%s", deployment).hasSize(2 + 2 * Deployment.ORDERS);
+            assertThat(billAll(deployment, true, deployment.tenants(), received)).as("%s", deployment).isEqualTo(plain);
+
+            List<String> left = deployment.tenants().subList(1, 2);
+            ItemId killed = kill(deployment);
+            if (deployment.cancelled()) {
+                ftq("queue cancel jobs " + killed);
+                sweepUntil(deployment, () -> received.size() >= deployment.killedAfter());
+                left = deployment.tenants();
+            }
+            assertThat(billAll(deployment, true, left, received)).as("killed in %s", deployment).isEqualTo(plain);
+        }
+    }
+
+    private ItemId kill(Deployment deployment) throws Exception {
+        ItemId job = push(deployment.tenants().get(0));
+        ProcessBuilder command = new ProcessBuilder(
+                Distribution.javaExecutable().toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Dftq.jvm=biller",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Deployment.class.getName(),
+                String.valueOf(deployment.seed()),
+                pool.getJdbcUrl());
+        command.environment().putAll(asBob);
+        Process worker = command.redirectErrorStream(true)
+                .redirectOutput(Path.of("target/deployment.log").toFile())
+                .start();
+        try {
+            worker.onExit().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        } finally {
+            worker.destroyForcibly();
+        }
+        assertThat(Sql.run(tenants, "SELECT balance FROM " + deployment.tenants().get(0) + ".account"))
+                .as("before the kill in %s", deployment)
+                .containsExactly("" + deployment.killedAfter());
+        return job;
+    }
+
+    private void sweepUntil(Deployment deployment, Callable<Boolean> sent) {
+        Deployment.Program program = deployment.new Program(pool.getJdbcUrl());
+        try (program;
+                FtqClient client = connect()) {
+            client.work("jobs", item -> {});
+            await("the sweep in " + deployment).atMost(TIMEOUT).until(sent);
+        }
+    }
+
+    /** Pushes a job for each of these tenants, and runs all jobs. Returns each tenant's balance and receipts, and resets them. */
+    private List<Object> billAll(Deployment deployment, boolean once, List<String> jobs, List<String> received)
+            throws Exception {
+        jobs.forEach(this::push);
+        WorkOptions options = deployment.shortLived()
+                ? Deployment.options().withCount(1)
+                : Deployment.options().withCount((int) jobsLeft()).withParallel(2);
+        for (int runs = 0; jobsLeft() > 0; runs++) {
+            assertThat(runs).as("workers in %s", deployment).isLessThan(20);
+            try (Deployment.Program program = deployment.new Program(pool.getJdbcUrl());
+                    FtqClient client = connect()) {
+                client.work(runs == 0 ? options : Deployment.options().withCount(1), item -> program.bill(item, once, 0))
+                        .ended()
+                        .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            }
+        }
+        await().atMost(TIMEOUT).until(() -> !ftq("queue items mail -o json").contains("idempotencyKey"));
+        List<Object> outcome = new ArrayList<>();
+        for (String tenant : deployment.tenants()) {
+            outcome.add(Sql.run(tenants, "SELECT balance FROM " + tenant + ".account"));
+            received.stream().filter(receipt -> receipt.startsWith(tenant)).forEach(outcome::add);
+            Sql.run(tenants, "UPDATE " + tenant + ".account SET balance = 0");
+        }
+        received.clear();
+        return outcome;
     }
 
     /** Pushes that leave no space for their serial are stored as below level 7. */
@@ -314,7 +424,7 @@ class OnceDeploymentsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"postgresql, java", "mysql, python"})
+    @MethodSource("vendorsAndLanguages")
     void aMisspeltQueueTakesNoSlotAndIsRepaired(String vendor, String language) throws Exception {
         deploy(vendor);
         push("bill");
@@ -330,7 +440,7 @@ class OnceDeploymentsIT {
         ProcessBuilder command = new Python(System.getProperty("ftq.fastapi", "python3"), false)
                 .command(
                         Path.of("src/test/jobs/misspelt.py").toAbsolutePath().toString(),
-                        url.replace("mysql:", "mysql+pymysql:"),
+                        url.replace("mysql:", "mysql+pymysql:").replace("postgresql:", "postgresql+psycopg:"),
                         "3");
         command.environment().putAll(asBob);
         Process worker = command.redirectErrorStream(true)

@@ -202,7 +202,7 @@ public final class FtqAutoConfiguration {
 
         @Bean
         @DependsOnDatabaseInitialization
-        SpringOnce ftqOnce(BeanFactory beans, FtqProperties properties) {
+        SpringOnce ftqOnce(ConfigurableListableBeanFactory beans, FtqProperties properties) {
             return new SpringOnce(beans, properties);
         }
     }

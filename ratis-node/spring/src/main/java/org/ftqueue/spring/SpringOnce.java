@@ -20,10 +20,10 @@ import org.ftqueue.testing.InMemoryFtq;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.BeansException;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.Ordered;
 import org.springframework.expression.Expression;
 import org.springframework.expression.ExpressionException;
@@ -50,7 +50,7 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
             TransactionDefinition.PROPAGATION_SUPPORTS,
             TransactionDefinition.PROPAGATION_MANDATORY);
 
-    private final BeanFactory beans;
+    private final ConfigurableListableBeanFactory beans;
     private final FtqProperties properties;
     private final Map<Part, OnceIsolation> isolations = new ConcurrentHashMap<>();
     private final List<DataSource> named = new CopyOnWriteArrayList<>();
@@ -59,7 +59,7 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
     /** The calls of {@link FtqTemplate#once} that share what they learn of their services. */
     private record Part(QueueRef queue, Isolation level) {}
 
-    SpringOnce(BeanFactory beans, FtqProperties properties) {
+    SpringOnce(ConfigurableListableBeanFactory beans, FtqProperties properties) {
         this.beans = beans;
         this.properties = properties;
     }
@@ -70,6 +70,9 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
         beans.getBeanProvider(DataSource.class)
                 .ifUnique(database -> named.addAll(targetsOf(OpenTransactions.target(database))));
         named.forEach(each -> Once.addDatabase(each, properties.once().schemas().toArray(String[]::new)));
+        if (!named.isEmpty() && properties.workers().enabled()) {
+            new UncoveredCalls(beans).warn();
+        }
     }
 
     @Override

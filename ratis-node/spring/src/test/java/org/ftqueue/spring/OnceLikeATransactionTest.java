@@ -122,7 +122,7 @@ class OnceLikeATransactionTest {
         }
     }
 
-    private static ApplicationContextRunner application(MethodInterceptor aspect) {
+    static ApplicationContextRunner application(MethodInterceptor aspect) {
         NameMatchMethodPointcutAdvisor advisor = new NameMatchMethodPointcutAdvisor(aspect);
         advisor.setMappedName("advised*");
         advisor.setOrder(0);
@@ -164,7 +164,7 @@ class OnceLikeATransactionTest {
         }
     }
 
-    private static void compare(ApplicationContext context, DataSource database, String... queues) throws Exception {
+    static void compare(ApplicationContext context, DataSource database, String... queues) throws Exception {
         for (String queue : queues) {
             assertThat(outcome(context, database, queue)).as(queue).containsExactly((long) CREDITS, (long) CREDITS);
         }
@@ -393,7 +393,7 @@ class OnceLikeATransactionTest {
         }
     }
 
-    private static InMemoryFtq afterOneRun(ApplicationContext context, String queue) throws SQLException {
+    static InMemoryFtq afterOneRun(ApplicationContext context, String queue) throws SQLException {
         OnceScenario.prepare(context.getBean(DataSource.class));
         InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
         ftq.push(queue, "a");
