@@ -40,6 +40,10 @@ final class OnceAdvice implements MethodInterceptor {
 
     private final WorkerMethod worker;
     private final String name;
+
+    /** That of a synchronized method, whose lock must last until the commit; otherwise null. */
+    private final @Nullable Object monitor;
+
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
     private volatile boolean inProxy;
 
@@ -67,19 +71,31 @@ final class OnceAdvice implements MethodInterceptor {
         }
     }
 
-    private OnceAdvice(WorkerMethod worker, String name) {
+    private OnceAdvice(WorkerMethod worker, String name, @Nullable Object monitor) {
+        this.monitor = monitor;
         this.worker = worker;
         this.name = name;
     }
 
     /** Adds the advice to the bean's proxy if it is needed there, and warns of the aspects that once does not cover. */
     static OnceAdvice of(WorkerMethod worker, String name, Object bean, int transactionOrder) {
-        OnceAdvice advice = new OnceAdvice(worker, name);
+        OnceAdvice advice = new OnceAdvice(worker, name, monitorOf(worker.method(), bean));
         int unproxied = Modifier.PRIVATE | Modifier.STATIC | (AopUtils.isCglibProxy(bean) ? Modifier.FINAL : 0);
         if (bean instanceof Advised proxy && (worker.method().getModifiers() & unproxied) == 0) {
             advice.join(proxy, AopProxyUtils.ultimateTargetClass(bean), transactionOrder, new ArrayList<>());
         }
         return advice;
+    }
+
+    private static @Nullable Object monitorOf(Method method, Object bean) {
+        if (!Modifier.isSynchronized(method.getModifiers())) {
+            return null;
+        }
+        Object target = AopProxyUtils.getSingletonTarget(bean);
+        if (target != null) {
+            return monitorOf(method, target);
+        }
+        return Modifier.isStatic(method.getModifiers()) ? method.getDeclaringClass() : bean;
     }
 
     private void join(Advised proxy, Class<?> type, int transactionOrder, List<String> outer) {
@@ -99,10 +115,7 @@ final class OnceAdvice implements MethodInterceptor {
                 if (each.getAdvice() instanceof TransactionInterceptor || each instanceof RetriesInOnce.EachAttempt) {
                     break;
                 } else if (!(each.getAdvice() instanceof ExposeInvocationInterceptor || each instanceof OnMethod)) {
-                    outer.add(
-                            each instanceof AspectJPrecedenceInformation aspect
-                                    ? aspect.getAspectName()
-                                    : each.getAdvice().getClass().getName());
+                    outer.add(nameOf(each));
                 }
             }
         }
@@ -122,6 +135,12 @@ final class OnceAdvice implements MethodInterceptor {
                             + ", whose SQL, database locks and pushes are outside the transaction; a retry, or a job with the"
                             + " same onceKey, can repeat or skip them; make those in the method"));
         }
+    }
+
+    static String nameOf(Advisor advisor) {
+        return advisor instanceof AspectJPrecedenceInformation aspect
+                ? aspect.getAspectName()
+                : advisor.getAdvice().getClass().getName();
     }
 
     /** Makes the worker's call of the method, through its proxy. */
@@ -150,10 +169,17 @@ final class OnceAdvice implements MethodInterceptor {
     }
 
     private void run(WorkItem item, Once once, FtqTemplate.Work call) throws Exception {
-        once.run(item, name, connection -> {
+        Once.Effect effect = connection -> {
             call.run();
             return null;
-        });
+        };
+        if (monitor == null) {
+            once.run(item, name, effect);
+            return;
+        }
+        synchronized (monitor) {
+            once.run(item, name, effect);
+        }
     }
 
     /** An aspect may take the second call for a duplicate, and would do so at each retry. */
@@ -224,14 +250,13 @@ final class OnceAdvice implements MethodInterceptor {
         delivery.ofOnce = null;
         waiting.remove();
         try {
-            delivery.once.run(delivery.item, name, connection -> {
+            run(delivery.item, delivery.once, () -> {
                 try {
                     call.proceed();
                 } catch (Throwable thrown) {
                     delivery.ofMethod = thrown;
                     ReflectionUtils.rethrowException(thrown);
                 }
-                return null;
             });
             return null;
         } catch (Exception e) {

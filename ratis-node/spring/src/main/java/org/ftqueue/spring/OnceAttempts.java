@@ -1,11 +1,13 @@
 package org.ftqueue.spring;
 
+import java.sql.Connection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -13,9 +15,12 @@ import org.ftqueue.client.WorkItem;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -30,12 +35,20 @@ final class OnceAttempts implements TransactionSynchronization {
     private final WorkItem item;
     private final TransactionStatus transaction;
     private final boolean plainJdbc;
-    private final BiConsumer<String, TransactionDefinition> isolationCheck;
+    private final OnceIsolation isolation;
+    private final Connection connection;
+    private final DataSource database;
+
+    /** By which a routing DataSource has chosen the connection. */
+    private final Optional<Object> route;
+
+    /** The methods that would have begun a transaction without once. */
+    private final Set<String> outermost = new LinkedHashSet<>();
     /** The transactional methods whose checked exception has left their writes in the transaction. */
     private final Set<String> failedMethods = new HashSet<>();
 
     private @Nullable IllegalStateException failure;
-    private @Nullable IllegalStateException tooWeak;
+    private @Nullable IllegalStateException refusal;
     private @Nullable Undone undone;
     private @Nullable Begun lastBegun;
 
@@ -49,8 +62,11 @@ final class OnceAttempts implements TransactionSynchronization {
             WorkItem item,
             TransactionStatus transaction,
             boolean plainJdbc,
-            BiConsumer<String, TransactionDefinition> isolationCheck) {
-        this.isolationCheck = isolationCheck;
+            OnceIsolation isolation, Connection connection, DataSource database) {
+        this.database = database;
+        this.route = Routing.keyOf(database);
+        this.isolation = isolation;
+        this.connection = connection;
         this.item = item;
         this.transaction = transaction;
         this.plainJdbc = plainJdbc;
@@ -131,27 +147,60 @@ final class OnceAttempts implements TransactionSynchronization {
         }
     }
 
-    /** Throws, and fails the whole transaction, if this method needs a stricter isolation level. */
+    /** Throws, and fails the whole transaction, if this method needs a stricter isolation level or another tenant. */
     void joins(String method, TransactionDefinition asked) {
+        if (OnceIsolation.joins(asked) && !isInTransactionalMethod() && outermost.add(method) && outermost.size() == 2) {
+            isolation.checkMerged(outermost, !plainJdbc, connection);
+        }
         try {
-            isolationCheck.accept(method, asked);
+            isolation.check(method, asked, connection);
+            checkRoute(method, asked);
         } catch (IllegalStateException e) {
-            tooWeak = e;
+            refusal = e;
             throw e;
         }
     }
 
+    /** A method that only reads may be meant for a replica. */
+    private void checkRoute(String method, TransactionDefinition asked) {
+        if (!isolation.isDeclared() && !asked.isReadOnly() && OnceIsolation.joins(asked) && !isInTransactionalMethod()
+                && !route.equals(Routing.keyOf(database))) {
+            throw new IllegalStateException(method + " is routed to another database than the transaction of once, which"
+                    + " it would join; nothing is committed. Choose the tenant in an aspect around the worker's"
+                    + " method, or before FtqTemplate.once");
+        }
+    }
+
+    private static boolean isInTransactionalMethod() {
+        try {
+            TransactionAspectSupport.currentTransactionStatus();
+            return true;
+        } catch (NoTransactionException none) {
+            return false;
+        }
+    }
+
     /** Throws an exception that the method has not seen, so that the delivery fails with it whatever an aspect catches. */
-    void throwIfTooWeak() {
-        if (tooWeak != null) {
-            throw new IllegalStateException(tooWeak.getMessage());
+    void throwIfRefused() {
+        if (refusal != null) {
+            throw new IllegalStateException(refusal.getMessage());
         }
     }
 
     void throwIfFailed() {
-        throwIfTooWeak();
+        throwIfRefused();
         if (failure != null) {
             throw failure;
+        }
+    }
+
+    /** Spring's own error would name neither once nor a remedy. */
+    void throwIfRollbackOnly() {
+        if (transaction.isRollbackOnly()) {
+            throw new UnexpectedRollbackException("the transaction of once is marked for a rollback, so nothing is"
+                    + " committed: the method has called setRollbackOnly, or has caught the exception of a service that"
+                    + " joins this transaction. Decide before you write, give that service noRollbackFor, or call"
+                    + " FtqTemplate.once around each part");
         }
     }
 

@@ -21,6 +21,7 @@ final class OnceIsolation {
 
     private final TransactionDefinition definition;
     private final boolean declared;
+    private final boolean implied;
     private final UnaryOperator<String> remedy;
     private final AtomicInteger level;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
@@ -29,11 +30,13 @@ final class OnceIsolation {
      * Begins with the level of the definition.
      *
      * @param declared whether the user has chosen the definition, so that it holds
+     * @param implied whether nothing in the user's code shows that the function is one transaction
      * @param remedy says where the user writes a level
      */
-    OnceIsolation(TransactionDefinition definition, boolean declared, UnaryOperator<String> remedy) {
+    OnceIsolation(TransactionDefinition definition, boolean declared, boolean implied, UnaryOperator<String> remedy) {
         this.definition = definition;
         this.declared = declared;
+        this.implied = implied;
         this.remedy = remedy;
         this.level = new AtomicInteger(definition.getIsolationLevel());
     }
@@ -49,9 +52,11 @@ final class OnceIsolation {
     /** Throws {@link IllegalStateException} if the connection's transaction is too weak for this method, and must not commit. Blocks. */
     void check(String method, TransactionDefinition asked, Connection connection) {
         int wanted = asked.getIsolationLevel();
-        if (wanted == TransactionDefinition.ISOLATION_DEFAULT
-                || !JOINING.contains(asked.getPropagationBehavior())
-                || wanted <= levelOf(connection)) {
+        if (wanted == TransactionDefinition.ISOLATION_DEFAULT || !joins(asked)) {
+            return;
+        }
+        int actual = levelOf(connection);
+        if (wanted == actual || (wanted < actual && !keepsSnapshot(actual))) {
             return;
         }
         String name = "Isolation."
@@ -60,7 +65,10 @@ final class OnceIsolation {
                         .findAny()
                         .orElseThrow();
         String problem = method + " asks for " + name + ", but joins the weaker transaction of once";
-        if (!declared) {
+        if (wanted < actual) {
+            problem = method + " asks for " + name + ", but joins the stricter transaction of once, where a read after a lock can see old data";
+        }
+        if (!declared && wanted > actual) {
             level.accumulateAndGet(wanted, Math::max);
             throw new IllegalStateException(
                     problem + "; nothing is committed, and later deliveries to this process use that level; "
@@ -68,6 +76,29 @@ final class OnceIsolation {
         } else if (logged.add(method)) {
             LOG.warn(problem + "; " + remedy.apply(name) + ". This is logged once");
         }
+    }
+
+    /** Warns once if these methods, which would each have had a transaction, share a snapshot or entities in that of once. Blocks. */
+    void checkMerged(Set<String> methods, boolean sharesEntities, Connection connection) {
+        if (implied && logged.add("") && (sharesEntities || keepsSnapshot(levelOf(connection)))) {
+            LOG.warn("once runs " + String.join(" and ", methods) + " in one transaction, so the later one "
+                    + (sharesEntities ? "can see old data, and unsaved changes to loaded entities commit" : "can see old data")
+                    + "; if that is right, add @Transactional to the worker's method, and otherwise call"
+                    + " FtqTemplate.once around each part. This is logged once");
+        }
+    }
+
+    /** Returns whether the user has declared this transaction, so that services would join it without once too. */
+    boolean isDeclared() {
+        return declared;
+    }
+
+    static boolean joins(TransactionDefinition asked) {
+        return JOINING.contains(asked.getPropagationBehavior());
+    }
+
+    private static boolean keepsSnapshot(int level) {
+        return level >= TransactionDefinition.ISOLATION_REPEATABLE_READ;
     }
 
     private static int levelOf(Connection connection) {

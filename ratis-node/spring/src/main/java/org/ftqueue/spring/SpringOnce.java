@@ -29,7 +29,6 @@ import org.springframework.expression.Expression;
 import org.springframework.expression.ExpressionException;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.expression.spel.support.StandardEvaluationContext;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -37,6 +36,8 @@ import org.springframework.transaction.annotation.AnnotationTransactionAttribute
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.interceptor.BeanFactoryTransactionAttributeSourceAdvisor;
 import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
+import org.springframework.transaction.interceptor.NoRollbackRuleAttribute;
+import org.springframework.transaction.interceptor.RuleBasedTransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 
@@ -71,7 +72,11 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
                 .ifUnique(database -> named.addAll(targetsOf(OpenTransactions.target(database))));
         named.forEach(each -> Once.addDatabase(each, properties.once().schemas().toArray(String[]::new)));
         if (!named.isEmpty() && properties.workers().enabled()) {
-            new UncoveredCalls(beans).warn();
+            try {
+                new UncoveredCalls(beans).warn();
+            } catch (RuntimeException | LinkageError e) {
+                LogFactory.getLog(FtqWorker.class).warn("cannot check the code around once: " + e);
+            }
         }
     }
 
@@ -82,13 +87,9 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
 
     /** Returns the targets of a DataSource that routes, or else the DataSource itself. */
     private static List<DataSource> targetsOf(DataSource database) {
-        DataSource inner = database;
-        while (inner instanceof DelegatingDataSource proxy) {
-            inner = proxy.getTargetDataSource();
-        }
         try {
-            if (inner instanceof AbstractRoutingDataSource routing
-                    && !routing.getResolvedDataSources().isEmpty()) {
+            AbstractRoutingDataSource routing = Routing.of(database).orElse(null);
+            if (routing != null && !routing.getResolvedDataSources().isEmpty()) {
                 return Stream.concat(
                                 Stream.ofNullable(routing.getResolvedDefaultDataSource()),
                                 routing.getResolvedDataSources().values().stream())
@@ -118,7 +119,7 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
             DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
             definition.setIsolationLevel(level.value());
             return new OnceIsolation(
-                    definition, level != Isolation.DEFAULT, stricter -> "pass " + stricter + " to FtqTemplate.once");
+                    definition, level != Isolation.DEFAULT, false, stricter -> "pass " + stricter + " to FtqTemplate.once");
         });
         DataSource database = database();
         return Once.inNamed(database)
@@ -136,6 +137,12 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
             throw new IllegalArgumentException(
                     "it must write in the transaction of once; remove propagation and readOnly from its @Transactional");
         }
+        if (declared instanceof RuleBasedTransactionAttribute rules
+                && rules.getRollbackRules().stream().anyMatch(NoRollbackRuleAttribute.class::isInstance)) {
+            LogFactory.getLog(FtqWorker.class)
+                    .warn(worker + " has noRollbackFor, but with once every exception of the method rolls back; call"
+                            + " FtqTemplate.once for the writes that must stay, and throw after it");
+        }
         DataSource database = database();
         String qualifier = declared.getQualifier();
         PlatformTransactionManager manager = qualifier == null || qualifier.isEmpty()
@@ -144,6 +151,7 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
         OnceIsolation isolation = new OnceIsolation(
                 declared,
                 annotation != null,
+                annotation == null,
                 stricter -> "add @Transactional(isolation = " + stricter + ") to " + worker);
         Optional<Expression> key =
                 worker.onceKey().filter(text -> !text.isEmpty()).map(new SpelExpressionParser()::parseExpression);

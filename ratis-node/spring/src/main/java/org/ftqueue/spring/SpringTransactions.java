@@ -33,15 +33,16 @@ record SpringTransactions(
                     item,
                     transaction,
                     manager instanceof DataSourceTransactionManager jdbc && jdbc.isNestedTransactionAllowed(),
-                    (method, asked) -> isolation.check(method, asked, connection));
+                    isolation, connection, database);
             TransactionSynchronizationManager.registerSynchronization(attempts);
             try {
                 new OnceCommit(item, steps, connection).work(transaction);
             } catch (Exception thrown) {
-                attempts.throwIfTooWeak();
+                attempts.throwIfRefused();
                 throw thrown;
             }
             attempts.throwIfFailed();
+            attempts.throwIfRollbackOnly();
         } catch (Exception | Error failure) {
             try {
                 manager.rollback(transaction);

@@ -1,6 +1,7 @@
 package org.ftqueue.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.SQLException;
 import java.time.Duration;
@@ -59,6 +60,16 @@ class OnceLikeATransactionTest {
         @Transactional(transactionManager = "other", isolation = Isolation.SERIALIZABLE)
         void strictlyElsewhere(WorkItem item) {
             credit(item);
+        }
+
+        @Transactional(isolation = Isolation.READ_COMMITTED)
+        void weakly(WorkItem item) {
+            credit(item);
+        }
+
+        @Transactional
+        void refuse() {
+            throw new IllegalArgumentException("on purpose");
         }
 
         @Transactional(isolation = Isolation.SERIALIZABLE)
@@ -123,6 +134,10 @@ class OnceLikeATransactionTest {
     }
 
     static ApplicationContextRunner application(MethodInterceptor aspect) {
+        return withAspect(aspect).withBean(Ledger.class).withBean(Workers.class);
+    }
+
+    static ApplicationContextRunner withAspect(MethodInterceptor aspect) {
         NameMatchMethodPointcutAdvisor advisor = new NameMatchMethodPointcutAdvisor(aspect);
         advisor.setMappedName("advised*");
         advisor.setOrder(0);
@@ -130,9 +145,7 @@ class OnceLikeATransactionTest {
                 .withBean(
                         NameMatchMethodPointcutAdvisor.class,
                         () -> advisor,
-                        bean -> bean.setRole(BeanDefinition.ROLE_INFRASTRUCTURE))
-                .withBean(Ledger.class)
-                .withBean(Workers.class);
+                        bean -> bean.setRole(BeanDefinition.ROLE_INFRASTRUCTURE));
     }
 
     /** Returns the balance and the number of receipts after the credits, of which the queue's method gets four at a time. */
@@ -315,6 +328,84 @@ class OnceLikeATransactionTest {
         void elsewhere(WorkItem item) {
             ledger.strictlyElsewhere(item);
         }
+    }
+
+    static class Merging {
+        @Autowired
+        private Ledger ledger;
+
+        @FtqWorker(value = "synchronized", once = true)
+        synchronized void locked(WorkItem item) {
+            ledger.credit(item);
+        }
+
+        @FtqWorker(value = "two", once = true)
+        void two(WorkItem item) {
+            ledger.strictly(item);
+            ledger.weakly(item);
+        }
+
+        @FtqWorker(value = "late-tenant", once = true)
+        void choosesItsTenant(WorkItem item) {
+            TENANT.set("acme");
+            try {
+                ledger.weakly(item);
+            } finally {
+                TENANT.remove();
+            }
+        }
+
+        @FtqWorker(value = "caught", once = true)
+        void caught(WorkItem item) {
+            assertThatThrownBy(ledger::refuse).hasMessage("on purpose");
+            ledger.credit(item);
+        }
+    }
+
+    @Test
+    void aSynchronizedMethodHoldsItsLockUntilTheCommit() {
+        application(MethodInvocation::proceed)
+                .withBean(Merging.class)
+                .run(context -> compare(context, context.getBean(DataSource.class), "synchronized"));
+    }
+
+    @Test
+    void aTenantThatTheMethodChoosesIsRefused() {
+        AbstractRoutingDataSource routing = new AbstractRoutingDataSource() {
+            @Override
+            protected Object determineCurrentLookupKey() {
+                return TENANT.get();
+            }
+        };
+        routing.setTargetDataSources(Map.of("acme", new DriverManagerDataSource("jdbc:h2:mem:acme")));
+        routing.setDefaultTargetDataSource(new DriverManagerDataSource("jdbc:h2:mem:no-tenant;DB_CLOSE_DELAY=-1"));
+        try (LogLines log = new LogLines()) {
+            application(MethodInvocation::proceed).withBean(Merging.class).withBean(DataSource.class, () -> routing).run(context -> {
+                assertThat(log.lines()).anyMatch(line -> line.contains("'late-tenant' gets the connection of its once before"));
+                InMemoryFtq ftq = afterOneRun(context, "late-tenant");
+                assertThat(balance(context)).isZero();
+                assertThat(ftq.items("late-tenant").get(0).failure().orElseThrow().reason()).contains("is routed to another database");
+            });
+        }
+    }
+
+    @Test
+    void servicesThatBecomeOneTransactionAreNamed() {
+        application(MethodInvocation::proceed).withBean(Merging.class).run(context -> {
+            try (LogLines log = new LogLines()) {
+                InMemoryFtq ftq = afterOneRun(context, "two");
+                ftq.advance(Duration.ofHours(1));
+                ftq.runDueJobs();
+                assertThat(balance(context)).isEqualTo(2);
+                assertThat(log.lines())
+                        .anyMatch(line -> line.matches("WARN once runs .*strictly and .*weakly in one transaction.*"))
+                        .anyMatch(line -> line.contains("weakly asks for Isolation.READ_COMMITTED"));
+            }
+            InMemoryFtq ftq = afterOneRun(context, "caught");
+            assertThat(balance(context)).isZero();
+            assertThat(ftq.items("caught").get(0).failure().orElseThrow().reason())
+                    .contains("the transaction of once", "noRollbackFor");
+        });
     }
 
     @EnableTransactionManagement(order = -1, proxyTargetClass = true)

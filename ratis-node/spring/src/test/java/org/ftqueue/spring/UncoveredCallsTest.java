@@ -68,6 +68,50 @@ class UncoveredCallsTest {
         }
     }
 
+    static class Books {
+        @Transactional
+        void advised() {}
+
+        /** Its lock has always ended before the commit. */
+        @Transactional
+        synchronized void alone() {
+            advised();
+        }
+    }
+
+    static class Locking {
+        @Autowired
+        Books books;
+
+        @FtqWorker(value = "block", once = true)
+        void block(WorkItem item) {
+            synchronized (this) {
+                books.advised();
+            }
+        }
+
+        @Transactional(noRollbackFor = IllegalStateException.class)
+        @FtqWorker(value = "keeps", once = true)
+        void keeps(WorkItem item) {}
+
+        synchronized void withoutTransaction() {}
+    }
+
+    @Test
+    void locksAndAspectsAroundTheTransactionOfAServiceAreNamed() {
+        try (LogLines log = new LogLines()) {
+            OnceLikeATransactionTest.withAspect(call -> call.proceed())
+                    .withBean(Books.class)
+                    .withBean(Locking.class)
+                    .run(context -> assertThat(log.lines())
+                            .filteredOn(line -> line.startsWith("WARN"))
+                            .satisfiesExactlyInAnyOrder(
+                                    line -> assertThat(line).contains("$Locking.block holds a lock"),
+                                    line -> assertThat(line).contains("the aspect", "a lock of it ends before"),
+                                    line -> assertThat(line).contains("'keeps' has noRollbackFor")));
+        }
+    }
+
     private static List<String> warnings(Class<?> worker) {
         ApplicationContextRunner application =
                 TransactionsTest.application(false).withBean(Service.class).withBean(worker);
@@ -81,7 +125,7 @@ class UncoveredCallsTest {
     void onlyTheBeansOfAWorkerWithOnceAreNamed() {
         assertThat(warnings(Plain.class)).isEmpty();
         assertThat(warnings(WithOnce.class))
-                .satisfiesExactly(
+                .satisfiesExactlyInAnyOrder(
                         line -> assertThat(line).contains("$Service.byItself opens a connection", "queue 'whole'"),
                         line -> assertThat(line).contains("$Service.strictly sets an isolation level"));
         assertThat(warnings(StrictPart.class)).singleElement().asString().contains("opens a connection");
