@@ -149,7 +149,7 @@ class DeploymentCases:
         self.client.work(self.jobs, self.bill, count=1, **options)
         self.assertEqual([*outcomes, self.outcome()], 3 * [(list(range(10)), list(range(10)))])
 
-    def switch_inside(self, statement, tenant_has_table, fails_first=False):
+    def switch_inside(self, statement, tenant_has_table, fails_first=False, key=None):
         """Delivers a job twice on one connection. Returns its errors, and how often the function was called."""
         errors, calls = [], []
 
@@ -162,7 +162,7 @@ class DeploymentCases:
 
         def handler(item):
             try:
-                item.once(connection, "bill", function)
+                item.once(connection, "bill", function, key)
             except Exception as error:
                 errors.append(str(error))
             if item.deliveries == 1:

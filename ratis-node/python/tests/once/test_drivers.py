@@ -260,6 +260,24 @@ class PostgresDeploymentTest(DeploymentCases, TestCase):
         self.assertEqual(self.outcome(), ([0], [0]))
         self.assertIn("SET LOCAL", self.switch_inside(switch.replace("true", "false"), has_table)[0][0])
 
+    def test_a_local_role_does_not_vouch_for_an_unseen_switch(self):
+        self.sql(f"CREATE FUNCTION choose() RETURNS void LANGUAGE sql AS 'SET search_path = {self.schema}'")
+        errors, _ = self.switch_inside("SET LOCAL ROLE postgres; SELECT {}.choose()", True)
+        self.assertEqual((len(errors), self.outcome()), (2, ([], [])))
+
+    def test_a_key_that_tenants_would_share_is_logged(self):
+        with self.assertLogs("ftqueue", "WARNING") as logged:
+            self.switch_inside("SET LOCAL search_path = {}", True, key=self.schema)
+        self.assertIn("put the tenant into the key", str(logged.output))
+
+    def test_the_table_may_have_partitions(self):
+        self.sql("ALTER TABLE ftq_once RENAME TO part")
+        self.sql("CREATE TABLE ftq_once (LIKE part INCLUDING ALL) PARTITION BY HASH (job_key)")
+        self.sql("ALTER TABLE ftq_once ATTACH PARTITION part FOR VALUES WITH (MODULUS 1, REMAINDER 0)")
+        self.client.push(self.jobs, "")
+        self.client.work(self.jobs, self.bill, count=1)
+        self.assertEqual(self.outcome(), (list(range(10)), list(range(10))))
+
 
 class MySqlDeploymentTest(DeploymentCases, TestCase):
     url, switch = f"mysql+pymysql://root@127.0.0.1:{MYSQL['port']}/{MYSQL['database']}", "USE {}"

@@ -9,20 +9,32 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 
 _SWITCH = re.compile(
-    r"\b(?:RE)?SET\s+(?:(LOCAL)\s+|SESSION\s+)?\"?(?:search_path\b|(?:SCHEMA|ROLE)\b(?!\"?\s*=))"
-    r"|set_config\(\s*'(?:search_path|role)'(?:(?:[^()']|'[^']*'|\((?:[^()']|'[^']*')*\))*?,\s*(true|'t'|'true')\s*\))?",
+    r"\b(?:RE)?SET\s+(?:(?P<local>LOCAL)\s+|SESSION\s+)?\"?(?:search_path\b|(?:SCHEMA|(?P<role>ROLE))\b(?!\"?\s*=))"
+    r"|set_config\(\s*'(?:search_path|(?P<role_text>role))'"
+    r"(?:(?:[^()']|'[^']*'|\((?:[^()']|'[^']*')*\))*?,\s*(?P<true>true|'t'|'true')\s*\))?",
     re.I,
 )
 #: The rest of a long statement is data.
 _MOST_CHARACTERS = 2000
 
-#: For each switch that the function has made, whether it is local.
-_seen: ContextVar[set[bool] | None] = ContextVar("ftqueue switches", default=None)
+
+class Switches:
+    """Has True for a statement whose setting ends with the transaction, and False for any other."""
+
+    def __init__(self) -> None:
+        self.paths: set[bool] = set()
+        #: A role changes the meaning of "$user" in the path.
+        self.roles: set[bool] = set()
+
+    def are_local(self, path_has_changed: bool) -> bool:
+        return (self.paths if path_has_changed else self.roles) == {True}
+
+
+_seen: ContextVar[Switches | None] = ContextVar("ftqueue switches", default=None)
 
 
 @contextmanager
-def watching(seen: set[bool]) -> Iterator[None]:
-    """Adds True for a switch of the block that ends with the transaction, and False for any other."""
+def watching(seen: Switches) -> Iterator[None]:
     token = _seen.set(seen)
     try:
         yield
@@ -32,4 +44,5 @@ def watching(seen: set[bool]) -> Iterator[None]:
 
 def follow(sql: str) -> None:
     if (seen := _seen.get()) is not None:
-        seen.update(bool(found[1] or found[2]) for found in _SWITCH.finditer(sql, 0, _MOST_CHARACTERS))
+        for found in _SWITCH.finditer(sql, 0, _MOST_CHARACTERS):
+            (seen.roles if found["role"] or found["role_text"] else seen.paths).add(bool(found["local"] or found["true"]))

@@ -174,6 +174,11 @@ class _Call:
         if not await row.store(made.encode(run.item.batch)):
             self._row_lost = True
             raise self._rolled_back()
+        if row.has_switched and self._key:
+            warn_once(
+                "the function of once switches schemas, so all tenants share its keys, and another tenant's job with the same"
+                " key is skipped; put the tenant into the key"
+            )
         if steps and self._report:
             await known.given.warn_if_unnamed(row.table)
             self._owed = await owed.insert(run, self._report, row, steps, database.is_async)

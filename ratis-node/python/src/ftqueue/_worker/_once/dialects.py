@@ -14,7 +14,7 @@ class Dialect:
     #: The database's time, in milliseconds since 1970.
     now: str
     #: The end of an INSERT of the values `{}`. It waits for a transaction with the same key, and counts 1 only for a new row.
-    #: PostgreSQL returns that row instead, with the schema of its table last.
+    #: PostgreSQL returns a row instead, which ends with the schema of the table and the search path.
     insert: str
     #: A query whose first row tells this database from others.
     identity: str
@@ -37,7 +37,8 @@ POSTGRESQL = Dialect(
     " AND CASE current_setting('lock_timeout') WHEN '0' THEN set_config('lock_timeout', '3001ms', true) <> '' ELSE TRUE END"
     " ON CONFLICT DO NOTHING"
     " RETURNING CASE current_setting('lock_timeout') WHEN '3001ms' THEN set_config('lock_timeout', '0', true) END,"
-    " (pg_identify_object_as_address('pg_class'::regclass, tableoid, 0)).object_names[1]",
+    " (pg_identify_object_as_address('pg_class'::regclass, to_regclass('ftq_once'), 0)).object_names[1],"
+    " current_setting('search_path')",
     "SELECT current_database(), current_schema(), pg_postmaster_start_time()",
     _DURABLY,
 )

@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 from ..._connection._failures import describe
 from ...errors import WorkerFaultError
+from .._search_path import Switches
 from . import dialects, schemas
 from .database import Database, text_of
 from .dialects import MYSQL, POSTGRESQL
@@ -22,7 +23,7 @@ _STORE_BY_UPSERT = (
     "INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) SELECT ?, ?, '', 0, 0"
     " WHERE current_setting('ftq.once', true) = 'on' ON CONFLICT (job_key, name) DO UPDATE SET outcome = ?"
 )
-_STILL_CURRENT = " RETURNING coalesce(tableoid = to_regclass('ftq_once'), FALSE)"
+_STILL_CURRENT = " RETURNING to_regclass('ftq_once') = to_regclass(?), current_setting('search_path')"
 _SWITCHED = (
     "the function of once has left its connection in another schema, where a retry would not find its row; nothing is"
     " committed. Choose the tenant before once, or "
@@ -48,8 +49,9 @@ class Row:
         self.identity = key, name
         #: The table that has the row. The function may switch the connection to another.
         self.table = database
-        #: Is for `_search_path.watching`.
-        self.switches: set[bool] = set()
+        self.switches, self._search_path = Switches(), ""
+        #: The function has ended in another schema.
+        self.has_switched = False
         # MySQL would put '?' for each character that the connection's character set lacks.
         self._key = (key.encode(), name.encode()) if database.dialect is MYSQL else (key, name)
 
@@ -60,7 +62,8 @@ class Row:
         with explaining_missing_table():
             answer = await self._database.execute(sql, *self._key, self._job)
         if answer.rows:
-            self.table = schemas.within(self._database, answer.rows[0][-1])
+            _, schema, self._search_path = answer.rows[0]
+            self.table = schemas.within(self._database, schema)
         return answer.changed == 1 or bool(answer.rows)
 
     async def insert_beside(self, key: str, name: str, outcome: bytes, check_after_millis: int) -> None:
@@ -84,9 +87,11 @@ class Row:
         sql = f"UPDATE ftq_once SET outcome = {mark} {_BY_KEY} AND outcome IS NULL"
         try:
             if dialect is POSTGRESQL:
-                rows = (await execute(_STORE_BY_UPSERT + _STILL_CURRENT, *self._key, outcome)).rows
-                rows = rows or (await execute(sql + _STILL_CURRENT, value, *self._key)).rows
-                if rows and not rows[0][0] and self.switches != {True}:
+                own = '"' + self.table.schema.replace('"', '""') + '".ftq_once'
+                rows = (await execute(_STORE_BY_UPSERT + _STILL_CURRENT, *self._key, outcome, own)).rows
+                rows = rows or (await execute(sql + _STILL_CURRENT, value, *self._key, own)).rows
+                self.has_switched = bool(rows) and not rows[0][0]
+                if self.has_switched and not self.switches.are_local(rows[0][1] != self._search_path):
                     raise RuntimeError(_SWITCHED + "switch only by executing SET LOCAL search_path")
                 return bool(rows)
             if (await execute(sql, value, *self._key)).changed == 1:

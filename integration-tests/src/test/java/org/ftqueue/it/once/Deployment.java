@@ -89,7 +89,10 @@ record Deployment(
         for (String tenant : tenants()) {
             Sql.run(admin, "CREATE SCHEMA " + tenant);
             Sql.run(admin, "CREATE TABLE " + tenant + ".account AS SELECT 0 + 0 AS balance");
-            Sql.run(admin, "CREATE TABLE " + tenant + ".ftq_once (LIKE " + home + ".ftq_once" + (postgres ? " INCLUDING ALL)" : ")"));
+            Sql.run(
+                    admin,
+                    "CREATE TABLE " + tenant + ".ftq_once (LIKE " + home + ".ftq_once"
+                            + (postgres ? " INCLUDING ALL)" : ")"));
         }
         for (String schema : Stream.concat(Stream.of(home), tenants().stream()).toList()) {
             String tables = postgres ? "ALL TABLES IN SCHEMA " + schema : schema + ".*";
@@ -134,8 +137,9 @@ record Deployment(
             database = (DataSource) Proxy.newProxyInstance(
                     getClass().getClassLoader(),
                     new Class<?>[] {DataSource.class},
-                    (proxy, method, arguments) ->
-                            method.getName().equals("getConnection") ? connect() : method.invoke(pools.get(""), arguments));
+                    (proxy, method, arguments) -> method.getName().equals("getConnection")
+                            ? connect()
+                            : method.invoke(pools.get(""), arguments));
             named.addAll(tenancy == Tenancy.ROUTER ? pools.values() : List.of(database));
             Stream.generate(SQLiteDataSource::new).limit(otherDatabases).forEach(named::add);
             named.forEach(Once::addDatabase);
@@ -169,7 +173,8 @@ record Deployment(
             String schema = item.text();
             tenant.set(schema);
             try {
-                int billed = Integer.parseInt(Sql.run(database, "SELECT balance FROM " + schema + ".account").get(0));
+                int billed = Integer.parseInt(Sql.run(database, "SELECT balance FROM " + schema + ".account")
+                        .get(0));
                 for (int order = billed + 1; order <= ORDERS; order++) {
                     String receipt = schema + " " + order;
                     // Without an item, it is a plain transaction.

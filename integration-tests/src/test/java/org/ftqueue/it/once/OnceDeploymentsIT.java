@@ -115,7 +115,8 @@ class OnceDeploymentsIT {
     static List<Arguments> vendorsAndLanguages() {
         List<Arguments> some = List.of(Arguments.of("postgresql", "java"), Arguments.of("mysql", "python"));
         List<Arguments> rest = List.of(Arguments.of("mysql", "java"), Arguments.of("postgresql", "python"));
-        return Stream.concat(some.stream(), Tier.sized(Stream.empty(), rest.stream())).toList();
+        return Stream.concat(some.stream(), Tier.sized(Stream.empty(), rest.stream()))
+                .toList();
     }
 
     private void deploy(String vendor) throws Exception {
@@ -308,7 +309,9 @@ class OnceDeploymentsIT {
         try (consumer) {
             List<Object> plain = billAll(deployment, false, deployment.tenants(), received);
             assertThat(plain).as("%s", deployment).hasSize(2 + 2 * Deployment.ORDERS);
-            assertThat(billAll(deployment, true, deployment.tenants(), received)).as("%s", deployment).isEqualTo(plain);
+            assertThat(billAll(deployment, true, deployment.tenants(), received))
+                    .as("%s", deployment)
+                    .isEqualTo(plain);
 
             List<String> left = deployment.tenants().subList(1, 2);
             ItemId killed = kill(deployment);
@@ -317,7 +320,9 @@ class OnceDeploymentsIT {
                 sweepUntil(deployment, () -> received.size() >= deployment.killedAfter());
                 left = deployment.tenants();
             }
-            assertThat(billAll(deployment, true, left, received)).as("killed in %s", deployment).isEqualTo(plain);
+            assertThat(billAll(deployment, true, left, received))
+                    .as("killed in %s", deployment)
+                    .isEqualTo(plain);
         }
     }
 
@@ -342,7 +347,8 @@ class OnceDeploymentsIT {
         } finally {
             worker.destroyForcibly();
         }
-        assertThat(Sql.run(tenants, "SELECT balance FROM " + deployment.tenants().get(0) + ".account"))
+        assertThat(Sql.run(
+                        tenants, "SELECT balance FROM " + deployment.tenants().get(0) + ".account"))
                 .as("before the kill in %s", deployment)
                 .containsExactly("" + deployment.killedAfter());
         return job;
@@ -368,7 +374,9 @@ class OnceDeploymentsIT {
             assertThat(runs).as("workers in %s", deployment).isLessThan(20);
             try (Deployment.Program program = deployment.new Program(pool.getJdbcUrl());
                     FtqClient client = connect()) {
-                client.work(runs == 0 ? options : Deployment.options().withCount(1), item -> program.bill(item, once, 0))
+                client.work(
+                                runs == 0 ? options : Deployment.options().withCount(1),
+                                item -> program.bill(item, once, 0))
                         .ended()
                         .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             }

@@ -17,6 +17,7 @@ import org.ftqueue.outbox.OnceScenario;
 import org.ftqueue.outbox.Sql;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,6 +94,57 @@ class SchemaSwitchIT {
         assertThat(ftq.items("jobs")).isEmpty();
         assertThat(calls).isEqualTo(throwsAtFirst ? 2 : 1);
         assertThat(Sql.run(pool, "SELECT current_schema()")).containsExactly("public");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPathThatThePoolHasSetComesBack(boolean autoCommit) throws Exception {
+        deploy(SharedDatabases.postgres().url(), true);
+        try (HikariDataSource own = new HikariDataSource()) {
+            own.setJdbcUrl(pool.getJdbcUrl());
+            own.setMaximumPoolSize(1);
+            own.setConnectionInitSql("SET search_path = public; COMMIT");
+            own.setAutoCommit(autoCommit);
+            ftq.client()
+                    .work(
+                            "jobs",
+                            item -> Once.inNamed(own).run(item, "book", connection -> {
+                                Sql.run(connection, "SET search_path = acme");
+                                item.push("next", book(connection, 5));
+                                return null;
+                            }));
+            ftq.runDueJobs();
+            assertOneCredit();
+            assertThat(Sql.run(own, "SHOW search_path")).containsExactly("public");
+        }
+    }
+
+    @Test
+    void aCopyThatOutlastsItsRowStopsNoLaterJob() throws Exception {
+        deploy(SharedDatabases.postgres().url(), true);
+        ftq.client()
+                .work(
+                        "jobs",
+                        item -> Once.in(pool).withKey("report").run(item, "book", connection -> {
+                            Sql.run(connection, "SET LOCAL search_path = acme");
+                            return book(connection, 5);
+                        }));
+        ftq.runDueJobs();
+        Sql.run(pool, "DELETE FROM ftq_once");
+        ftq.push("jobs", "b");
+        ftq.runDueJobs();
+        assertThat(Sql.run(pool, "SELECT balance FROM acme.account")).containsExactly("10");
+    }
+
+    @Test
+    void theTableMayHavePartitions() throws Exception {
+        deploy(SharedDatabases.postgres().url(), false);
+        Sql.run(pool, "ALTER TABLE ftq_once RENAME TO part");
+        Sql.run(pool, "CREATE TABLE ftq_once (LIKE part INCLUDING ALL) PARTITION BY HASH (job_key)");
+        Sql.run(pool, "ALTER TABLE ftq_once ATTACH PARTITION part FOR VALUES WITH (MODULUS 1, REMAINDER 0)");
+        work("SET LOCAL search_path = acme, public", false);
+        retry();
+        assertOneCredit();
     }
 
     @ParameterizedTest

@@ -23,16 +23,24 @@ final class ClaimedRow {
     private static final String COMPLETE_ON_POSTGRES = """
             INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) VALUES (?, ?, '', 0, 0)
             ON CONFLICT (job_key, name) DO UPDATE SET outcome = ? WHERE ftq_once.outcome IS NULL
-            RETURNING outcome IS NOT NULL, tableoid = to_regclass('ftq_once')""";
+            RETURNING outcome IS NOT NULL, to_regclass('ftq_once') = to_regclass(?), current_setting('search_path')""";
 
-    /** The commit's triggers still get the effect's path. Any other path than the default may itself have been local, and must not stay. */
-    private static final String RESET_AFTER_COMMIT = """
+    /** The commit's triggers still get the effect's path. Any other path than the default may itself have been local. */
+    private static final String RESET_WITH_COMMIT = """
             SELECT set_config(name, reset_val, false), set_config(name, setting, true)
             FROM pg_settings WHERE name = 'search_path' AND reset_val = ?""";
+
+    /** Does nothing unless the effect's path has outlasted its transaction. */
+    private static final String RESET_AFTER_COMMIT = """
+            SELECT set_config(name, ?, false) FROM pg_settings WHERE name = 'search_path' AND setting = ? AND setting <> reset_val""";
 
     private final OnceTable.Id id;
     private final OnceTable.Origin origin;
     private @Nullable TablePlace copy;
+    private boolean switched;
+
+    /** The search path at which the effect has ended, if it may still be set after the commit. */
+    private @Nullable String mayStay;
 
     private ClaimedRow(OnceTable.Id id, OnceTable.Origin origin) {
         this.id = id;
@@ -45,13 +53,33 @@ final class ClaimedRow {
         return table.insert(id, job, keep).map(origin -> new ClaimedRow(id, origin));
     }
 
-    /** Returns the table that {@link #complete} has given a copy of the row. */
+    /** Returns the table in which {@link #complete} has stored or found a copy of the row. */
     Optional<TablePlace> copy() {
         return Optional.ofNullable(copy);
     }
 
+    /** Returns whether the effect has ended in another schema. */
+    boolean hasSwitched() {
+        return switched;
+    }
+
+    /** Leaves the connection as the call has found it, so that the pool's next call finds the same table. */
+    void afterCommit(Connection connection) throws SQLException {
+        if (mayStay == null || connection.isClosed()) {
+            return;
+        }
+        OnceTable table = new OnceTable(connection);
+        table.query(RESET_AFTER_COMMIT, row -> true, origin.searchPath(), mayStay);
+        if (!connection.getAutoCommit()) {
+            table.update(0, "COMMIT");
+        }
+    }
+
+    /** The table that has the row, for further statements of its transaction. */
+    record Home(OnceTable table, TablePlace place) {}
+
     /** Stores the outcome, and returns the row's table. Returns empty after a rollback, which a commit would not report. */
-    Optional<OnceTable> complete(Connection connection, byte[] outcome) throws SQLException {
+    Optional<Home> complete(Connection connection, byte[] outcome) throws SQLException {
         OnceTable current = new OnceTable(connection);
         if (current.dialect() == OnceDialect.POSTGRESQL) {
             return completeOnPostgres(connection, outcome);
@@ -69,7 +97,7 @@ final class ClaimedRow {
                 return Optional.empty();
             }
         }
-        return Optional.of(new OnceTable(connection, schema));
+        return Optional.of(new Home(current, new OnceTable(connection, schema).place()));
     }
 
     /** Returns false also if the connection is in another schema than this one. */
@@ -121,8 +149,8 @@ final class ClaimedRow {
         return String.valueOf(failure.getSQLState()).startsWith("42");
     }
 
-    private Optional<OnceTable> completeOnPostgres(Connection connection, byte[] outcome) throws SQLException {
-        record Completed(boolean stored, boolean stillCurrent) {}
+    private Optional<Home> completeOnPostgres(Connection connection, byte[] outcome) throws SQLException {
+        record Completed(boolean stored, boolean stillCurrent, String searchPath) {}
 
         OnceTable own = new OnceTable(connection, origin.schema());
         List<Completed> rows;
@@ -130,10 +158,11 @@ final class ClaimedRow {
             rows = own.queryWithin(
                     0,
                     COMPLETE_ON_POSTGRES,
-                    row -> new Completed(row.getBoolean(1), row.getBoolean(2)),
+                    row -> new Completed(row.getBoolean(1), row.getBoolean(2), row.getString(3)),
                     id.key(),
                     id.name(),
-                    outcome);
+                    outcome,
+                    own.dialect().tableIn(origin.schema()));
         } catch (SQLException e) {
             String problem =
                     "the transaction of once has failed inside the effect; let errors of the database pass, or use a savepoint";
@@ -143,9 +172,12 @@ final class ClaimedRow {
             return Optional.empty();
         } else if (!rows.get(0).stillCurrent()) {
             copyInto(new OnceTable(connection), own);
-            own.query(RESET_AFTER_COMMIT, row -> true, origin.searchPath());
+            switched = true;
+            if (own.query(RESET_WITH_COMMIT, row -> true, origin.searchPath()).isEmpty()) {
+                mayStay = rows.get(0).searchPath();
+            }
         }
-        return Optional.of(own);
+        return Optional.of(new Home(own, own.place()));
     }
 
     private void copyInto(OnceTable other, OnceTable own) throws SQLException {
@@ -154,13 +186,18 @@ final class ClaimedRow {
             return;
         }
         TablePlace place = other.place();
-        String sql = "INSERT INTO " + own.dialect().tableIn(place.schema()) + " (" + COLUMNS + ") SELECT " + COLUMNS
-                + " FROM ftq_once" + OnceTable.ONE_ROW + " ON CONFLICT DO NOTHING";
+        copy = place;
+        // A copy has no runs. That of another job has outlasted its row, since this call has just added the row again.
+        String sql =
+                "INSERT INTO " + own.dialect().tableIn(place.schema()) + " (" + COLUMNS + ", runs) SELECT " + COLUMNS
+                        + ", 0 FROM ftq_once" + OnceTable.ONE_ROW
+                        + " ON CONFLICT (job_key, name) DO UPDATE SET jobs = excluded.jobs,"
+                        + " keep_ms = excluded.keep_ms, check_at_ms = excluded.check_at_ms, outcome = excluded.outcome, ended = FALSE"
+                        + " WHERE ftq_once.runs = 0 AND ftq_once.jobs <> excluded.jobs";
         if (own.update(Statements.TIMEOUT_SECONDS, sql, id.key(), id.name()) == 0) {
             throw new SQLException("the function of once has switched to a schema whose " + place + " already has the"
                     + " row with the job_key '" + id.key() + "', so it has committed before; nothing is committed"
                     + " again. Choose the tenant before once");
         }
-        copy = place;
     }
 }

@@ -73,7 +73,9 @@ final class KnownDatabases {
             }
             List<String> schemas = patterns.isEmpty()
                     ? List.of()
-                    : database.autoCommitted(OnceTable::schemas).stream().filter(matcher()).toList();
+                    : database.autoCommitted(OnceTable::schemas).stream()
+                            .filter(matcher())
+                            .toList();
             database.withRow(schemas, condition, parameter)
                     .forEach(schema -> visit.accept(new OnceDatabase(database.source(), schema)));
             boolean exists = database.autoCommitted(OnceTable::exists);
@@ -98,12 +100,15 @@ final class KnownDatabases {
             if (found == null || found.schema().isEmpty()) {
                 own = found = database.autoCommitted(OnceTable::place);
             }
-            return found.equals(table) || (found.url().equals(table.url()) && matcher().test(table.schema()));
+            return found.equals(table)
+                    || (found.url().equals(table.url()) && matcher().test(table.schema()));
         }
 
         private Predicate<String> matcher() {
             return Pattern.compile(patterns.stream()
-                            .map(each -> Stream.of(each.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")))
+                            .map(each -> Stream.of(each.split("\\*", -1))
+                                    .map(Pattern::quote)
+                                    .collect(Collectors.joining(".*")))
                             .collect(Collectors.joining("|")))
                     .asMatchPredicate();
         }
@@ -201,8 +206,10 @@ final class KnownDatabases {
     private static void adopt(WorkItem item, Known known) {
         long beganNanos = Clock.system().monotonicNanos();
         boolean failed = beganNanos - known.usableFromNanos >= 0
-                && !attempt(item, () -> known.forEachTable(
-                        "job_key = ?", Once.keyOf(item), table -> attempt(item, () -> catchUp(item, table))));
+                && !attempt(
+                        item,
+                        () -> known.forEachTable(
+                                "job_key = ?", Once.keyOf(item), table -> attempt(item, () -> catchUp(item, table))));
         long nowNanos = Clock.system().monotonicNanos();
         if (failed && nowNanos - beganNanos > SLOW_NANOS) {
             known.usableFromNanos = nowNanos + PAUSE_NANOS;

@@ -2,6 +2,7 @@ package org.ftqueue.outbox;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -110,23 +111,38 @@ final class OnceCall implements OnceTransactions.Steps {
             commitWhenFree(transactions);
         } finally {
             unconfirmed.ifPresent(name -> adoption.doubt(row, name));
-            if (place != null && run.policy().commitsAreShared()) {
-                sweeper.used(database, place, keep, owes);
-                Optional.ofNullable(claimed).flatMap(ClaimedRow::copy).ifPresent(copy -> sweeper.used(database, copy, keep, false));
+            if (run.policy().commitsAreShared()) {
+                Optional.ofNullable(place).ifPresent(own -> sweeper.used(database, own, keep, owes));
+                Optional.ofNullable(claimed)
+                        .flatMap(ClaimedRow::copy)
+                        .ifPresent(copy -> sweeper.used(database, copy, keep, false));
             }
         }
         KnownDatabases.hasAnswered(database);
-        if (claimed != null && !used && !transactions.gatesResults() && !sweeper.warnedOfUnusedConnection.getAndSet(true)) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "the function of " + this + " has not used the connection that it got; if it writes on another"
-                            + " connection, a retry can repeat that write. This is logged once");
+        if (claimed != null) {
+            warnOfGaps(sweeper, !used && !transactions.gatesResults(), claimed.hasSwitched());
         }
         if (ofEarlierRun) {
             adoption.catchUp(database, place(), forReading(transactions), false);
         }
         sweeper.sweepHereIfNeeded(place());
         return value;
+    }
+
+    private void warnOfGaps(Sweeper ofClient, boolean unused, boolean switched) {
+        if (unused && !ofClient.warnedOfUnusedConnection.getAndSet(true)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the function of " + this + " has not used the connection that it got; if it writes on another"
+                            + " connection, a retry can repeat that write. This is logged once");
+        }
+        if (switched && !row.key().startsWith(item.idempotencyKey()) && !ofClient.warnedOfSharedKeys.getAndSet(true)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the function of " + this
+                            + " switches schemas, so all tenants share its keys, and another tenant's job"
+                            + " with the same key is skipped; put the tenant into the key. This is logged once");
+        }
     }
 
     /** Prefers plain JDBC, which sees whether a commit has reached the standby. But Hibernate may choose a tenant's database by itself. */
@@ -253,7 +269,9 @@ final class OnceCall implements OnceTransactions.Steps {
     /** Locks the row until the transaction ends. Returns empty if it is new. */
     private Optional<OnceTable.Stored> claim(OnceTable table) throws SQLException, Contended {
         try {
-            while ((claimed = ClaimedRow.insert(table, row, RowJobs.of(item), keep).orElse(null)) == null) {
+            while ((claimed = ClaimedRow.insert(table, row, RowJobs.of(item), keep)
+                            .orElse(null))
+                    == null) {
                 Optional<OnceTable.Stored> stored = table.reuse(row, RowJobs.of(item), keep);
                 if (stored.isPresent()) {
                     return stored;
@@ -297,13 +315,15 @@ final class OnceCall implements OnceTransactions.Steps {
     private void store(ClaimedRow own, Connection connection) throws SQLException {
         JobRun.Split output = part.split(cluster.isPresent(), pushes == Pushes.EACH_JOB);
         boolean forOtherJobs = pushes == Pushes.EACH_JOB && output.owed().isPresent();
-        OnceTable table = own.complete(connection, new OnceOutcome(value, item.batch(), output.replayed(), forOtherJobs).encode()).orElse(null);
-        if (table == null) {
+        ClaimedRow.Home home = own.complete(
+                        connection, new OnceOutcome(value, item.batch(), output.replayed(), forOtherJobs).encode())
+                .orElse(null);
+        if (home == null) {
             rowLost = true;
             throw new SQLException(rolledBack());
         }
         owes = output.owed().isPresent();
-        place = table.place();
+        place = home.place();
         if (owes) {
             JobRun.Output owed = output.owed().get();
             OwedName name = new OwedName(
@@ -312,7 +332,7 @@ final class OnceCall implements OnceTransactions.Steps {
                     owed.serial(),
                     cluster.orElseThrow().setId());
             unconfirmed = Optional.of(name);
-            new OwedRows(table)
+            new OwedRows(home.table())
                     .insert(
                             new OnceTable.Id(Once.keyOf(item), name.toString()),
                             RowJobs.of(item),
@@ -320,7 +340,7 @@ final class OnceCall implements OnceTransactions.Steps {
                             new OnceOutcome("null", Optional.empty(), owed, false).encode());
         } else if (output.replayed().commands().stream().anyMatch(QueueCommand.Push.class::isInstance)) {
             if (run.hasReliableKey() && !row.key().equals(Once.keyOf(item))) {
-                new ReplayableRows(table).addNote(item, row.key(), keep, output.replayed());
+                new ReplayableRows(home.table()).addNote(item, row.key(), keep, output.replayed());
             }
             NOT_OWED.accept("after a crash, the pushes of " + this + " arrive only if the next run calls it again; "
                     + (cluster.isEmpty()
@@ -334,7 +354,11 @@ final class OnceCall implements OnceTransactions.Steps {
         if (postgres && connection.isClosed()) {
             awaitStandby();
         } else if (postgres) {
-            PgJdbc.requireReplicated(connection.getWarnings());
+            SQLWarning warnings = connection.getWarnings();
+            if (claimed != null) {
+                claimed.afterCommit(connection);
+            }
+            PgJdbc.requireReplicated(warnings);
         }
         unconfirmed = Optional.empty();
         if (ofEarlierRun && run.hasReliableKey()) {

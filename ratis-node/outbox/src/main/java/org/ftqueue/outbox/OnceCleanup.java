@@ -29,7 +29,6 @@ record OnceCleanup(OnceDatabase database, JobStates states, Consumer<String> pro
     /** An answer has the job's body, and shares its connection with the worker's acknowledgements. */
     private static final int MAX_IN_FLIGHT = 64;
 
-
     private enum State {
         ENDED,
         MAY_RUN,
@@ -65,8 +64,12 @@ record OnceCleanup(OnceDatabase database, JobStates states, Consumer<String> pro
         long setId = states.recentReport().map(SentReport::setId).orElse(0L);
         if (setId != 0) {
             database.autoCommitted(table -> new OwedRows(table).foreignJob(setId))
-                    .ifPresent(job -> Sweeper.of(states).secondCluster.accept("ftq_once has rows of another cluster, such as of job " + job
-                            + "; they are deleted as ended, so their effects can repeat. If that cluster still runs, give it its own schema"));
+                    .ifPresent(
+                            job -> Sweeper.of(states)
+                                    .secondCluster
+                                    .accept(
+                                            "ftq_once has rows of another cluster, such as of job " + job
+                                                    + "; they are deleted as ended, so their effects can repeat. If that cluster still runs, give it its own schema"));
         }
     }
 

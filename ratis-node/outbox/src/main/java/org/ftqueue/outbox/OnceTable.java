@@ -28,10 +28,9 @@ final class OnceTable {
 
     private static final List<String> BEFORE_TABLE = List.of("FROM ", "INTO ", "UPDATE ", "DELETE ");
     private static final String SCHEMA_ON_POSTGRES =
-            "(pg_identify_object_as_address('pg_class'::regclass, %s, 0)).object_names[1]";
-
+            "(pg_identify_object_as_address('pg_class'::regclass, to_regclass('ftq_once'), 0)).object_names[1]";
     private static final String ORIGIN_ON_POSTGRES =
-            " RETURNING " + SCHEMA_ON_POSTGRES.formatted("tableoid") + ", current_setting('search_path')";
+            " RETURNING " + SCHEMA_ON_POSTGRES + ", current_setting('search_path')";
 
     private final Connection connection;
     private final OnceDialect dialect;
@@ -83,10 +82,7 @@ final class OnceTable {
         if (schema.isEmpty()) {
             found = switch (dialect) {
                 case POSTGRESQL ->
-                    query(
-                                    "SELECT coalesce(" + SCHEMA_ON_POSTGRES.formatted("to_regclass('ftq_once')")
-                                            + ", '')",
-                                    row -> row.getString(1))
+                    query("SELECT coalesce(" + SCHEMA_ON_POSTGRES + ", '')", row -> row.getString(1))
                             .get(0);
                 // The drivers have an option that calls a database a schema.
                 case MYSQL -> connection.getSchema() == null ? connection.getCatalog() : connection.getSchema();
@@ -100,7 +96,8 @@ final class OnceTable {
     /** As {@link #place}, and asks the server: a driver of MySQL may not have seen a USE. */
     TablePlace exactPlace() throws SQLException {
         String asked = dialect == OnceDialect.MYSQL && schema.isEmpty()
-                ? query("SELECT coalesce(DATABASE(), '')", row -> row.getString(1)).get(0)
+                ? query("SELECT coalesce(DATABASE(), '')", row -> row.getString(1))
+                        .get(0)
                 : schema;
         return new OnceTable(connection, asked).place();
     }
@@ -141,7 +138,8 @@ final class OnceTable {
         try {
             if (dialect == OnceDialect.POSTGRESQL) {
                 Statements.Reader<Origin> origin = row -> new Origin(row.getString(1), row.getString(2));
-                return queryWithin(LOCK_SECONDS, sql + ORIGIN_ON_POSTGRES, origin, values).stream().findFirst();
+                return queryWithin(LOCK_SECONDS, sql + ORIGIN_ON_POSTGRES, origin, values).stream()
+                        .findFirst();
             }
             return update(LOCK_SECONDS, sql, values) == 1 ? Optional.of(new Origin("", "")) : Optional.empty();
         } catch (SQLException e) {

@@ -42,6 +42,7 @@ final class Sweeper {
     final RareWarning secondCluster = new RareWarning(Duration.ofHours(1));
 
     final AtomicBoolean warnedOfUnusedConnection = new AtomicBoolean();
+    final AtomicBoolean warnedOfSharedKeys = new AtomicBoolean();
 
     private final JobStates cluster;
     private final ScheduledThreadPoolExecutor thread =
@@ -176,8 +177,8 @@ final class Sweeper {
         boolean reached;
         try {
             reached = !cluster.isClosed()
-                    && table.database.autoCommitted(
-                            found -> found.place().equals(table.place) && found.due(0).isEmpty());
+                    && table.database.autoCommitted(found ->
+                            found.place().equals(table.place) && found.due(0).isEmpty());
         } catch (SQLException | RuntimeException reportedByTheCaller) {
             reached = false;
         }

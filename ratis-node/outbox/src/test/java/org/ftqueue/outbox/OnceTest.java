@@ -107,11 +107,14 @@ class OnceTest extends OnceCases {
 
     @Test
     void aFunctionThatUsesOnlyAnotherConnectionIsLogged() throws SQLException {
-        ftq.client().work("jobs", item -> Once.run(database(), item, "book", connection -> {
-            try (Connection other = database().getConnection()) {
-                return book(item.text().equals("own") ? connection : other, 5);
-            }
-        }));
+        ftq.client()
+                .work(
+                        "jobs",
+                        item -> Once.run(database(), item, "book", connection -> {
+                            try (Connection other = database().getConnection()) {
+                                return book(item.text().equals("own") ? connection : other, 5);
+                            }
+                        }));
         ftq.push("jobs", "own");
         assertThat(warningsOf(ftq::runDueJobs)).isEmpty();
         ftq.push("jobs", "other", "other");
@@ -123,15 +126,21 @@ class OnceTest extends OnceCases {
         List<JobStates> cluster = new CopyOnWriteArrayList<>();
         ftq.create("next");
         ftq.push("jobs", "a");
-        ftq.client().work("jobs", item -> Once.run(database(), item, "book", connection -> {
-            cluster.add(JobRun.of(item).states());
-            item.push("next", "receipt");
-            return book(connection, 5);
-        }));
+        ftq.client()
+                .work(
+                        "jobs",
+                        item -> Once.run(database(), item, "book", connection -> {
+                            cluster.add(JobRun.of(item).states());
+                            item.push("next", "receipt");
+                            return book(connection, 5);
+                        }));
         ftq.runDueJobs();
         Action cleanup = () -> OnceScenario.age(database(), cluster.get(0), 0);
         assertThat(warningsOf(cleanup)).isEmpty();
-        Sql.run(database(), "UPDATE ftq_once SET name = ? WHERE name LIKE 'ftq.%'", new OwedName(1, 1, 1, 1).toString());
+        Sql.run(
+                database(),
+                "UPDATE ftq_once SET name = ? WHERE name LIKE 'ftq.%'",
+                new OwedName(1, 1, 1, 1).toString());
         assertThat(warningsOf(cleanup)).singleElement().asString().contains("another cluster");
     }
 

@@ -41,7 +41,7 @@ final class OnceAdvice implements MethodInterceptor {
     private final WorkerMethod worker;
     private final String name;
 
-    /** That of a synchronized method, whose lock must last until the commit; otherwise null. */
+    /** That of a synchronized method without a transaction of its own, whose services commit under that lock; otherwise null. */
     private final @Nullable Object monitor;
 
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
@@ -78,8 +78,8 @@ final class OnceAdvice implements MethodInterceptor {
     }
 
     /** Adds the advice to the bean's proxy if it is needed there, and warns of the aspects that once does not cover. */
-    static OnceAdvice of(WorkerMethod worker, String name, Object bean, int transactionOrder) {
-        OnceAdvice advice = new OnceAdvice(worker, name, monitorOf(worker.method(), bean));
+    static OnceAdvice of(WorkerMethod worker, String name, Object bean, int transactionOrder, boolean declared) {
+        OnceAdvice advice = new OnceAdvice(worker, name, declared ? null : monitorOf(worker.method(), bean));
         int unproxied = Modifier.PRIVATE | Modifier.STATIC | (AopUtils.isCglibProxy(bean) ? Modifier.FINAL : 0);
         if (bean instanceof Advised proxy && (worker.method().getModifiers() & unproxied) == 0) {
             advice.join(proxy, AopProxyUtils.ultimateTargetClass(bean), transactionOrder, new ArrayList<>());

@@ -39,7 +39,7 @@ final class OnceAttempts implements TransactionSynchronization {
     private final Connection connection;
     private final DataSource database;
 
-    /** By which a routing DataSource has chosen the connection. */
+    /** From which a routing DataSource has taken the connection. */
     private final Optional<Object> route;
 
     /** The methods that would have begun a transaction without once. */
@@ -62,9 +62,11 @@ final class OnceAttempts implements TransactionSynchronization {
             WorkItem item,
             TransactionStatus transaction,
             boolean plainJdbc,
-            OnceIsolation isolation, Connection connection, DataSource database) {
+            OnceIsolation isolation,
+            Connection connection,
+            DataSource database) {
         this.database = database;
-        this.route = Routing.keyOf(database);
+        this.route = Routing.targetOf(database);
         this.isolation = isolation;
         this.connection = connection;
         this.item = item;
@@ -149,7 +151,10 @@ final class OnceAttempts implements TransactionSynchronization {
 
     /** Throws, and fails the whole transaction, if this method needs a stricter isolation level or another tenant. */
     void joins(String method, TransactionDefinition asked) {
-        if (OnceIsolation.joins(asked) && !isInTransactionalMethod() && outermost.add(method) && outermost.size() == 2) {
+        if (OnceIsolation.joins(asked)
+                && !isInTransactionalMethod()
+                && outermost.add(method)
+                && outermost.size() == 2) {
             isolation.checkMerged(outermost, !plainJdbc, connection);
         }
         try {
@@ -163,11 +168,15 @@ final class OnceAttempts implements TransactionSynchronization {
 
     /** A method that only reads may be meant for a replica. */
     private void checkRoute(String method, TransactionDefinition asked) {
-        if (!isolation.isDeclared() && !asked.isReadOnly() && OnceIsolation.joins(asked) && !isInTransactionalMethod()
-                && !route.equals(Routing.keyOf(database))) {
-            throw new IllegalStateException(method + " is routed to another database than the transaction of once, which"
-                    + " it would join; nothing is committed. Choose the tenant in an aspect around the worker's"
-                    + " method, or before FtqTemplate.once");
+        if (!isolation.isDeclared()
+                && !asked.isReadOnly()
+                && OnceIsolation.joins(asked)
+                && !isInTransactionalMethod()
+                && !route.equals(Routing.targetOf(database))) {
+            throw new IllegalStateException(
+                    method + " is routed to another database than the transaction of once, which"
+                            + " it would join; nothing is committed. Choose the tenant in an aspect around the worker's"
+                            + " method, or before FtqTemplate.once");
         }
     }
 

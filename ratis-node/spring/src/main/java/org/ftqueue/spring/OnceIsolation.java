@@ -66,7 +66,8 @@ final class OnceIsolation {
                         .orElseThrow();
         String problem = method + " asks for " + name + ", but joins the weaker transaction of once";
         if (wanted < actual) {
-            problem = method + " asks for " + name + ", but joins the stricter transaction of once, where a read after a lock can see old data";
+            problem = method + " asks for " + name
+                    + ", but joins the stricter transaction of once, where a read after a lock can see old data";
         }
         if (!declared && wanted > actual) {
             level.accumulateAndGet(wanted, Math::max);
@@ -82,7 +83,9 @@ final class OnceIsolation {
     void checkMerged(Set<String> methods, boolean sharesEntities, Connection connection) {
         if (implied && logged.add("") && (sharesEntities || keepsSnapshot(levelOf(connection)))) {
             LOG.warn("once runs " + String.join(" and ", methods) + " in one transaction, so the later one "
-                    + (sharesEntities ? "can see old data, and unsaved changes to loaded entities commit" : "can see old data")
+                    + (sharesEntities
+                            ? "can see old data, and unsaved changes to loaded entities commit"
+                            : "can see old data")
                     + "; if that is right, add @Transactional to the worker's method, and otherwise call"
                     + " FtqTemplate.once around each part. This is logged once");
         }

@@ -10,11 +10,11 @@ import org.springframework.util.ReflectionUtils;
 
 /** Looks into a DataSource that chooses among others, as for tenants. Thread-safe. */
 final class Routing {
-    private static final Method KEY = Objects.requireNonNull(
-            ReflectionUtils.findMethod(AbstractRoutingDataSource.class, "determineCurrentLookupKey"));
+    private static final Method TARGET = Objects.requireNonNull(
+            ReflectionUtils.findMethod(AbstractRoutingDataSource.class, "determineTargetDataSource"));
 
     static {
-        ReflectionUtils.makeAccessible(KEY);
+        ReflectionUtils.makeAccessible(TARGET);
     }
 
     private Routing() {}
@@ -28,10 +28,10 @@ final class Routing {
         return inner instanceof AbstractRoutingDataSource routing ? Optional.of(routing) : Optional.empty();
     }
 
-    /** Returns the key by which this thread would be routed now; empty for the default, or if the DataSource refuses to tell. */
-    static Optional<Object> keyOf(DataSource database) {
+    /** Returns the DataSource to which this thread would be routed now; empty if there is none, or this one does not route. */
+    static Optional<Object> targetOf(DataSource database) {
         try {
-            return of(database).map(routing -> ReflectionUtils.invokeMethod(KEY, routing));
+            return of(database).map(routing -> ReflectionUtils.invokeMethod(TARGET, routing));
         } catch (RuntimeException withoutTenant) {
             return Optional.empty();
         }

@@ -119,7 +119,10 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
             DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
             definition.setIsolationLevel(level.value());
             return new OnceIsolation(
-                    definition, level != Isolation.DEFAULT, false, stricter -> "pass " + stricter + " to FtqTemplate.once");
+                    definition,
+                    level != Isolation.DEFAULT,
+                    false,
+                    stricter -> "pass " + stricter + " to FtqTemplate.once");
         });
         DataSource database = database();
         return Once.inNamed(database)
@@ -162,7 +165,7 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
                 .mapToInt(Ordered::getOrder)
                 .max()
                 .orElse(Ordered.LOWEST_PRECEDENCE);
-        OnceAdvice advice = OnceAdvice.of(worker, name, bean, transactionOrder);
+        OnceAdvice advice = OnceAdvice.of(worker, name, bean, transactionOrder, annotation != null);
         return (item, body) -> advice.deliver(
                 item,
                 key.map(expression -> settings.withKey(evaluate(expression, item, body.get())))

@@ -33,7 +33,9 @@ record SpringTransactions(
                     item,
                     transaction,
                     manager instanceof DataSourceTransactionManager jdbc && jdbc.isNestedTransactionAllowed(),
-                    isolation, connection, database);
+                    isolation,
+                    connection,
+                    database);
             TransactionSynchronizationManager.registerSynchronization(attempts);
             try {
                 new OnceCommit(item, steps, connection).work(transaction);

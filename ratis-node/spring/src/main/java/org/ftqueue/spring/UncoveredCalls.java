@@ -73,32 +73,42 @@ final class UncoveredCalls {
     private void warn(WorkerMethod worker, Map<String, Class<?>> reached, List<MethodCalls> methods) {
         TransactionAttribute declared = annotations.getTransactionAttribute(worker.method(), typeOf(worker.bean()));
         if (declared == null && worker.onceKey().isPresent() && hasTenants(worker)) {
-            warn(worker + " gets the connection of its once before the method runs", ", so a tenant that the method or a"
-                    + " service chooses comes too late, and its writes go to another; choose the tenant in an aspect"
-                    + " around the method and add @Transactional, or choose it before FtqTemplate.once");
+            warn(
+                    worker + " gets the connection of its once before the method runs",
+                    ", so a tenant that the method or a"
+                            + " service chooses comes too late, and its writes go to another; choose the tenant in an aspect"
+                            + " around the method and add @Transactional, or choose it before FtqTemplate.once");
         }
         for (MethodCalls method : methods) {
             if (method.calls.stream().anyMatch(UncoveredCalls::connects)) {
-                warn(method + " opens a connection of its own", "; if it writes there inside the once of " + worker
-                        + ", a retry repeats that write. Use JdbcTemplate or DataSourceUtils.getConnection");
+                warn(
+                        method + " opens a connection of its own",
+                        "; if it writes there inside the once of " + worker
+                                + ", a retry repeats that write. Use JdbcTemplate or DataSourceUtils.getConnection");
             }
             if ((declared == null || declared.getIsolationLevel() != TransactionDefinition.ISOLATION_SERIALIZABLE)
                     && method.calls.stream().anyMatch(UncoveredCalls::isolates)) {
-                warn(method + " sets an isolation level", ", which Spring ignores inside the once of " + worker
-                        + "; if it runs there, declare that level with @Transactional(isolation = ...) on the"
-                        + " worker's method, or pass it to FtqTemplate.once");
+                warn(
+                        method + " sets an isolation level",
+                        ", which Spring ignores inside the once of " + worker
+                                + "; if it runs there, declare that level with @Transactional(isolation = ...) on the"
+                                + " worker's method, or pass it to FtqTemplate.once");
             }
             // With a declared transaction, the services have joined it before there was a once.
             if (declared == null && locksAroundTransaction(method, worker, reached)) {
-                warn(method + " holds a lock around a transaction", "; inside the once of " + worker
-                        + ", that lock ends before the commit" + LOCK_REMEDY);
+                warn(
+                        method + " holds a lock around a transaction",
+                        "; inside the once of " + worker + ", that lock ends before the commit" + LOCK_REMEDY);
             }
         }
         reached.forEach((bean, type) -> {
             if (declared == null && !bean.equals(worker.bean()) && beans.getSingleton(bean) instanceof Advised proxy) {
-                aspectsAroundTransactions(proxy, type).forEach(aspect -> warn("the aspect " + aspect + " runs around transactions",
-                        " of the bean " + bean + ", which join the once of " + worker + ". It cannot choose their tenant there,"
-                                + " and a lock of it ends before the commit" + LOCK_REMEDY));
+                aspectsAroundTransactions(proxy, type)
+                        .forEach(aspect -> warn(
+                                "the aspect " + aspect + " runs around transactions",
+                                " of the bean " + bean + ", which join the once of " + worker
+                                        + ". It cannot choose their tenant there,"
+                                        + " and a lock of it ends before the commit" + LOCK_REMEDY));
             }
         });
     }
@@ -111,9 +121,17 @@ final class UncoveredCalls {
 
     private boolean hasTenants(WorkerMethod worker) {
         DataSource database = beans.getBeanProvider(DataSource.class).getIfUnique();
-        return (database != null && (Routing.of(database).isPresent() || isInPackageOf(AopUtils.getTargetClass(database), worker)))
+        return (database != null
+                        && (Routing.of(database).isPresent()
+                                || isInPackageOf(AopUtils.getTargetClass(database), worker)))
                 || (ClassUtils.isPresent(TENANT_RESOLVER, beans.getBeanClassLoader())
-                        && beans.getBeanNamesForType(ClassUtils.resolveClassName(TENANT_RESOLVER, beans.getBeanClassLoader()), true, false).length > 0);
+                        && beans.getBeanNamesForType(
+                                                ClassUtils.resolveClassName(
+                                                        TENANT_RESOLVER, beans.getBeanClassLoader()),
+                                                true,
+                                                false)
+                                        .length
+                                > 0);
     }
 
     private static boolean connects(Call call) {
@@ -140,9 +158,12 @@ final class UncoveredCalls {
     private boolean beginsTransaction(Call call, Map<String, Class<?>> reached) {
         return call.owner().startsWith("org.springframework.transaction.")
                 || reached.values().stream()
-                        .filter(type -> Stream.concat(Stream.of(type), Stream.of(ClassUtils.getAllInterfacesForClass(type)))
+                        .filter(type -> Stream.concat(
+                                        Stream.of(type), Stream.of(ClassUtils.getAllInterfacesForClass(type)))
                                 .anyMatch(each -> each.getName().equals(call.owner())))
-                        .anyMatch(type -> type.isInterface() || transactional(type).anyMatch(each -> each.getName().equals(call.method())));
+                        .anyMatch(type -> type.isInterface()
+                                || transactional(type)
+                                        .anyMatch(each -> each.getName().equals(call.method())));
     }
 
     private List<String> aspectsAroundTransactions(Advised proxy, Class<?> type) {
@@ -150,7 +171,8 @@ final class UncoveredCalls {
                 .takeWhile(each -> !(each.getAdvice() instanceof TransactionInterceptor))
                 .filter(each -> transactional(type).anyMatch(method -> applies(each, method, type)))
                 .map(OnceAdvice::nameOf)
-                .filter(name -> !WorkerMethod.isOfSpring(name) && !name.startsWith(OnceAdvice.class.getName())
+                .filter(name -> !WorkerMethod.isOfSpring(name)
+                        && !name.startsWith(OnceAdvice.class.getName())
                         && !name.startsWith(RetriesInOnce.class.getName()))
                 .toList();
     }
@@ -209,6 +231,7 @@ final class UncoveredCalls {
     private static boolean isOfLibrary(Class<?> type) {
         return Stream.of(FtqTemplate.class, FtqClient.class)
                 .anyMatch(each -> Objects.equals(
-                        each.getProtectionDomain().getCodeSource(), type.getProtectionDomain().getCodeSource()));
+                        each.getProtectionDomain().getCodeSource(),
+                        type.getProtectionDomain().getCodeSource()));
     }
 }

@@ -71,7 +71,9 @@ class OnPostgresTest {
     @AfterAll
     static void stop() throws IOException, InterruptedException {
         System.clearProperty(URL);
-        new ProcessBuilder("kill", "-QUIT", String.valueOf(server.pid())).start().waitFor();
+        new ProcessBuilder("kill", "-QUIT", String.valueOf(server.pid()))
+                .start()
+                .waitFor();
         server.waitFor();
         FileSystemUtils.deleteRecursively(directory);
     }

@@ -347,7 +347,7 @@ class OnceLikeATransactionTest {
 
         @FtqWorker(value = "late-tenant", once = true)
         void choosesItsTenant(WorkItem item) {
-            TENANT.set("acme");
+            TENANT.set(item.text().equals("a") ? "acme" : "a name for the default");
             try {
                 ledger.weakly(item);
             } finally {
@@ -380,12 +380,25 @@ class OnceLikeATransactionTest {
         routing.setTargetDataSources(Map.of("acme", new DriverManagerDataSource("jdbc:h2:mem:acme")));
         routing.setDefaultTargetDataSource(new DriverManagerDataSource("jdbc:h2:mem:no-tenant;DB_CLOSE_DELAY=-1"));
         try (LogLines log = new LogLines()) {
-            application(MethodInvocation::proceed).withBean(Merging.class).withBean(DataSource.class, () -> routing).run(context -> {
-                assertThat(log.lines()).anyMatch(line -> line.contains("'late-tenant' gets the connection of its once before"));
-                InMemoryFtq ftq = afterOneRun(context, "late-tenant");
-                assertThat(balance(context)).isZero();
-                assertThat(ftq.items("late-tenant").get(0).failure().orElseThrow().reason()).contains("is routed to another database");
-            });
+            application(MethodInvocation::proceed)
+                    .withBean(Merging.class)
+                    .withBean(DataSource.class, () -> routing)
+                    .run(context -> {
+                        assertThat(log.lines())
+                                .anyMatch(
+                                        line -> line.contains("'late-tenant' gets the connection of its once before"));
+                        InMemoryFtq ftq = afterOneRun(context, "late-tenant");
+                        assertThat(balance(context)).isZero();
+                        assertThat(ftq.items("late-tenant")
+                                        .get(0)
+                                        .failure()
+                                        .orElseThrow()
+                                        .reason())
+                                .contains("is routed to another database");
+                        ftq.push("late-tenant", "b");
+                        ftq.runDueJobs();
+                        assertThat(balance(context)).isOne();
+                    });
         }
     }
 
