@@ -49,6 +49,7 @@ final class OnceCall implements OnceTransactions.Steps {
     /** The effect has called a method of its connection. */
     private volatile boolean used;
 
+    private Runnable atSwitch = () -> {};
     private boolean owes;
     private boolean postgres;
     /** An earlier run of this job has committed the effect. */
@@ -106,6 +107,7 @@ final class OnceCall implements OnceTransactions.Steps {
             transactions.commit(connection -> place = new OnceTable(connection).exactPlace());
             adoption.catchUp(database, place(), forReading(transactions), mayBeRepeat);
         }
+        atSwitch = transactions::checkSwitch;
         Sweeper sweeper = Sweeper.of(run.states());
         try {
             commitWhenFree(transactions);
@@ -321,6 +323,8 @@ final class OnceCall implements OnceTransactions.Steps {
         if (home == null) {
             rowLost = true;
             throw new SQLException(rolledBack());
+        } else if (own.hasSwitched()) {
+            atSwitch.run();
         }
         owes = output.owed().isPresent();
         place = home.place();

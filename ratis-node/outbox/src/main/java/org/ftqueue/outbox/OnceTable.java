@@ -90,7 +90,10 @@ final class OnceTable {
                 case SQLITE -> "";
             };
         }
-        return new TablePlace(String.valueOf(connection.getMetaData().getURL()), Objects.requireNonNullElse(found, ""));
+        String url = dialect == OnceDialect.MYSQL
+                ? TablePlace.cachedUrlOf(connection)
+                : String.valueOf(connection.getMetaData().getURL());
+        return new TablePlace(url, Objects.requireNonNullElse(found, ""));
     }
 
     /** As {@link #place}, and asks the server: a driver of MySQL may not have seen a USE. */

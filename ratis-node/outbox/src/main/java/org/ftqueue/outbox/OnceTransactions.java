@@ -11,6 +11,9 @@ public interface OnceTransactions {
     /** Returns whether the item's gate knows these transactions, and lets their results pass before {@link Steps#beforeCommit}. */
     boolean gatesResults();
 
+    /** Throws if the effect, which has ended in another schema, must not commit. */
+    default void checkSwitch() {}
+
     /** The work of one transaction. */
     @FunctionalInterface
     interface Steps {

@@ -96,6 +96,11 @@ final class OnceIsolation {
         return declared;
     }
 
+    /** Returns whether nothing in the user's code shows that the function is one transaction. */
+    boolean isImplied() {
+        return implied;
+    }
+
     static boolean joins(TransactionDefinition asked) {
         return JOINING.contains(asked.getPropagationBehavior());
     }

@@ -78,6 +78,17 @@ record SpringTransactions(
                 .getConnection();
     }
 
+    /** Without once, the switch of a service would have ended with that service. */
+    @Override
+    public void checkSwitch() {
+        if (isolation.isImplied()) {
+            throw new IllegalStateException(
+                    "a method with once = true and no @Transactional has switched schemas, which would"
+                            + " last for its later services and pushes too; nothing is committed. Call FtqTemplate.once around the"
+                            + " service that switches, or add @Transactional if all of the method belongs in that schema");
+        }
+    }
+
     @Override
     public boolean gatesResults() {
         return true;

@@ -72,12 +72,8 @@ final class UncoveredCalls {
 
     private void warn(WorkerMethod worker, Map<String, Class<?>> reached, List<MethodCalls> methods) {
         TransactionAttribute declared = annotations.getTransactionAttribute(worker.method(), typeOf(worker.bean()));
-        if (declared == null && worker.onceKey().isPresent() && hasTenants(worker)) {
-            warn(
-                    worker + " gets the connection of its once before the method runs",
-                    ", so a tenant that the method or a"
-                            + " service chooses comes too late, and its writes go to another; choose the tenant in an aspect"
-                            + " around the method and add @Transactional, or choose it before FtqTemplate.once");
+        if (worker.onceKey().isPresent() && hasTenants(worker)) {
+            warnOfLateTenant(worker, declared != null);
         }
         for (MethodCalls method : methods) {
             if (method.calls.stream().anyMatch(UncoveredCalls::connects)) {
@@ -117,6 +113,33 @@ final class UncoveredCalls {
         if (logged.add(subject)) {
             LOG.warn(subject + problem);
         }
+    }
+
+    /** An aspect around the transaction is taken to choose the tenant. */
+    private void warnOfLateTenant(WorkerMethod worker, boolean declared) {
+        Class<?> type = typeOf(worker.bean());
+        List<Advisor> chain = beans.getSingleton(worker.bean()) instanceof Advised proxy
+                ? Stream.of(proxy.getAdvisors())
+                        .filter(each -> applies(each, worker.method(), type))
+                        .toList()
+                : List.of();
+        boolean around = chain.stream()
+                .takeWhile(each -> !(each.getAdvice() instanceof TransactionInterceptor))
+                .map(OnceAdvice::nameOf)
+                .anyMatch(UncoveredCalls::isOwnAspect);
+        if (!around && (!declared || chain.stream().map(OnceAdvice::nameOf).anyMatch(UncoveredCalls::isOwnAspect))) {
+            warn(
+                    worker + " gets the connection of its once before the method runs",
+                    ", so a tenant that the method, a service or an inner aspect chooses comes too late, and its writes"
+                            + " go to another; choose the tenant in an aspect with @Order(0) on the method, or before"
+                            + " FtqTemplate.once");
+        }
+    }
+
+    private static boolean isOwnAspect(String name) {
+        return !WorkerMethod.isOfSpring(name)
+                && !name.startsWith(OnceAdvice.class.getName())
+                && !name.startsWith(RetriesInOnce.class.getName());
     }
 
     private boolean hasTenants(WorkerMethod worker) {
@@ -171,9 +194,7 @@ final class UncoveredCalls {
                 .takeWhile(each -> !(each.getAdvice() instanceof TransactionInterceptor))
                 .filter(each -> transactional(type).anyMatch(method -> applies(each, method, type)))
                 .map(OnceAdvice::nameOf)
-                .filter(name -> !WorkerMethod.isOfSpring(name)
-                        && !name.startsWith(OnceAdvice.class.getName())
-                        && !name.startsWith(RetriesInOnce.class.getName()))
+                .filter(UncoveredCalls::isOwnAspect)
                 .toList();
     }
 

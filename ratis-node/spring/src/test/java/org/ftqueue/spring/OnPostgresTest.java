@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.util.FileSystemUtils;
 
 /** The starter's once on Debian's PostgreSQL. */
@@ -85,6 +86,12 @@ class OnPostgresTest {
         @Autowired
         private FtqTemplate jobs;
 
+        @FtqWorker(value = "undeclared", once = true)
+        void undeclared(WorkItem item) {
+            credit(item);
+        }
+
+        @Transactional
         @FtqWorker(value = "tenants", once = true)
         void credit(WorkItem item) {
             JdbcTemplate sql = new JdbcTemplate(database);
@@ -103,6 +110,10 @@ class OnPostgresTest {
             InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
             ftq.push("tenants", "SET LOCAL", "SET");
             ftq.runDueJobsTwice();
+            ftq.push("undeclared", "SET LOCAL");
+            ftq.runDueJobs();
+            assertThat(ftq.items("undeclared").get(0).failure().orElseThrow().reason())
+                    .contains("has switched schemas");
             assertThat(ftq.items("tenants")).isEmpty();
             assertThat(ftq.texts("jobs")).hasSize(2);
             assertThat(sql.queryForObject("SELECT balance FROM acme.account", Long.class))

@@ -387,6 +387,7 @@ class OnceLikeATransactionTest {
                         assertThat(log.lines())
                                 .anyMatch(
                                         line -> line.contains("'late-tenant' gets the connection of its once before"));
+                        assertThat(log.lines()).noneMatch(line -> line.contains("'catches' gets the connection"));
                         InMemoryFtq ftq = afterOneRun(context, "late-tenant");
                         assertThat(balance(context)).isZero();
                         assertThat(ftq.items("late-tenant")
