@@ -369,7 +369,7 @@ class OnceDeploymentsIT {
         jobs.forEach(this::push);
         WorkOptions options = deployment.shortLived()
                 ? Deployment.options().withCount(1)
-                : Deployment.options().withCount((int) jobsLeft()).withParallel(2);
+                : Deployment.options().withCount(jobsLeft()).withParallel(2);
         for (int runs = 0; jobsLeft() > 0; runs++) {
             assertThat(runs).as("workers in %s", deployment).isLessThan(20);
             try (Deployment.Program program = deployment.new Program(pool.getJdbcUrl());

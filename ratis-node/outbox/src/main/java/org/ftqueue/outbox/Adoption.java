@@ -71,9 +71,10 @@ final class Adoption {
             throws Exception {
         Progress table = progressOf(database, place);
         OwedPushes rows = new OwedPushes(reading, place.schema(), run.states());
+        boolean late = false;
         lock.lock();
-        boolean late = table.mayHaveNewer.getAndSet(false);
         try {
+            late = table.mayHaveNewer.getAndSet(false);
             for (String name : new TreeSet<>(inDoubt.values())) {
                 if (table.sought.add(name)) {
                     adopt(rows, OwedName.Range.only(name), true);
