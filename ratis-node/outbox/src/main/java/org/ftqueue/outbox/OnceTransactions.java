@@ -11,11 +11,17 @@ public interface OnceTransactions {
     /** Returns whether the item's gate knows these transactions, and lets their results pass before {@link Steps#beforeCommit}. */
     boolean gatesResults();
 
+    /** Throws if the effect, which has ended in another schema, must not commit. */
+    default void checkSwitch() {}
+
     /** The work of one transaction. */
     @FunctionalInterface
     interface Steps {
         /** Runs first in the transaction. */
         void work(Connection connection) throws Exception;
+
+        /** The connection was used. Only transactions that do not {@link #gatesResults} tell this; any thread. */
+        default void used() {}
 
         /** The effect has set a savepoint. Returns what follows a rollback to it. */
         default Runnable savepoint() {

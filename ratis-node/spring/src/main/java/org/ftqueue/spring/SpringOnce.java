@@ -20,16 +20,15 @@ import org.ftqueue.testing.InMemoryFtq;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.BeansException;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.Ordered;
 import org.springframework.expression.Expression;
 import org.springframework.expression.ExpressionException;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.expression.spel.support.StandardEvaluationContext;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -37,6 +36,8 @@ import org.springframework.transaction.annotation.AnnotationTransactionAttribute
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.interceptor.BeanFactoryTransactionAttributeSourceAdvisor;
 import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
+import org.springframework.transaction.interceptor.NoRollbackRuleAttribute;
+import org.springframework.transaction.interceptor.RuleBasedTransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 
@@ -50,7 +51,7 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
             TransactionDefinition.PROPAGATION_SUPPORTS,
             TransactionDefinition.PROPAGATION_MANDATORY);
 
-    private final BeanFactory beans;
+    private final ConfigurableListableBeanFactory beans;
     private final FtqProperties properties;
     private final Map<Part, OnceIsolation> isolations = new ConcurrentHashMap<>();
     private final List<DataSource> named = new CopyOnWriteArrayList<>();
@@ -59,7 +60,7 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
     /** The calls of {@link FtqTemplate#once} that share what they learn of their services. */
     private record Part(QueueRef queue, Isolation level) {}
 
-    SpringOnce(BeanFactory beans, FtqProperties properties) {
+    SpringOnce(ConfigurableListableBeanFactory beans, FtqProperties properties) {
         this.beans = beans;
         this.properties = properties;
     }
@@ -70,6 +71,13 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
         beans.getBeanProvider(DataSource.class)
                 .ifUnique(database -> named.addAll(targetsOf(OpenTransactions.target(database))));
         named.forEach(each -> Once.addDatabase(each, properties.once().schemas().toArray(String[]::new)));
+        if (!named.isEmpty() && properties.workers().enabled()) {
+            try {
+                new UncoveredCalls(beans).warn();
+            } catch (RuntimeException | LinkageError e) {
+                LogFactory.getLog(FtqWorker.class).warn("cannot check the code around once: " + e);
+            }
+        }
     }
 
     @Override
@@ -79,13 +87,9 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
 
     /** Returns the targets of a DataSource that routes, or else the DataSource itself. */
     private static List<DataSource> targetsOf(DataSource database) {
-        DataSource inner = database;
-        while (inner instanceof DelegatingDataSource proxy) {
-            inner = proxy.getTargetDataSource();
-        }
         try {
-            if (inner instanceof AbstractRoutingDataSource routing
-                    && !routing.getResolvedDataSources().isEmpty()) {
+            AbstractRoutingDataSource routing = Routing.of(database).orElse(null);
+            if (routing != null && !routing.getResolvedDataSources().isEmpty()) {
                 return Stream.concat(
                                 Stream.ofNullable(routing.getResolvedDefaultDataSource()),
                                 routing.getResolvedDataSources().values().stream())
@@ -115,7 +119,10 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
             DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
             definition.setIsolationLevel(level.value());
             return new OnceIsolation(
-                    definition, level != Isolation.DEFAULT, stricter -> "pass " + stricter + " to FtqTemplate.once");
+                    definition,
+                    level != Isolation.DEFAULT,
+                    false,
+                    stricter -> "pass " + stricter + " to FtqTemplate.once");
         });
         DataSource database = database();
         return Once.inNamed(database)
@@ -133,6 +140,12 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
             throw new IllegalArgumentException(
                     "it must write in the transaction of once; remove propagation and readOnly from its @Transactional");
         }
+        if (declared instanceof RuleBasedTransactionAttribute rules
+                && rules.getRollbackRules().stream().anyMatch(NoRollbackRuleAttribute.class::isInstance)) {
+            LogFactory.getLog(FtqWorker.class)
+                    .warn(worker + " has noRollbackFor, but with once every exception of the method rolls back; call"
+                            + " FtqTemplate.once for the writes that must stay, and throw after it");
+        }
         DataSource database = database();
         String qualifier = declared.getQualifier();
         PlatformTransactionManager manager = qualifier == null || qualifier.isEmpty()
@@ -141,6 +154,7 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
         OnceIsolation isolation = new OnceIsolation(
                 declared,
                 annotation != null,
+                annotation == null,
                 stricter -> "add @Transactional(isolation = " + stricter + ") to " + worker);
         Optional<Expression> key =
                 worker.onceKey().filter(text -> !text.isEmpty()).map(new SpelExpressionParser()::parseExpression);
@@ -151,7 +165,7 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
                 .mapToInt(Ordered::getOrder)
                 .max()
                 .orElse(Ordered.LOWEST_PRECEDENCE);
-        OnceAdvice advice = OnceAdvice.of(worker, name, bean, transactionOrder);
+        OnceAdvice advice = OnceAdvice.of(worker, name, bean, transactionOrder, annotation != null);
         return (item, body) -> advice.deliver(
                 item,
                 key.map(expression -> settings.withKey(evaluate(expression, item, body.get())))

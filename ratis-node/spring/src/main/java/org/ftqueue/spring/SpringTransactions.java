@@ -33,15 +33,18 @@ record SpringTransactions(
                     item,
                     transaction,
                     manager instanceof DataSourceTransactionManager jdbc && jdbc.isNestedTransactionAllowed(),
-                    (method, asked) -> isolation.check(method, asked, connection));
+                    isolation,
+                    connection,
+                    database);
             TransactionSynchronizationManager.registerSynchronization(attempts);
             try {
                 new OnceCommit(item, steps, connection).work(transaction);
             } catch (Exception thrown) {
-                attempts.throwIfTooWeak();
+                attempts.throwIfRefused();
                 throw thrown;
             }
             attempts.throwIfFailed();
+            attempts.throwIfRollbackOnly();
         } catch (Exception | Error failure) {
             try {
                 manager.rollback(transaction);
@@ -73,6 +76,17 @@ record SpringTransactions(
                         new WorkerFaultException("the method's transaction manager holds no transaction of the primary"
                                 + " DataSource, which once needs; for another database, call Once.run"))
                 .getConnection();
+    }
+
+    /** Without once, the switch of a service would have ended with that service. */
+    @Override
+    public void checkSwitch() {
+        if (isolation.isImplied()) {
+            throw new IllegalStateException(
+                    "a method with once = true and no @Transactional has switched schemas, which would"
+                            + " last for its later services and pushes too; nothing is committed. Call FtqTemplate.once around the"
+                            + " service that switches, or add @Transactional if all of the method belongs in that schema");
+        }
     }
 
     @Override
