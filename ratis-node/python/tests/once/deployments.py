@@ -176,7 +176,9 @@ class DeploymentCases:
         return errors, len(calls)
 
     def test_a_lasting_switch_in_the_function_is_refused_and_undone(self):
-        for tenant_has_table, fails_first in ((True, False), (True, True), (False, False)):
+        # On PostgreSQL, a tenant's table would get a copy of the row instead.
+        table = self.switch.startswith("USE")
+        for tenant_has_table, fails_first in ((table, False), (table, True), (False, False)):
             errors, calls = self.switch_inside(self.switch, tenant_has_table, fails_first)
             self.assertEqual((calls, self.outcome()), (2, ([], [])))
             self.assertRegex(errors[0], "on purpose" if fails_first else "Choose the tenant before once")

@@ -16,6 +16,7 @@ from sqlalchemy.exc import OperationalError
 from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
 
 from ftqueue import WorkerFaultError, create_once_table, current_item, testing
+from ftqueue._worker import _presence
 from ftqueue._worker._once import known
 from tests import LIMIT
 from tests.once.adoption import AdoptionCases
@@ -260,9 +261,16 @@ class PostgresDeploymentTest(DeploymentCases, TestCase):
         self.assertEqual(self.outcome(), ([0], [0]))
         self.assertIn("SET LOCAL", self.switch_inside(switch.replace("true", "false"), has_table)[0][0])
 
+    def test_a_lasting_switch_to_a_tenant_with_the_table_gives_one_bill(self):
+        _presence.warn_once.cache_clear()
+        with self.assertLogs("ftqueue", "WARNING") as logged:
+            self.assertEqual(self.switch_inside(self.switch, True), ([], 1))
+        self.assertEqual(self.outcome(), ([0], [0]))
+        self.assertIn("where later jobs would begin", str(logged.output))
+
     def test_a_local_role_does_not_vouch_for_an_unseen_switch(self):
         self.sql(f"CREATE FUNCTION choose() RETURNS void LANGUAGE sql AS 'SET search_path = {self.schema}'")
-        errors, _ = self.switch_inside("SET LOCAL ROLE postgres; SELECT {}.choose()", True)
+        errors, _ = self.switch_inside("SET LOCAL ROLE postgres; SELECT {}.choose()", False)
         self.assertEqual((len(errors), self.outcome()), (2, ([], [])))
 
     def test_a_key_that_tenants_would_share_is_logged(self):

@@ -166,7 +166,9 @@ class Session:
     def earliest_deadline(self, with_lazy: bool = True) -> float:
         """Returns the deadline of the oldest command that has not ended, or infinity."""
         commands = chain(self.outstanding, self.unsent)
-        return next((each.deadline for each in commands if each.callback and (with_lazy or not (each.lazy and each.in_flight))), math.inf)
+        return next(
+            (each.deadline for each in commands if each.callback and (with_lazy or not (each.lazy and each.in_flight))), math.inf
+        )
 
     def rejected(self, request: Request, refusal: Refusal) -> None:
         """Handles a rejection that is not retryable."""

@@ -97,7 +97,9 @@ def hello(name: str, access_key: str) -> bytes:
     return frame(b"\x01FTQ1\x00\x02\x00" + bytes(16) + sized(1, name.encode()) + key)
 
 
-def submit(correlation: int, kind: int, session: bytes, number: int, acknowledged: int, command: bytes, lazy: bool = False) -> bytes:
+def submit(
+    correlation: int, kind: int, session: bytes, number: int, acknowledged: int, command: bytes, lazy: bool = False
+) -> bytes:
     return frame(_SUBMIT.pack(0x1C if lazy else 0x02, correlation, kind, 1, session, number, acknowledged) + command)
 
 

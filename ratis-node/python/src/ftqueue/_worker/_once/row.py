@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 from ..._connection._failures import describe
 from ...errors import WorkerFaultError
+from .._presence import warn_once
 from .._search_path import Switches
 from . import dialects, schemas
 from .database import Database, text_of
@@ -79,8 +80,7 @@ class Row:
     async def store(self, outcome: bytes) -> bool:
         """Returns False if the transaction that inserted the row has rolled back.
 
-        Raises RuntimeError if it has failed, or if the function has switched to another table for longer than the transaction.
-        A later run skips the function, so neither that run's call nor the code after it could rely on such a switch.
+        Raises RuntimeError if it has failed, or if the function has left the connection where a later run would not find the row.
         """
         execute, dialect = self.table.execute, self._database.dialect
         mark, value = self._binary(outcome)
@@ -92,7 +92,7 @@ class Row:
                 rows = rows or (await execute(sql + _STILL_CURRENT, value, *self._key, own)).rows
                 self.has_switched = bool(rows) and not rows[0][0]
                 if self.has_switched and not self.switches.are_local(rows[0][1] != self._search_path):
-                    raise RuntimeError(_SWITCHED + "switch only by executing SET LOCAL search_path")
+                    await self._copy_to_current_table()
                 return bool(rows)
             if (await execute(sql, value, *self._key)).changed == 1:
                 return True
@@ -106,6 +106,23 @@ class Row:
         if await self._return_to_row():
             raise RuntimeError(_SWITCHED + "switch back before the function returns")
         return False
+
+    async def _copy_to_current_table(self) -> None:
+        """Lets a later run find the row both on a new connection, and on this one if PostgreSQL keeps the function's switch."""
+        execute = self._database.execute
+        if not (await execute("SELECT has_table_privilege(to_regclass('ftq_once'), 'INSERT')")).rows[0][0]:
+            raise RuntimeError(_SWITCHED + "switch only by executing SET LOCAL search_path")
+        columns, source = "job_key, name, jobs, keep_ms, check_at_ms, outcome", schemas.quoted(self._database, self.table.schema)
+        copy = f"INSERT INTO ftq_once ({columns}) SELECT {columns} FROM {source}.ftq_once {_BY_KEY} ON CONFLICT DO NOTHING"
+        if (await execute(copy, *self._key)).changed != 1:
+            raise RuntimeError(
+                "the function of once has switched to a schema whose ftq_once already has its row, so it has committed before;"
+                " nothing is committed again. Choose the tenant before once"
+            )
+        warn_once(
+            "the function of once may have left its connection in another schema, where later jobs would begin."
+            " Choose the tenant before once, or switch by executing SET LOCAL search_path"
+        )
 
     async def is_lost(self) -> bool:
         """Tells whether the inserted row was rolled back. Returns False if the transaction or the connection has failed."""

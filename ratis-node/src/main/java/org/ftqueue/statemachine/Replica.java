@@ -268,7 +268,8 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         synchronized (this) {
             return !leases.isEmpty()
                     && host.nextDueNanos() > untilNanos
-                    && leases.stream().allMatch(lease -> !ends.watches(lease.queueId()) && queues.holdsUpNothing(lease));
+                    && leases.stream()
+                            .allMatch(lease -> !ends.watches(lease.queueId()) && queues.holdsUpNothing(lease));
         }
     }
 

@@ -114,7 +114,8 @@ public final class ChainSpeed {
                 try (Side measured = new Side(ours, chain);
                         Side compared = new Side(other, chain)) {
                     table.row(
-                            "%s | %s", chain.text, Pairs.compare(pairs, measured::jobsPerSecond, compared::jobsPerSecond));
+                            "%s | %s",
+                            chain.text, Pairs.compare(pairs, measured::jobsPerSecond, compared::jobsPerSecond));
                 }
             }
         }

@@ -233,7 +233,8 @@ final class BinaryConnection implements Connection.Handler {
             awaitEnd(await);
         } else if (frame instanceof ClientFrame.Hold hold) {
             Origin caller = origin;
-            awaits.hold(hold, () -> router.route(hold.take(), caller, new Reply(hold.correlation(), false, false, true)));
+            awaits.hold(
+                    hold, () -> router.route(hold.take(), caller, new Reply(hold.correlation(), false, false, true)));
         } else if (frame instanceof ClientFrame.CheckAwait check) {
             reply(check.correlation(), check(check.correlation()).answer());
         } else if (frame instanceof ClientFrame.CancelAwait cancel) {
