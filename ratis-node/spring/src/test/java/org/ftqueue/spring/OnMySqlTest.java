@@ -15,7 +15,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -92,6 +91,5 @@ class OnMySqlTest {
     class Deployments extends OnceLikeATransactionTest {}
 
     @Nested
-    @Tag("full")
     class Generated extends GeneratedAspectsTest {}
 }

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -124,10 +123,8 @@ class OnPostgresTest {
     }
 
     @Nested
-    @Tag("full")
     class Deployments extends OnceLikeATransactionTest {}
 
     @Nested
-    @Tag("full")
     class Generated extends GeneratedAspectsTest {}
 }

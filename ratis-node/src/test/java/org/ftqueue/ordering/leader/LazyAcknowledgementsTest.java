@@ -30,7 +30,8 @@ class LazyAcknowledgementsTest extends BatcherRig {
     @BeforeEach
     void pauseInVirtualTime() {
         park = asked -> {
-            nanos += events.isEmpty() ? asked : EVENT_NANOS;
+            long end = nanos + (events.isEmpty() ? asked : EVENT_NANOS);
+            nanos = end;
             if (!events.isEmpty()) {
                 events.remove().run();
             }
