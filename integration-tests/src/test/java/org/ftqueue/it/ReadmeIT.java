@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -121,10 +120,9 @@ class ReadmeIT {
 
     /** Nodes and shells that the README leaves running are known by the directory in their command line. */
     private static void killWhatStillRuns(Path directory) {
+        // Java reports no arguments of a process whose command line is longer than a page.
         List<ProcessHandle> left = ProcessHandle.allProcesses()
-                .filter(process -> process.info().arguments().stream()
-                        .flatMap(Arrays::stream)
-                        .anyMatch(argument -> argument.contains(directory.toString())))
+                .filter(process -> process.info().commandLine().orElse("").contains(directory.toString()))
                 .toList();
         left.forEach(ProcessHandle::destroyForcibly);
         left.forEach(process ->
