@@ -330,6 +330,8 @@ class Worker:
         if decisive and not items and not wait.throttled:
             if wait.stall and options.until_empty:
                 raise wait.stall
+            if wait.pause and options.until_empty:
+                log.warning("the worker ends, although jobs may wait: %s", wait.pause)
             self._found_nothing()
 
     def _must_not_wait(self) -> bool:

@@ -76,6 +76,24 @@ class ManagementTest(WithJobs):
             [client.pop(jobs), client.resume(jobs), client.resume(jobs), client.pop(jobs)], [[], True, False, [b"a"]]
         )
 
+    def test_a_worker_that_ends_at_a_paused_queue_names_the_pause(self):
+        self.client.push(self.jobs, "a")
+        self.client.pause(self.jobs)
+        with self.assertLogs("ftqueue", "WARNING") as logged:
+            self.client.work(self.jobs, self.fail, until_empty=True)
+        self.assertIn(f"although jobs may wait: queue '{self.jobs}' is paused", "".join(logged.output))
+
+    def test_a_rejected_job_that_cannot_become_a_dead_letter_is_reported(self):
+        def reject(item):
+            raise ftqueue.PermanentFailureError("no address")
+
+        self.client.configure(self.reports, max_items=1)
+        self.client.configure(self.jobs, dead_letters=self.reports)
+        self.client.push(self.jobs, "fits", "does not fit")
+        with self.assertLogs("ftqueue", "WARNING") as logged:
+            self.client.work(self.jobs, reject, until_empty=True)
+        self.assertEqual([sum(text in line for line in logged.output) for text in ("is a dead letter", "will run again")], [1, 1])
+
 
 class ResultTest(WithJobs):
     def test_a_status_has_the_result(self):

@@ -32,6 +32,10 @@ _REPORTED_WAIT_MILLIS = 1_500
 #: The cluster checks rights before leases, so only an extension tells a waiting job of its cancellation.
 _EXTENSION_WHILE_WAITING_SECONDS = 5.0
 _NO_WAIT = _rules.Wait(0, 0, False)
+_NOT_DEAD_LETTERED = (
+    "item %s was rejected, but will run again: its dead-letter queue is full, cannot be created, or is its own queue;"
+    " make space there, or delete the item"
+)
 
 log = logging.getLogger("ftqueue")
 
@@ -231,7 +235,8 @@ class Settlement:
 
     async def _count(self, run: Run, raised: BaseException, decision: Decision) -> None:
         item, reason = run.item, self._reason(run, raised)
-        settle, stored, dead = partial(commands.reject, item), reason, False
+        settle, stored = partial(commands.reject, item), reason
+        dead: bool | None = None
         if decision.action is Action.COUNT:
             # The cluster knows only the queue's limit on deliveries.
             if used_up := run.limits.used_up(item.deliveries):
@@ -246,6 +251,8 @@ class Settlement:
                 run.span_context.copy().run(log.warning, "item %s failed in delivery %d: %s", str(run), item.deliveries, told)
         if dead:
             await self._worker._report_death(run, reason, raised)
+        elif dead is False and settle.func is commands.reject:
+            log.warning(_NOT_DEAD_LETTERED, str(run))
 
     async def _report_if_expired(self, run: Run, raised: BaseException) -> None:
         """The cluster makes the dead letter itself if a handler outlasts its timeout and then its last lease."""
@@ -284,8 +291,8 @@ class Settlement:
             return False
         return True
 
-    async def _give_back(self, run: Run, build: Callable[..., Command[None]], reason: str) -> bool:
-        """Settles the item as asked, or in the nearest way that the cluster accepts. Returns whether it is known to be dead."""
+    async def _give_back(self, run: Run, build: Callable[..., Command[None]], reason: str) -> bool | None:
+        """Settles the item as asked, and returns whether it is known to be dead. Without the right, releases it and returns None."""
         await _last_pushes.send(self._engine, run, Job.HELD)
         records = self._engine.has_records
         try:
@@ -297,7 +304,7 @@ class Settlement:
                 raise
             log.warning("item %s goes back uncounted: %s", str(run), error)
             await insist(self._engine, commands.release(run.item, uncounted=records), run)
-            return False
+            return None
 
 
 def _report_wait(run: Run, save: Save | None, refusal: RejectedError, why: Exception) -> None:

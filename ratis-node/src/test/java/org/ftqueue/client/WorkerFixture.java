@@ -164,6 +164,11 @@ abstract class WorkerFixture {
         }
 
         @Override
+        public void leftInQueue(String why) {
+            heard.add(why);
+        }
+
+        @Override
         public void resultNotKept(WorkItem item, String why) {
             heard.add("not kept " + item.text() + ": " + why);
         }

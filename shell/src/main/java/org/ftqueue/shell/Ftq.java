@@ -24,6 +24,9 @@ public final class Ftq {
             } catch (Failure interrupted) {
                 return;
             }
+        } else {
+            // The client library warns through the JDK's logging, whose own format has two lines and names a class.
+            System.getProperties().putIfAbsent("java.util.logging.SimpleFormatter.format", "ftq: %5$s%6$s%n");
         }
         System.exit(exitCode(arguments));
     }

@@ -69,6 +69,35 @@ class HaltStepsIT {
             echo "jobs: $(on_n1 ftq queue size jobs) and $(on_n1 ftq queue size bad-timer)"
             """;
 
+    /** A worker runs through the halt and the recovery. */
+    private static final String WITH_FTQ_LOCAL = """
+            cd "$1"
+            export JAVA_HOME=$2 PATH=$1/ftqueue/bin:$PATH FTQ_CDS=off XDG_STATE_HOME=$1
+            ip link set lo up
+            ftq local start --dir local
+            ftq -e 'queue create jobs; queue create suspect; queue push jobs before'
+            ftq work jobs --count 2 -- cat >worker 2>&1 &
+            worker=$!
+            until [ "$(ftq queue size jobs)" = 0 ] && grep -q before worker; do sleep 1; done
+            ftq queue push suspect bad-command --deadline 5s || true
+            until [ -n "$(compgen -G 'local/data/*/halt.txt')" ]; do sleep 1; done
+            ftq local stop
+            ftq local start || echo "halted again: $?"
+            ftq local stop
+            options=$(grep -ho -- '--before .*' local/data/*/halt.txt | head -n 1)
+            first=$(dirname $(grep -l 'ordered by this node: yes' local/data/*/halt.txt))
+            others=$(ls -d local/data/* | grep -vx $first)
+            ftq recover $first $others $options --apply --yes
+            mv $others .
+            ftq local start || echo "two are empty: $?"
+            for node in $others; do ftq local add; ftq local remove ${node##*/} --yes; done
+            ftq queue push jobs after
+            wait $worker
+            cat worker
+            ftq cluster verify
+            ftq local stop
+            """;
+
     @TempDir
     private Path directory;
 
@@ -95,16 +124,45 @@ class HaltStepsIT {
     /** No Kubernetes runs here; {@code kubectl.py} says what it does in its place. */
     @Test
     void theStepsForKubernetesWorkOnAStandIn() throws Exception {
-        Path home = directory.resolve("ftqueue");
-        succeed("cp", "-a", Distribution.ofSystemProperty().home().toString(), home.toString());
-        plant(home);
+        plantInCopy();
         List<String> steps = steps();
         String firstStart = block("operating/containers.md", "text", "kubectl apply -f ftqueue.yaml")
                 .lines()
                 .map(line -> line.substring("$ ".length()))
                 .collect(Collectors.joining("\n"));
 
-        List<String> output = succeed(
+        List<String> output = runInNamespaces(ON_STAND_IN.formatted(
+                block("operating/containers.md", "bash", "kubectl create secret"),
+                firstStart,
+                steps.get(3),
+                steps.get(4),
+                steps.get(5)));
+
+        assertThatTheClusterIsBack(output, "jobs: 101 and 3");
+    }
+
+    @Test
+    void theStepsWorkWithFtqLocal() throws Exception {
+        plantInCopy();
+
+        List<String> output = runInNamespaces(WITH_FTQ_LOCAL);
+
+        System.out.println(String.join("\n", output));
+        assertThat(output).contains("halted again: 7", "No confirmed request is lost.", "two are empty: 7");
+        assertThat(output)
+                .anyMatch(line -> line.matches("(before)?ftq: cluster local at .* was restored, recovered .*"));
+        assertThat(output).anyMatch(line -> line.contains("after"));
+    }
+
+    private void plantInCopy() throws Exception {
+        Path home = directory.resolve("ftqueue");
+        succeed("cp", "-a", Distribution.ofSystemProperty().home().toString(), home.toString());
+        plant(home);
+    }
+
+    /** Every process of the script ends with it. */
+    private List<String> runInNamespaces(String script) throws Exception {
+        return succeed(
                 "unshare",
                 "--mount",
                 "--net",
@@ -114,18 +172,11 @@ class HaltStepsIT {
                 "--mount-proc",
                 "bash",
                 "-ec",
-                ON_STAND_IN.formatted(
-                        block("operating/containers.md", "bash", "kubectl create secret"),
-                        firstStart,
-                        steps.get(3),
-                        steps.get(4),
-                        steps.get(5)),
+                script,
                 "-",
                 directory.toString(),
                 System.getProperty("java.home"),
                 Path.of("src/test/kubernetes/kubectl.py").toAbsolutePath().toString());
-
-        assertThatTheClusterIsBack(output, "jobs: 101 and 3");
     }
 
     /** Also leaves out the CDS archive, which takes longer to make than it saves here. */

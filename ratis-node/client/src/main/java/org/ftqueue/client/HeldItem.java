@@ -561,13 +561,13 @@ final class HeldItem {
                                 : loop.requests().giveBack(back, cluster)),
                 returned -> returned.how()
                         .ifPresentOrElse(
-                                how -> endUndone(listener -> report(listener, how, returned, why)),
+                                how -> endUndone(listener -> report(listener, back, how, returned, why)),
                                 () -> tooLate(why, returned.cancelled())));
     }
 
     // ---- the end
 
-    private void report(WorkListener listener, How how, WorkRequests.Returned returned, Throwable why) {
+    private void report(WorkListener listener, GiveBack asked, How how, WorkRequests.Returned returned, Throwable why) {
         if (how == How.RELEASE) {
             listener.failed(item, why, returned.delay());
         } else if (how == How.REJECT) {
@@ -579,6 +579,8 @@ final class HeldItem {
         }
         if (returned.refused()) {
             listener.unsettled(item);
+        } else if (asked.how() == How.REJECT && how == How.RELEASE) {
+            listener.leftInQueue(LoggedWork.notDeadLettered(item));
         }
     }
 

@@ -58,6 +58,11 @@ final class LoggedWork implements WorkListener {
     }
 
     @Override
+    public void leftInQueue(String why) {
+        LOG.log(Level.WARNING, why);
+    }
+
+    @Override
     public void stopped(WorkItem item) {
         LOG.log(Level.INFO, name(item) + " has stopped with its worker, and goes on from its checkpoints");
     }
@@ -114,6 +119,12 @@ final class LoggedWork implements WorkListener {
                 + (item.queue() instanceof QueueRef.ByLabel queue
                         ? " of queue '" + OneLine.of(queue.label().toString()) + "'"
                         : "");
+    }
+
+    /** Explains a rejection that has left the item in its queue. The cluster's reply does not name the cause. */
+    static String notDeadLettered(WorkItem item) {
+        return name(item) + " was rejected, but will run again: its dead-letter queue is full, cannot be created, or is"
+                + " its own queue; make space there, or delete the item";
     }
 
     /** Logs a handler that ignores its timeout, and how many of all handlers do. */

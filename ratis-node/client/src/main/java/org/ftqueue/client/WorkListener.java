@@ -83,6 +83,16 @@ public interface WorkListener {
         new LoggedWork().queueHeldBack(why, forSpace);
     }
 
+    /**
+     * Jobs stay in their queue against the worker's intent: a rejected job cannot become a dead letter, or a worker with
+     * {@link WorkOptions#untilEmpty} ends because its only queue is paused.
+     *
+     * @param why the cause and the remedy, in one line
+     */
+    default void leftInQueue(String why) {
+        new LoggedWork().leftInQueue(why);
+    }
+
     /** The worker stops, and has given the item back at a checkpoint or step. That uses up no delivery, and is no failure. */
     default void stopped(WorkItem item) {
         new LoggedWork().stopped(item);

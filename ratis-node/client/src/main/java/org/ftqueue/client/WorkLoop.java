@@ -17,6 +17,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Transaction;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionDetail.Obstacle;
 import org.ftqueue.client.RunRules.Phase;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.Randomness;
@@ -297,7 +298,7 @@ final class WorkLoop {
             if (last && options.untilEmpty() && ItemWait.isStalled(outcome)) {
                 fail(Answers.failure(new Answer(Optional.empty(), outcome)));
             } else if (last && !ItemWait.isThrottled(outcome)) {
-                foundNothing();
+                foundNothing((Outcome.Rejected) outcome);
             }
         } else if (!requests.fallsBack(take, outcome)) {
             fail(Answers.failure(new Answer(Optional.empty(), outcome)));
@@ -323,9 +324,12 @@ final class WorkLoop {
         next();
     }
 
-    private void foundNothing() {
+    private void foundNothing(Outcome.Rejected take) {
         if (options.untilEmpty()) {
             left = 0;
+            if (take.detail().equals(Optional.of(Obstacle.PAUSED))) {
+                tell(hearing -> hearing.leftInQueue("the worker ends, although jobs may wait: " + take.hint()));
+            }
         } else if (faults.everWorked()) {
             faults.postpone();
         } else if (faults.suspects() > 0) {

@@ -11,8 +11,9 @@ final class AttributesJson {
 
     /** @throws IllegalArgumentException if the text is anything else, has a name twice, or exceeds the limits of attributes */
     static Attributes parse(String text) {
-        JsonScanner json =
-                new JsonScanner(text, "attributes must be a JSON object with distinct names and plain values");
+        JsonScanner json = new JsonScanner(
+                text,
+                "attributes must be a JSON object such as {\"tenant\": \"acme\"}, with each name once, and no lists or objects as values");
         // PHP writes an empty map as an array.
         boolean array = json.skip('[');
         json.require(!array || json.skip(']'));

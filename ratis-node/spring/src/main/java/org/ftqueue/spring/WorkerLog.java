@@ -77,6 +77,11 @@ record WorkerLog(String worker, JobScopes scopes, Runnable countReturn, Consumer
     }
 
     @Override
+    public void leftInQueue(String why) {
+        LOG.warn(worker + ": " + why);
+    }
+
+    @Override
     public void stopped(WorkItem item) {
         scopes.logLast(
                 item, () -> LOG.info(about(item) + " has stopped with its worker, and goes on from its checkpoints"));

@@ -235,10 +235,17 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
                     directory.markFounded();
                     // Nodes store the id a moment later, and all following commands must name the cluster alike.
                     boolean named = !founding || StoredClusterId.of(config).isPresent();
-                    return late || named && allServe(view, started) ? Optional.of(view) : Optional.empty();
+                    return late || named && allServe(view, started) && arePastHalts(started)
+                            ? Optional.of(view)
+                            : Optional.empty();
                 },
                 "no leader",
                 this::whereLogsAre);
+    }
+
+    /** A node that has halted at an entry runs until it meets that entry again. It deletes its report once it is past it. */
+    private boolean arePastHalts(Map<NodeId, Process> started) {
+        return started.keySet().stream().noneMatch(directory::hasHaltReport);
     }
 
     private static boolean serves(NodeStatus leader) {

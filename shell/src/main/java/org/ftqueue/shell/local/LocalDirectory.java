@@ -7,6 +7,7 @@ import java.util.List;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.env.FileTree;
 import org.ftqueue.env.LinkFaultsFile;
+import org.ftqueue.node.HaltFile;
 import org.ftqueue.shell.environment.ClusterChoice;
 
 /**
@@ -66,6 +67,10 @@ public record LocalDirectory(Path root) {
     /** Whether the node has no state yet; one that waited for the others in vain has left a lock file. */
     boolean isNew(NodeId id) {
         return !Files.exists(root.resolve(DATA).resolve(id.value()).resolve("node.json"));
+    }
+
+    boolean hasHaltReport(NodeId id) {
+        return Files.exists(root.resolve(DATA).resolve(id.value()).resolve(HaltFile.NAME));
     }
 
     /**

@@ -65,7 +65,8 @@ final class GivenBackItems {
             }
         } else if (rejected || back.delayMillis() > asked.delayMillis()) {
             output.remark(item + " cannot move to a dead-letter queue, so it stays and is delayed by "
-                    + Durations.format(Duration.ofMillis(back.delayMillis())));
+                    + Durations.format(Duration.ofMillis(back.delayMillis()))
+                    + "; the dead-letter queue is full, cannot be created, or is the item's own queue");
         }
     }
 

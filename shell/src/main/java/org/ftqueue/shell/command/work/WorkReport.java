@@ -219,6 +219,11 @@ final class WorkReport implements WorkListener, AutoCloseable {
     }
 
     @Override
+    public void leftInQueue(String why) {
+        remark(why);
+    }
+
+    @Override
     public void resultNotKept(WorkItem item, String why) {
         remark(name(item) + " is done, but its " + (posts ? "result" : "output") + " is not kept: " + why);
     }
