@@ -1,6 +1,6 @@
 """A local switch of schemas lasts for the whole function of `once`, also if an inner block has made it."""
 
-from unittest import TestCase, mock
+from unittest import TestCase
 
 from ftqueue._worker import _search_path
 
@@ -9,10 +9,10 @@ SWITCH, WRITE = "SET LOCAL search_path TO acme", "INSERT INTO bills VALUES (1)"
 
 
 def warns(*statements):
-    with mock.patch.object(_search_path, "warn_once") as warn, _search_path.watching(_search_path.Switches()):
+    with _search_path.watching(seen := _search_path.Switches()):
         for statement in statements:
             _search_path.follow(statement)
-    return warn.called
+    return seen.is_used_after_block
 
 
 class InnerSwitchTest(TestCase):
@@ -30,3 +30,8 @@ class InnerSwitchTest(TestCase):
 
     def test_a_later_block_without_a_switch_gets_a_warning(self):
         self.assertTrue(warns(BEGIN, SWITCH, WRITE, END, BEGIN, WRITE, END))
+
+    def test_a_savepoint_that_is_rolled_back_and_never_released_hides_nothing(self):
+        self.assertTrue(warns("SAVEPOINT s0", "ROLLBACK TO SAVEPOINT s0", BEGIN, SWITCH, END, WRITE))
+        self.assertTrue(warns(BEGIN, SWITCH, "SAVEPOINT s2", "ROLLBACK TO s2", END, WRITE))
+        self.assertFalse(warns(BEGIN, "SAVEPOINT s2", SWITCH, "RELEASE s2", UNDO, WRITE))

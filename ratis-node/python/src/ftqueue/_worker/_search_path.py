@@ -8,15 +8,15 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 
-from ._presence import warn_once
-
 _SWITCH = re.compile(
     r"\b(?:RE)?SET\s+(?:(?P<local>LOCAL)\s+|SESSION\s+)?\"?(?:search_path\b|(?:SCHEMA|(?P<role>ROLE))\b(?!\"?\s*=))"
     r"|set_config\(\s*'(?:search_path|(?P<role_text>role))'"
     r"(?:(?:[^()']|'[^']*'|\((?:[^()']|'[^']*')*\))*?,\s*(?P<true>true|'t'|'true')\s*\))?",
     re.I,
 )
-_SAVEPOINT = re.compile(r"\s*(SAVEPOINT|RELEASE|ROLLBACK\s+TO)\b", re.I)
+_SAVEPOINT = re.compile(
+    r"\s*(?:(?P<begins>SAVEPOINT)|(?:(?P<released>RELEASE)|ROLLBACK\s+TO)(?:\s+SAVEPOINT)?)\s+\"?(?P<name>[^\s\";]+)", re.I
+)
 #: The rest of a long statement is data.
 _MOST_CHARACTERS = 2000
 
@@ -28,28 +28,27 @@ class Switches:
         self.paths: set[bool] = set()
         #: A role changes the meaning of "$user" in the path.
         self.roles: set[bool] = set()
-        self._savepoints = 0
-        #: The last switch was local, and was made inside a savepoint.
-        self._is_nested = False
-        #: The outermost savepoint around that switch is released.
-        self._has_outlived = False
+        #: A statement has run after the block that made a local switch. Without `once`, that block's commit would end the switch.
+        self.is_used_after_block = False
+        self._savepoints: list[str] = []
+        #: How many savepoints are still open around the last switch; None unless it was local and inside a savepoint.
+        self._depth: int | None = None
 
     def follow(self, sql: str) -> None:
-        """Warns of a statement that would run outside the switch if its block were a transaction, as it is without `once`."""
         for found in _SWITCH.finditer(sql, 0, _MOST_CHARACTERS):
             is_local = bool(found["local"] or found["true"])
             (self.roles if found["role"] or found["role_text"] else self.paths).add(is_local)
-            self._is_nested, self._has_outlived = is_local and self._savepoints > 0, False
-        if savepoint := _SAVEPOINT.match(sql):
-            step = {"SAVEPOINT": 1, "RELEASE": -1}.get(savepoint[1].upper(), 0)
-            self._is_nested &= step != 0 or self._savepoints > 1
-            self._savepoints = max(0, self._savepoints + step)
-            self._has_outlived |= self._is_nested and not self._savepoints
-        elif self._has_outlived:
-            warn_once(
-                "the function of once has run SET LOCAL in an inner transaction block, but once makes all blocks one transaction,"
-                " so the setting also applies to the later statements; set it back after that block"
-            )
+            self._depth = len(self._savepoints) if is_local and self._savepoints else None
+        if not (savepoint := _SAVEPOINT.match(sql, 0, _MOST_CHARACTERS)):
+            self.is_used_after_block |= self._depth == 0
+        elif savepoint["begins"]:
+            self._savepoints.append(savepoint["name"])
+        elif savepoint["name"] in self._savepoints:
+            # Django releases a savepoint after it has rolled back to it, and SQLAlchemy does not.
+            while self._savepoints.pop() != savepoint["name"]:
+                pass
+            if self._depth is not None and self._depth > len(self._savepoints):
+                self._depth = len(self._savepoints) if savepoint["released"] else None
 
     def are_local(self, path_has_changed: bool) -> bool:
         return (self.paths if path_has_changed else self.roles) == {True}

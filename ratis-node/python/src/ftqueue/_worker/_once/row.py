@@ -29,6 +29,18 @@ _SWITCHED = (
     "the function of once has left its connection in another schema, where a retry would not find its row; nothing is"
     " committed. Choose the tenant before once, or "
 )
+_OUTLIVED = (
+    "the function of once has run SET LOCAL in an inner transaction block, but once makes all blocks one transaction,"
+    " so the setting also applies to the later statements; set it back after that block"
+)
+#: A copy has no runs, and no cleanup may visit its table. So another job replaces it when its `keep_ms` has passed.
+#: Version 0.7.0 has left copies without jobs.
+_REPLACE_OLD_COPY = (
+    "ON CONFLICT (job_key, name) DO UPDATE SET jobs = excluded.jobs, keep_ms = excluded.keep_ms,"
+    " check_at_ms = excluded.check_at_ms, outcome = excluded.outcome, ended = FALSE, runs = 0"
+    " WHERE (ftq_once.runs = 0 OR ftq_once.jobs = '' AND ftq_once.keep_ms = 0) AND ftq_once.jobs <> excluded.jobs"
+    f" AND ftq_once.check_at_ms + ftq_once.keep_ms <= {POSTGRESQL.now}"
+)
 
 log = logging.getLogger("ftqueue")
 
@@ -91,8 +103,11 @@ class Row:
                 rows = (await execute(_STORE_BY_UPSERT + _STILL_CURRENT, *self._key, outcome, own)).rows
                 rows = rows or (await execute(sql + _STILL_CURRENT, value, *self._key, own)).rows
                 self.has_switched = bool(rows) and not rows[0][0]
-                if self.has_switched and not self.switches.are_local(rows[0][1] != self._search_path):
+                path_has_changed = bool(rows) and rows[0][1] != self._search_path
+                if self.has_switched and not self.switches.are_local(path_has_changed):
                     await self._copy_to_current_table()
+                if self.switches.is_used_after_block and (path_has_changed or self.has_switched):
+                    warn_once(_OUTLIVED)
                 return bool(rows)
             if (await execute(sql, value, *self._key)).changed == 1:
                 return True
@@ -113,7 +128,7 @@ class Row:
         if not (await execute("SELECT has_table_privilege(to_regclass('ftq_once'), 'INSERT')")).rows[0][0]:
             raise RuntimeError(_SWITCHED + "switch only by executing SET LOCAL search_path")
         columns, source = "job_key, name, jobs, keep_ms, check_at_ms, outcome", schemas.quoted(self._database, self.table.schema)
-        copy = f"INSERT INTO ftq_once ({columns}) SELECT {columns} FROM {source}.ftq_once {_BY_KEY} ON CONFLICT DO NOTHING"
+        copy = f"INSERT INTO ftq_once ({columns}, runs) SELECT {columns}, 0 FROM {source}.ftq_once {_BY_KEY} {_REPLACE_OLD_COPY}"
         if (await execute(copy, *self._key)).changed != 1:
             raise RuntimeError(
                 "the function of once has switched to a schema whose ftq_once already has its row, so it has committed before;"
