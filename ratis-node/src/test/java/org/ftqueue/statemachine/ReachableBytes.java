@@ -36,7 +36,8 @@ public final class ReachableBytes {
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Object> open = new ArrayDeque<>();
         Consumer<Object> visit = object -> {
-            if (object != null && seen.add(object)) {
+            // A class is no state, and a collection can clear its caches between two measurements.
+            if (object != null && !(object instanceof Class) && seen.add(object)) {
                 open.add(object);
             }
         };

@@ -2,7 +2,9 @@ package org.ftqueue.statemachine.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.ftqueue.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -63,6 +65,26 @@ class GlobTest {
                     .isTrue();
         }
         assertThat(matched).isGreaterThan(10_000);
+    }
+
+    /** A shortest common text has no more characters than the two patterns have beside their stars. */
+    @Test
+    void twoPatternsOverlapIfSomeTextMatchesBoth() {
+        List<String> texts = IntStream.range(1, 1 << 9)
+                .mapToObj(bits -> Integer.toBinaryString(bits).substring(1))
+                .toList();
+        Random random = new Random(Tier.seedOr(42));
+        int overlapping = 0;
+        for (int round = 0; round < 2_000; round++) {
+            String one = text(random, "01*?", 5);
+            String other = text(random, "01*?", 5);
+            boolean expected = texts.stream().anyMatch(text -> matches(one, text) && matches(other, text));
+            overlapping += expected ? 1 : 0;
+            assertThat(new Glob(one).overlaps(new Glob(other)))
+                    .as("'%s' and '%s'", one, other)
+                    .isEqualTo(expected);
+        }
+        assertThat(overlapping).isBetween(200, 1_800);
     }
 
     /** A matcher that tries every star again would need longer than the universe has existed. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -165,6 +166,54 @@ class JobMeterTest {
                 .as("all jobs, but the single one of each replaced series")
                 .isEqualTo(100_900 - QueueSeries.MOST_REPLACED);
         assertThat(meter.heldBytes()).isLessThan(2_500L * JobMeter.MOST_QUEUES);
+    }
+
+    @Test
+    void onlyTheLatestJobsOnDiskKeepTheirTasksAndAFailedOneDoesSoUntilItIsAcknowledged() {
+        SpilledNames names = new SpilledNames();
+        IntStream.rangeClosed(0, 4_000).forEach(job -> names.add(new JobEvents.Spilled(1, job, "mail")));
+
+        assertThat(names.taskOf(ended(1, 0, Ending.ACKNOWLEDGED, ""))).isEmpty();
+        assertThat(names.taskOf(ended(1, 1, Ending.FAILED, "own"))).isEqualTo("own");
+        assertThat(names.taskOf(ended(1, 1, Ending.FAILED, ""))).isEqualTo("mail");
+        assertThat(names.taskOf(ended(1, 1, Ending.ACKNOWLEDGED, ""))).isEqualTo("mail");
+        assertThat(names.taskOf(ended(1, 1, Ending.ACKNOWLEDGED, ""))).isEmpty();
+    }
+
+    /** Its take has named no holder. */
+    private static JobEvents.Ended ended(int queue, long job, Ending ending, String task) {
+        return new JobEvents.Ended(queue, Label.of("q" + queue), job, ending, task, new byte[0], 1);
+    }
+
+    @Test
+    void theEventsOfOneEntryCountForTheirOwnQueues() {
+        meter.record(
+                new JobMeter.Entry(0, DAY_MILLIS, true),
+                List.of(
+                        new JobEvents.Started(1, Label.of("q1"), 0, 0, 1),
+                        new JobEvents.Started(2, Label.of("q2"), 0, 0, 1),
+                        ended(1, 0, Ending.ACKNOWLEDGED, "mail"),
+                        new JobEvents.Destroyed(3)));
+
+        assertThat(recent(1).attempts().count()).isEqualTo(1);
+        assertThat(recent(1).workers()).isEmpty();
+        assertThat(recent(2).attempts().count()).isZero();
+        assertThat(meter.histograms())
+                .extracting(series -> series.waitTime().counts().get(0))
+                .containsExactly(1L, 1L, 0L);
+    }
+
+    @Test
+    void aQueueTakesAFreeSeriesButNotThatOfAnEquallyBusyQueue() {
+        int last = QueueSeries.MOST_NAMED + 1;
+        IntStream.rangeClosed(1, last).forEach(queue -> job(queue, "mail", "w"));
+        pass(300_000);
+        assertThat(meter.histograms()).noneMatch(series -> series.queue().equals(Optional.of(Label.of("q" + last))));
+
+        IntStream.rangeClosed(1, last).forEach(queue -> job(queue, "mail", "w"));
+        meter.record(new JobMeter.Entry(0, DAY_MILLIS, true), List.of(new JobEvents.Destroyed(1)));
+        pass(300_000);
+        assertThat(meter.histograms()).anyMatch(series -> series.queue().equals(Optional.of(Label.of("q" + last))));
     }
 
     @Test
