@@ -14,11 +14,13 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.check.Operation;
 import org.ftqueue.it.process.ClusterSpec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes whose heaps are small, and more items than they hold; none go to disk. All have the same state, so one that died would not die alone. */
 @Alone
+@Tag("full")
 class FullHeapIT {
     private static final int HEAP_MEBIBYTES = 256;
     private static final QueueRef QUEUE = QueueRef.of(Label.of("big"));

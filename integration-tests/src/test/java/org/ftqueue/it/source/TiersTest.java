@@ -26,6 +26,7 @@ class TiersTest {
             Map.entry("/ChatKillsIT.java", "/TwoOfFiveIT.java"),
             Map.entry("/DeploymentIT.java", "/WorkerScenariosIT.java"),
             Map.entry("/FullDiskUpgradeIT.java", "/RollingUpgradeIT.java"),
+            Map.entry("/FullHeapIT.java", "/HeapAdmissionTest.java"),
             Map.entry("/HaltStepsIT.java", "/HaltIT.java"),
             Map.entry("/ImageIT.java", "/ImageBuildTest.java"),
             Map.entry("/LargestItemsIT.java", "/BacklogIT.java"),

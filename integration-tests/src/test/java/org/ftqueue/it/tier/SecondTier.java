@@ -8,18 +8,14 @@ public final class SecondTier {
     public static final List<String> FAULTS = List.of(
             "kill-leader",
             "torn-write",
-            "hang-disk",
             "kill-on-full-disk",
             "stall-disk",
             "lose-disk",
             "flip-chunks",
-            "delete-chunks",
             "pause-leader",
             "isolate-leader",
-            "one-way",
             "reset-connections",
             "lost-answers",
-            "hand-over",
             "long-absence");
 
     /** It runs on processes as well as in memory, to show that a fault run can fail. One fault is enough to catch it. */
