@@ -213,6 +213,8 @@ class Worker:
                 self._interrupt(run)
                 if self._stopped:
                     self._ended(run, TakenBackError("its handler did not finish"))
+            if now > run.ending_at + 2 * GRACE_SECONDS and run.awaits_handler and is_cancelled(run.lost):
+                self._warn_of_running(run)
             if run.awaits_handler and now > run.deadline:
                 self._time_out(run, now - run.deadline)
             given_up = run.awaits_handler and (hangs or now > min(run.deadline, run.ending_at) + GRACE_SECONDS)
@@ -223,6 +225,14 @@ class Worker:
                 extension.add_done_callback(partial(self._extended, run))
         if self._stuck and (self._stopped or not self._left or len(self._stuck) == self._options.parallel):
             self._give_up_stuck_handlers()
+
+    def _warn_of_running(self, run: Run) -> None:
+        if not run.outlasts_cancellation:
+            run.outlasts_cancellation = True
+            remedy = "if it hangs, restart the program; work(processes=N) kills such handlers"
+            log.warning(
+                "the handler of item %s ignores its cancellation, and keeps its slot until it returns; %s", str(run), remedy
+            )
 
     def _timeout(self, run: Run) -> float:
         return run.limits.timeout or self._options.timeout

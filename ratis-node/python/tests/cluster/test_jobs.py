@@ -11,7 +11,8 @@ import ftqueue
 from ftqueue import QueueOutcomes, RejectedError, ScheduleOptions, commands
 from ftqueue._connection import _engine
 from ftqueue._wire import _listings
-from tests import LIMIT
+from tests import LIMIT, eventually
+from tests.clock import virtual_clock
 from tests.cluster.nodes import WithNodes, listed
 
 
@@ -82,6 +83,19 @@ class ManagementTest(WithJobs):
         with self.assertLogs("ftqueue", "WARNING") as logged:
             self.client.work(self.jobs, self.fail, until_empty=True)
         self.assertIn(f"although jobs may wait: queue '{self.jobs}' is paused", "".join(logged.output))
+
+    def test_a_handler_that_ignores_its_cancellation_is_reported_once(self):
+        def hang(item):
+            self.client.cancel(self.jobs, item.id)
+            clock.advance(200)
+            eventually(lambda: item.interrupted)
+            clock.advance(11)
+            eventually(lambda: logged.output)
+
+        self.client.push(self.jobs, "a")
+        with self.assertLogs("ftqueue", "WARNING") as logged, virtual_clock() as clock:
+            self.client.work(self.jobs, hang, count=1, lease=600)
+        self.assertEqual(["ignores its cancellation, and keeps its slot" in line for line in logged.output], [True])
 
     def test_a_rejected_job_that_cannot_become_a_dead_letter_is_reported(self):
         def reject(item):

@@ -164,7 +164,7 @@ class Run:
     deadline = extend_at = ending_at = math.inf
     #: Since when its work is not stored.
     started_at = 0.0
-    overdue = has_saved = drops_progress = False
+    overdue = has_saved = drops_progress = outlasts_cancellation = False
     #: The refusal which has said that the lease is lost.
     lost: BaseException | None = None
     ending: BaseException | None = None

@@ -292,7 +292,7 @@ class Settlement:
         return True
 
     async def _give_back(self, run: Run, build: Callable[..., Command[None]], reason: str) -> bool | None:
-        """Settles the item as asked, and returns whether it is known to be dead. Without the right, releases it and returns None."""
+        """Settles the item, and returns whether it is known to be dead. Without the right, releases it and returns None."""
         await _last_pushes.send(self._engine, run, Job.HELD)
         records = self._engine.has_records
         try:

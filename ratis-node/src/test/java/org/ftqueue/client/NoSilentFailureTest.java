@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
@@ -212,6 +213,17 @@ class NoSilentFailureTest extends WorkerFixture {
         work(JOBS.withLimit(Duration.ofSeconds(1)), HOUR, this::note);
         cluster.pass(2 * MINUTE);
         assertLogged("1 of 1 handlers are stuck", "takes no items");
+    }
+
+    @Test
+    void aHandlerThatIgnoresItsCancellationIsReported() {
+        push("a");
+        work(JOBS, HOUR, this::note);
+        cluster.pass(SECOND);
+        order(new JobCommand.Cancel(
+                UnreliableCluster.QUEUE, List.of(items().get(0).id())));
+        cluster.pass(MINUTE);
+        assertLogged("ignores its cancellation", "keeps its slot");
     }
 
     @Test

@@ -24,7 +24,7 @@ public final class Ftq {
             } catch (Failure interrupted) {
                 return;
             }
-        } else {
+        } else if (System.getProperty("java.util.logging.config.file") == null) {
             // The client library warns through the JDK's logging, whose own format has two lines and names a class.
             System.getProperties().putIfAbsent("java.util.logging.SimpleFormatter.format", "ftq: %5$s%6$s%n");
         }

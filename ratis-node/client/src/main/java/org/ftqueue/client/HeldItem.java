@@ -179,11 +179,20 @@ final class HeldItem {
             item.run().interrupt();
             if (item.run().policy().isInterruptible()) {
                 call.interrupt();
+                if (cancelled) {
+                    thread.schedule(2 * WorkLoop.GRACE_MILLIS, this::warnIfRunning);
+                }
             }
             if (saves.isWaiting()) {
                 restartTimeout();
             }
             saves.end(new JobInterruptedError(cancelled ? "the job was cancelled" : "the job's lease was lost"));
+        }
+    }
+
+    private void warnIfRunning() {
+        if (!handled) {
+            loop.tell(listener -> LoggedWork.outlastsCancellation(item));
         }
     }
 

@@ -127,6 +127,13 @@ final class LoggedWork implements WorkListener {
                 + " its own queue; make space there, or delete the item";
     }
 
+    static void outlastsCancellation(WorkItem item) {
+        LOG.log(
+                Level.WARNING,
+                "the handler of " + name(item) + " ignores its cancellation, and keeps its slot until it returns;"
+                        + " if it hangs, restart the process");
+    }
+
     /** Logs a handler that ignores its timeout, and how many of all handlers do. */
     static void stuck(WorkItem item, int stuck, int parallel) {
         LOG.log(
