@@ -105,7 +105,7 @@ class Row:
                 self.has_switched = bool(rows) and not rows[0][0]
                 path_has_changed = bool(rows) and rows[0][1] != self._search_path
                 if self.has_switched and not self.switches.are_local(path_has_changed):
-                    await self._copy_to_current_table()
+                    await self._copy_to_current_table(outcome)
                 if self.switches.is_used_after_block and (path_has_changed or self.has_switched):
                     warn_once(_OUTLIVED)
                 return bool(rows)
@@ -122,14 +122,15 @@ class Row:
             raise RuntimeError(_SWITCHED + "switch back before the function returns")
         return False
 
-    async def _copy_to_current_table(self) -> None:
+    async def _copy_to_current_table(self, outcome: bytes) -> None:
         """Lets a later run find the row both on a new connection, and on this one if PostgreSQL keeps the function's switch."""
         execute = self._database.execute
         if not (await execute("SELECT has_table_privilege(to_regclass('ftq_once'), 'INSERT')")).rows[0][0]:
             raise RuntimeError(_SWITCHED + "switch only by executing SET LOCAL search_path")
-        columns, source = "job_key, name, jobs, keep_ms, check_at_ms, outcome", schemas.quoted(self._database, self.table.schema)
-        copy = f"INSERT INTO ftq_once ({columns}, runs) SELECT {columns}, 0 FROM {source}.ftq_once {_BY_KEY} {_REPLACE_OLD_COPY}"
-        if (await execute(copy, *self._key)).changed != 1:
+        # At SERIALIZABLE, a SELECT of the row would lock the index page on which other jobs insert.
+        values = f"?, ?, ?, {self._keep_millis}, {self._check_at}, ?, 0"
+        copy = f"INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms, outcome, runs) VALUES ({values})"
+        if (await execute(f"{copy} {_REPLACE_OLD_COPY}", *self._key, self._job, outcome)).changed != 1:
             raise RuntimeError(
                 "the function of once has switched to a schema whose ftq_once already has its row, so it has committed before;"
                 " nothing is committed again. Choose the tenant before once"

@@ -136,6 +136,23 @@ class SchemaSwitchIT {
         assertThat(Sql.run(pool, "SELECT balance FROM acme.account")).containsExactly("10");
     }
 
+    /** With such a lock, jobs of different tenants would make each other fail. */
+    @Test
+    void atSerializableTheCopyTakesNoPredicateLock() throws Exception {
+        pool.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
+        deploy(SharedDatabases.postgres().url(), true);
+        Sql.run(pool, "CREATE TABLE acme.locks (relation TEXT)");
+        Sql.run(pool, """
+                CREATE FUNCTION acme.note_locks() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                    INSERT INTO acme.locks SELECT relation::regclass FROM pg_locks WHERE mode = 'SIReadLock' AND virtualtransaction =
+                        (SELECT virtualxid FROM pg_locks WHERE locktype = 'virtualxid' AND pid = pg_backend_pid());
+                    RETURN NULL;
+                END $$""");
+        Sql.run(pool, "CREATE TRIGGER noted AFTER INSERT ON acme.ftq_once EXECUTE FUNCTION acme.note_locks()");
+        work("SET LOCAL search_path = acme", false);
+        assertThat(Sql.run(pool, "SELECT relation FROM acme.locks")).containsExactly("account");
+    }
+
     @Test
     void theTableMayHavePartitions() throws Exception {
         deploy(SharedDatabases.postgres().url(), false);

@@ -17,13 +17,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClaimedRow {
     private static final String ABORTED = "25P02";
-    private static final String COLUMNS = "job_key, name, jobs, keep_ms, check_at_ms, outcome";
 
     /** At SERIALIZABLE an UPDATE would lock the index page on which other jobs insert, and make them fail. An upsert takes no such lock. */
     private static final String COMPLETE_ON_POSTGRES = """
             INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) VALUES (?, ?, '', 0, 0)
             ON CONFLICT (job_key, name) DO UPDATE SET outcome = ? WHERE ftq_once.outcome IS NULL
-            RETURNING outcome IS NOT NULL, to_regclass('ftq_once') = to_regclass(?), current_setting('search_path')""";
+            RETURNING outcome IS NOT NULL, to_regclass('ftq_once') = to_regclass(?), current_setting('search_path'),
+                jobs, keep_ms, check_at_ms""";
+
+    /**
+     * Gets values, since a SELECT of the row would take that lock too. A copy has no runs. That of another job has outlasted its row,
+     * since this call has just added the row again.
+     */
+    private static final String COPY = """
+            (job_key, name, jobs, keep_ms, check_at_ms, outcome, runs) VALUES (?, ?, ?, ?, ?, ?, 0)
+            ON CONFLICT (job_key, name) DO UPDATE SET jobs = excluded.jobs, keep_ms = excluded.keep_ms,
+                check_at_ms = excluded.check_at_ms, outcome = excluded.outcome, ended = FALSE
+            WHERE ftq_once.runs = 0 AND ftq_once.jobs <> excluded.jobs""";
 
     /** The commit's triggers still get the effect's path. Any other path than the default may itself have been local. */
     private static final String RESET_WITH_COMMIT = """
@@ -41,6 +51,14 @@ final class ClaimedRow {
 
     /** The search path at which the effect has ended, if it may still be set after the commit. */
     private @Nullable String mayStay;
+
+    private record Completed(
+            boolean stored,
+            boolean stillCurrent,
+            String searchPath,
+            String jobs,
+            long keepMillis,
+            long checkAtMillis) {}
 
     private ClaimedRow(OnceTable.Id id, OnceTable.Origin origin) {
         this.id = id;
@@ -150,15 +168,19 @@ final class ClaimedRow {
     }
 
     private Optional<Home> completeOnPostgres(Connection connection, byte[] outcome) throws SQLException {
-        record Completed(boolean stored, boolean stillCurrent, String searchPath) {}
-
         OnceTable own = new OnceTable(connection, origin.schema());
         List<Completed> rows;
         try {
             rows = own.queryWithin(
                     0,
                     COMPLETE_ON_POSTGRES,
-                    row -> new Completed(row.getBoolean(1), row.getBoolean(2), row.getString(3)),
+                    row -> new Completed(
+                            row.getBoolean(1),
+                            row.getBoolean(2),
+                            row.getString(3),
+                            row.getString(4),
+                            row.getLong(5),
+                            row.getLong(6)),
                     id.key(),
                     id.name(),
                     outcome,
@@ -171,7 +193,7 @@ final class ClaimedRow {
         if (rows.isEmpty() || !rows.get(0).stored()) {
             return Optional.empty();
         } else if (!rows.get(0).stillCurrent()) {
-            copyInto(new OnceTable(connection), own);
+            copyInto(new OnceTable(connection), rows.get(0), outcome);
             switched = true;
             if (own.query(RESET_WITH_COMMIT, row -> true, origin.searchPath()).isEmpty()) {
                 mayStay = rows.get(0).searchPath();
@@ -180,21 +202,16 @@ final class ClaimedRow {
         return Optional.of(new Home(own, own.place()));
     }
 
-    private void copyInto(OnceTable other, OnceTable own) throws SQLException {
-        if (!other.query("SELECT has_table_privilege(to_regclass('ftq_once'), 'INSERT')", row -> row.getBoolean(1))
+    private void copyInto(OnceTable other, Completed row, byte[] outcome) throws SQLException {
+        if (!other.query("SELECT has_table_privilege(to_regclass('ftq_once'), 'INSERT')", right -> right.getBoolean(1))
                 .contains(true)) {
             return;
         }
         TablePlace place = other.place();
         copy = place;
-        // A copy has no runs. That of another job has outlasted its row, since this call has just added the row again.
-        String sql =
-                "INSERT INTO " + own.dialect().tableIn(place.schema()) + " (" + COLUMNS + ", runs) SELECT " + COLUMNS
-                        + ", 0 FROM ftq_once" + OnceTable.ONE_ROW
-                        + " ON CONFLICT (job_key, name) DO UPDATE SET jobs = excluded.jobs,"
-                        + " keep_ms = excluded.keep_ms, check_at_ms = excluded.check_at_ms, outcome = excluded.outcome, ended = FALSE"
-                        + " WHERE ftq_once.runs = 0 AND ftq_once.jobs <> excluded.jobs";
-        if (own.update(Statements.TIMEOUT_SECONDS, sql, id.key(), id.name()) == 0) {
+        String sql = "INSERT INTO " + other.dialect().tableIn(place.schema()) + " " + COPY;
+        Object[] values = {id.key(), id.name(), row.jobs(), row.keepMillis(), row.checkAtMillis(), outcome};
+        if (other.update(Statements.TIMEOUT_SECONDS, sql, values) == 0) {
             throw new SQLException("the function of once has switched to a schema whose " + place + " already has the"
                     + " row with the job_key '" + id.key() + "', so it has committed before; nothing is committed"
                     + " again. Choose the tenant before once");
