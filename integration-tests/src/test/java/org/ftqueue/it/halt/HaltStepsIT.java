@@ -72,9 +72,10 @@ class HaltStepsIT {
     /** A worker runs through the halt and the recovery. */
     private static final String WITH_FTQ_LOCAL = """
             cd "$1"
-            export JAVA_HOME=$2 PATH=$1/ftqueue/bin:$PATH FTQ_CDS=off XDG_STATE_HOME=$1
+            export JAVA_HOME=$2 PATH=$1/ftqueue/bin:$PATH FTQ_CDS=off XDG_STATE_HOME=$1/state
             ip link set lo up
-            ftq local start --dir local
+            ftq local start
+            cd state/ftqueue
             ftq -e 'queue create jobs; queue create suspect; queue push jobs before'
             ftq work jobs --count 2 -- cat >worker 2>&1 &
             worker=$!
