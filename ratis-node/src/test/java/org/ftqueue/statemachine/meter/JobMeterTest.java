@@ -208,11 +208,13 @@ class JobMeterTest {
         int last = QueueSeries.MOST_NAMED + 1;
         IntStream.rangeClosed(1, last).forEach(queue -> job(queue, "mail", "w"));
         pass(300_000);
+        assertThat(recent(last).attempts().count()).isEqualTo(1);
         assertThat(meter.histograms()).noneMatch(series -> series.queue().equals(Optional.of(Label.of("q" + last))));
 
         IntStream.rangeClosed(1, last).forEach(queue -> job(queue, "mail", "w"));
         meter.record(new JobMeter.Entry(0, DAY_MILLIS, true), List.of(new JobEvents.Destroyed(1)));
         pass(300_000);
+        assertThat(recent(last).attempts().count()).isEqualTo(1);
         assertThat(meter.histograms()).anyMatch(series -> series.queue().equals(Optional.of(Label.of("q" + last))));
     }
 
