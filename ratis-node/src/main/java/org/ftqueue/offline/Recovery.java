@@ -128,9 +128,6 @@ public final class Recovery implements AutoCloseable {
             throw new NodeStartException(directory + " is not the data directory of a node: it has no node.json");
         }
         NodeIdentity identity = NodeIdentity.read(directory);
-        UUID clusterId = identity.clusterId()
-                .orElseThrow(() -> new NodeStartException(
-                        directory + " belongs to a cluster that was never founded; there is nothing to recover"));
         for (Survivor other : survivors) {
             if (Files.isSameFile(other.directory(), directory)) {
                 throw new NodeStartException(directory + " is given twice; give the directory of each node once");
@@ -143,6 +140,9 @@ public final class Recovery implements AutoCloseable {
         } catch (IOException e) {
             throw unusable(directory, e);
         }
+        UUID clusterId = clusterIdOf(identity, log)
+                .orElseThrow(() -> new NodeStartException(
+                        directory + " belongs to a cluster that was never founded; there is nothing to recover"));
         Survivor survivor = new Survivor(
                 directory,
                 identity.cluster(),
@@ -163,6 +163,13 @@ public final class Recovery implements AutoCloseable {
             }
         }
         survivors.add(survivor);
+    }
+
+    /** A node stores the id a moment after the founding, and can confirm requests before that. */
+    private static Optional<UUID> clusterIdOf(NodeIdentity identity, StoppedLog log) throws IOException {
+        return identity.clusterId().isPresent()
+                ? identity.clusterId()
+                : log.found().map(StoppedLog.Found::clusterId);
     }
 
     private static void requireNotRecoveredFrom(UUID clusterId, Survivor survivor) throws IOException {

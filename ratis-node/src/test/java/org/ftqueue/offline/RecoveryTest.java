@@ -2,6 +2,7 @@ package org.ftqueue.offline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.ftqueue.node.ThreeNodes.N1;
 import static org.ftqueue.node.ThreeNodes.N2;
 import static org.ftqueue.node.ThreeNodes.N3;
@@ -14,17 +15,22 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import org.ftqueue.Slow;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.env.FileTree;
 import org.ftqueue.harness.Waits;
+import org.ftqueue.node.NodeIdentity;
 import org.ftqueue.node.NodeStartException;
 import org.ftqueue.node.ThreeNodes;
 import org.ftqueue.ordering.raft.disk.DamagedTail;
@@ -123,6 +129,35 @@ class RecoveryTest {
                 assertThat(recovery.lost()).containsExactly(N2);
             }
         }
+    }
+
+    @Test
+    void anIdThatIsNotStoredYetComesFromTheLog() throws Exception {
+        Path directory = data.resolve("n1");
+        try (ThreeNodes cluster = new ThreeNodes(data, 1_000).startAll()) {
+            cluster.patientClient().create(Label.of("jobs")).get();
+            await().until(() -> NodeIdentity.read(directory).clusterId().isPresent());
+        }
+        NodeIdentity was = NodeIdentity.read(directory);
+        new NodeIdentity(
+                        was.cluster(),
+                        was.id(),
+                        1,
+                        Optional.empty(),
+                        was.group(),
+                        true,
+                        true,
+                        Set.of(),
+                        Level.FIRST,
+                        false,
+                        Set.of())
+                .write(directory);
+        try (Recovery recovery = Recovery.of(List.of(directory))) {
+            assertThat(was.clusterId()).contains(recovery.newest().clusterId());
+        }
+
+        FileTree.delete(directory.resolve("raft"));
+        assertThatThrownBy(() -> Recovery.of(List.of(directory))).hasMessageContaining("was never founded");
     }
 
     private static List<String> doubts(Path... directories) throws IOException {
