@@ -69,7 +69,7 @@ class HaltStepsIT {
             echo "jobs: $(on_n1 ftq queue size jobs) and $(on_n1 ftq queue size bad-timer)"
             """;
 
-    /** A worker runs through the halt and the recovery. */
+    /** A worker that knows the nodes by their addresses runs through the halt and the recovery. */
     private static final String WITH_FTQ_LOCAL = """
             cd "$1"
             export JAVA_HOME=$2 PATH=$1/ftqueue/bin:$PATH FTQ_CDS=off XDG_STATE_HOME=$1/state
@@ -77,7 +77,8 @@ class HaltStepsIT {
             ftq local start
             cd state/ftqueue
             ftq -e 'queue create jobs; queue create suspect; queue push jobs before'
-            ftq work jobs --count 2 -- cat >worker 2>&1 &
+            nodes=$(grep -o 'binary: [0-9]*' local/cluster.yaml | sed 's/binary: /127.0.0.1:/' | paste -sd,)
+            ftq work jobs --connect $nodes --count 2 -- cat >worker 2>&1 &
             worker=$!
             until [ "$(ftq queue size jobs)" = 0 ] && grep -q before worker; do sleep 1; done
             ftq queue push suspect bad-command --deadline 5s || true
@@ -150,9 +151,10 @@ class HaltStepsIT {
 
         System.out.println(String.join("\n", output));
         assertThat(output).contains("halted again: 7", "No confirmed request is lost.", "two are empty: 7");
-        assertThat(output)
-                .anyMatch(line -> line.matches("(before)?ftq: cluster local at .* was restored, recovered .*"));
-        assertThat(output).anyMatch(line -> line.contains("after"));
+        assertThat(output).anyMatch(line -> line.matches("ftq: cluster local at .* was restored, recovered .*"));
+        assertThat(output).anyMatch(line -> line.equals("after"));
+        assertThat(output).anyMatch(line -> line.matches("ftq: n. has halted with code 74; .*halt.txt"));
+        assertThat(output).anyMatch(line -> line.startsWith("Restart the workers"));
     }
 
     private void plantInCopy() throws Exception {

@@ -18,6 +18,7 @@ import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.TlsConfig;
 import org.ftqueue.env.DurableFiles;
+import org.ftqueue.node.FtqNode;
 import org.ftqueue.offline.StoredClusterId;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
@@ -88,9 +89,16 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
                 environment);
     }
 
-    /** A node without any data names flags of {@code ftq node start}, which {@code ftq local} does not have. */
+    /**
+     * The log of a halted node ends with a stack trace. A node without any data names flags of {@code ftq node start}, which
+     * {@code ftq local} does not have.
+     */
     @Override
     Failure ended(NodeId id, Process process) throws IOException {
+        if (process.exitValue() == FtqNode.EXIT_HALTED && Files.exists(directory.haltReport(id))) {
+            return Failure.configuration(id + " has halted with code " + process.exitValue()
+                    + "; the cause and the next step are in " + directory.haltReport(id));
+        }
         String last = String.join("", logTail(id, 1));
         int remedyAt = last.indexOf("; start " + id + " with --bootstrap");
         if (remedyAt < 0) {
@@ -245,7 +253,7 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
 
     /** A node that has halted at an entry runs until it meets that entry again. It deletes its report once it is past it. */
     private boolean arePastHalts(Map<NodeId, Process> started) {
-        return started.keySet().stream().noneMatch(directory::hasHaltReport);
+        return started.keySet().stream().map(directory::haltReport).noneMatch(Files::exists);
     }
 
     private static boolean serves(NodeStatus leader) {

@@ -69,8 +69,8 @@ public record LocalDirectory(Path root) {
         return !Files.exists(root.resolve(DATA).resolve(id.value()).resolve("node.json"));
     }
 
-    boolean hasHaltReport(NodeId id) {
-        return Files.exists(root.resolve(DATA).resolve(id.value()).resolve(HaltFile.NAME));
+    Path haltReport(NodeId id) {
+        return root.resolve(DATA).resolve(id.value()).resolve(HaltFile.NAME);
     }
 
     /**

@@ -1,6 +1,7 @@
 package org.ftqueue.shell.command.backup;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.ftqueue.offline.LostChunksException;
 import org.ftqueue.offline.Recovery;
 import org.ftqueue.offline.RecoveryPlan;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
@@ -218,6 +220,12 @@ public final class RecoverCommand extends ShellCommand {
                         + recovered.kept() + ".",
                 story,
                 shell);
+        if (Files.exists(recovered.kept().resolveSibling("../../" + ClusterChoice.FOUNDED_FILE))) {
+            warn(
+                    "Restart the workers and other clients that have found this local cluster by its directory: they wait for its old id.",
+                    story,
+                    shell);
+        }
         if (!recovered.lostChunks().isEmpty()) {
             warn(loss(recovered.lostChunks()), story, shell);
         }
