@@ -33,13 +33,11 @@ _OUTLIVED = (
     "the function of once has run SET LOCAL in an inner transaction block, but once makes all blocks one transaction,"
     " so the setting also applies to the later statements; set it back after that block"
 )
-#: A copy has no runs, and no cleanup may visit its table. So another job replaces it when its `keep_ms` has passed.
-#: Version 0.7.0 has left copies without jobs.
+#: The cleanup may never see a copy. So a job that the copy does not name replaces it when its `keep_ms` has passed.
 _REPLACE_OLD_COPY = (
     "ON CONFLICT (job_key, name) DO UPDATE SET jobs = excluded.jobs, keep_ms = excluded.keep_ms,"
     " check_at_ms = excluded.check_at_ms, outcome = excluded.outcome, ended = FALSE, runs = 0"
-    " WHERE (ftq_once.runs = 0 OR ftq_once.jobs = '' AND ftq_once.keep_ms = 0) AND ftq_once.jobs <> excluded.jobs"
-    f" AND ftq_once.check_at_ms + ftq_once.keep_ms <= {POSTGRESQL.now}"
+    f" WHERE strpos(ftq_once.jobs, excluded.jobs) = 0 AND ftq_once.check_at_ms + ftq_once.keep_ms <= {POSTGRESQL.now}"
 )
 
 log = logging.getLogger("ftqueue")
