@@ -1,6 +1,7 @@
 package org.ftqueue.it.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.util.List;
@@ -55,6 +56,10 @@ class TroubleshootingPageIT {
         PageReader reader = new PageReader(DESK);
         String id = DESK.inProcess().done("queue", "create", "mail").strip();
         assertThat(reader.type(List.of(SYMPTOMS))).isEmpty();
+        // A node that has just started knows no rates.
+        await().until(() -> DESK.inProcess()
+                .done("-o", "json", "queue", "show", "mail")
+                .matches("(?s).*\"pushesPerSecond\": ?\\d.*"));
         String commands = String.join("", PageBlocks.of("troubleshooting.md", "console"));
 
         assertThat(reader.type(List.of(commands.replace(" 1 | mail ", " " + id + " | mail "))))
