@@ -11,7 +11,7 @@ from typing import Any, Protocol
 from . import commands
 from ._connection._engine import Engine, ItemWait, complete
 from ._connection._failures import DescribedError, describe
-from ._worker import _clock, _deaths, _exits, _presence
+from ._worker import _clock, _deaths, _exits, _left_jobs, _presence
 from ._worker._causes import TakenBackError
 from ._worker._excuses import uncounted_deliveries
 from ._worker._held_takes import HoldingWait, TakeSession
@@ -340,9 +340,9 @@ class Worker:
         if decisive and not items and not wait.throttled:
             if wait.stall and options.until_empty:
                 raise wait.stall
-            if wait.pause and options.until_empty:
-                log.warning("the worker ends, although jobs may wait: %s", wait.pause)
             self._found_nothing()
+            if options.until_empty:
+                await _left_jobs.report(self._engine, queues, wait.pause)
 
     def _must_not_wait(self) -> bool:
         """Tells whether empty queues decide something, and no handler is left whose results could fill them."""

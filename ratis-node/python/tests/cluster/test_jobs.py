@@ -97,6 +97,16 @@ class ManagementTest(WithJobs):
             self.client.work(self.jobs, hang, count=1, lease=600)
         self.assertEqual(["ignores its cancellation, and keeps its slot" in line for line in logged.output], [True])
 
+    def test_a_worker_that_ends_names_the_paused_one_of_its_queues(self):
+        done = []
+        self.client.push(self.jobs, "a")
+        self.client.push(self.reports, "b")
+        self.client.pause(self.jobs)
+        with self.assertLogs("ftqueue", "WARNING") as logged:
+            self.client.work([self.jobs, self.reports], lambda item: done.append(item.text), until_empty=True)
+        self.assertEqual([done, len(logged.output)], [["b"], 1])
+        self.assertIn(f"although queue '{self.jobs}' has ready jobs", logged.output[0])
+
     def test_a_rejected_job_that_cannot_become_a_dead_letter_is_reported(self):
         def reject(item):
             raise ftqueue.PermanentFailureError("no address")

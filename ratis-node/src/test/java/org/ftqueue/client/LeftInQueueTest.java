@@ -48,4 +48,20 @@ class LeftInQueueTest extends WorkerFixture {
         cluster.pass(SECOND);
         assertThat(heard).hasSize(2).endsWith("done a");
     }
+
+    @Test
+    void aWorkerThatEndsNamesThePausedOneOfItsQueues() {
+        WorkOptions both = WorkOptions.of("results", "jobs").withUntilEmpty();
+        push("a");
+        order(new QueueCommand.Pause(QUEUE));
+        WorkLoop loop = work(both, 0, this::note);
+        cluster.pass(SECOND);
+        assertThat(loop.ended()).isCompleted();
+        assertThat(heard).singleElement().asString().contains("although queue 'jobs' has ready jobs");
+
+        order(new QueueCommand.Resume(QUEUE));
+        work(both, 0, this::note);
+        cluster.pass(SECOND);
+        assertThat(heard).hasSize(2).endsWith("done a");
+    }
 }

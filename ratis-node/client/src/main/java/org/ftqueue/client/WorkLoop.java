@@ -17,7 +17,6 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Transaction;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
-import org.ftqueue.api.RejectionDetail.Obstacle;
 import org.ftqueue.client.RunRules.Phase;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.Randomness;
@@ -327,9 +326,7 @@ final class WorkLoop {
     private void foundNothing(Outcome.Rejected take) {
         if (options.untilEmpty()) {
             left = 0;
-            if (take.detail().equals(Optional.of(Obstacle.PAUSED))) {
-                tell(hearing -> hearing.leftInQueue("the worker ends, although jobs may wait: " + take.hint()));
-            }
+            endAfter(LeftJobs.report(client, options.queues(), take, why -> tell(hearing -> hearing.leftInQueue(why))));
         } else if (faults.everWorked()) {
             faults.postpone();
         } else if (faults.suspects() > 0) {
