@@ -198,6 +198,17 @@ class JobFilesIT {
     }
 
     @Test
+    void aFileOfSeveralRequestsWarnsOnceThatOnlyAKeyMakesItSafeToRepeat() throws IOException {
+        done("queue create repeats");
+        String large = " " + save("{}\n".repeat(20_001));
+        for (String command : List.of("queue push repeats --file", "queue import repeats --rows")) {
+            assertThat(run(command + large).err()).containsOnlyOnce("an import with --key is safe to repeat");
+            assertThat(run(command + " " + save("{}\n{}\n")).err()).doesNotContain("--key");
+        }
+        assertThat(run("queue import repeats --rows --key k" + large)).isEqualTo(new Ended(0, "20001\n", ""));
+    }
+
+    @Test
     void theListOfQueuesFitsFortyColumns() {
         done("queue create narrow-terminal");
         TerminalSession list = DESK.terminal(40, 24, Desk.XTERM, DESK.environment(), "queue", "list", "narrow-*");

@@ -65,6 +65,11 @@ final class PushSteps {
         return first() + lines;
     }
 
+    /** Returns whether, between two steps, the start of a file that can be read again is stored. */
+    boolean hasStoredPartOfFile() {
+        return items() > 0 && file != null && !isStream();
+    }
+
     /** Of all steps. */
     long items() {
         return before + items;

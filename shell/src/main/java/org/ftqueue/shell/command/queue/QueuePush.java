@@ -22,6 +22,7 @@ import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.PartialWork;
+import org.ftqueue.shell.invocation.RepeatWarning;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
@@ -190,7 +191,11 @@ final class QueuePush extends ShellCommand implements DashedWords {
             }
             PushRequests requests =
                     new PushRequests(shell, operations, options.unique().isPresent());
+            RepeatWarning repeats = new RepeatWarning(shell);
             Function<List<byte[]>, Operations.Done> send = batch -> {
+                if (steps.hasStoredPartOfFile()) {
+                    repeats.give();
+                }
                 steps.next(batch.size(), batches.lastLine());
                 Operations.Done stored = requests.send(new QueueCommand.Push(queue, batch, options));
                 steps.stored();

@@ -19,6 +19,7 @@ import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.PartialWork;
+import org.ftqueue.shell.invocation.RepeatWarning;
 import org.ftqueue.shell.jobfile.JobFile;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Fitting;
@@ -96,12 +97,13 @@ final class Import {
         try (Spool spool = new Spool(shell.temporaryDirectory())) {
             check(QueueRef.of(queueId), maxBytes, spool);
             ImportKey key = plan.key().map(name -> checkedKey(name, queueId)).orElse(null);
-            Load all = new Load(
-                    operations,
-                    new Steps(spool, Math.min(maxBytes, QueueCommand.MAX_BATCH_BYTES)),
-                    key,
-                    shell.options().requestId().isPresent());
+            Steps steps = new Steps(spool, Math.min(maxBytes, QueueCommand.MAX_BATCH_BYTES));
+            Load all =
+                    new Load(operations, steps, key, shell.options().requestId().isPresent());
             if (!plan.dryRun()) {
+                if (key == null && steps.largest() < spool.size()) {
+                    new RepeatWarning(shell).give();
+                }
                 load = all;
                 try (Progress progress = shell.progress("import", spool.size())) {
                     all.run(progress);
