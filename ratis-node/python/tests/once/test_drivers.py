@@ -268,17 +268,24 @@ class PostgresDeploymentTest(DeploymentCases, TestCase):
         self.assertEqual(self.outcome(), ([0], [0]))
         self.assertIn("where later jobs would begin", str(logged.output))
 
-    def test_a_copy_stops_another_job_with_its_key_only_until_keep_has_passed(self):
-        def bill_without_the_row():
-            self.engine.dispose()
-            with self.engine.begin() as connection:
-                connection.exec_driver_sql("DELETE FROM ftq_once")
-            return self.switch_inside(self.switch, True, key=self.schema)
+    def bill_without_the_row(self):
+        self.engine.dispose()
+        with self.engine.begin() as connection:
+            connection.exec_driver_sql("DELETE FROM ftq_once")
+        return self.switch_inside(self.switch, True, key=self.schema)
 
-        self.assertEqual(bill_without_the_row(), ([], 1))
-        self.assertIn("has committed before", bill_without_the_row()[0][0])
+    def test_a_copy_stops_another_job_with_its_key_only_until_keep_has_passed(self):
+        self.assertEqual(self.bill_without_the_row(), ([], 1))
+        self.assertIn("has committed before", self.bill_without_the_row()[0][0])
         self.sql("UPDATE ftq_once SET check_at_ms = check_at_ms - 2 * keep_ms")
-        self.assertEqual(bill_without_the_row(), ([], 1))
+        self.assertEqual(self.bill_without_the_row(), ([], 1))
+
+    def test_an_old_row_that_is_no_copy_stops_another_job_until_its_own_has_ended(self):
+        self.assertEqual(self.bill_without_the_row(), ([], 1))
+        self.sql("UPDATE ftq_once SET runs = 1, check_at_ms = check_at_ms - 2 * keep_ms")
+        self.assertIn("has committed before", self.bill_without_the_row()[0][0])
+        self.sql("UPDATE ftq_once SET ended = TRUE, check_at_ms = check_at_ms + keep_ms * 3 / 2")
+        self.assertEqual(self.bill_without_the_row(), ([], 1))
 
     def test_a_switch_in_an_inner_block_is_logged_only_if_it_changes_the_path(self):
         def switch_in_block(path):

@@ -33,11 +33,13 @@ _OUTLIVED = (
     "the function of once has run SET LOCAL in an inner transaction block, but once makes all blocks one transaction,"
     " so the setting also applies to the later statements; set it back after that block"
 )
-#: The cleanup may never see a copy. So a job that the copy does not name replaces it when its `keep_ms` has passed.
+#: The cleanup may never see a tenant's table. So another job replaces a row that the cleanup would delete now, or a copy
+#: (no runs; in 0.7.0, no `keep_ms`) that is older than its `keep_ms`. Any other row may be all that protects a dead letter.
 _REPLACE_OLD_COPY = (
     "ON CONFLICT (job_key, name) DO UPDATE SET jobs = excluded.jobs, keep_ms = excluded.keep_ms,"
     " check_at_ms = excluded.check_at_ms, outcome = excluded.outcome, ended = FALSE, runs = 0"
-    f" WHERE strpos(ftq_once.jobs, excluded.jobs) = 0 AND ftq_once.check_at_ms + ftq_once.keep_ms <= {POSTGRESQL.now}"
+    f" WHERE strpos(ftq_once.jobs, excluded.jobs) = 0 AND {POSTGRESQL.now} >= ftq_once.check_at_ms + CASE"
+    " WHEN ftq_once.ended THEN 0 WHEN ftq_once.runs = 0 OR ftq_once.keep_ms = 0 THEN ftq_once.keep_ms END"
 )
 
 log = logging.getLogger("ftqueue")
