@@ -61,7 +61,9 @@ class QuorumOfChangesTest {
     void noMemberIsRemovedBesideOneThatHasJustDied(boolean grpc) throws Exception {
         try (ChangingCluster cluster = new ChangingCluster(data, grpc)) {
             Membership before = cluster.found(3);
-            cluster.traffic.drop(request -> request.to().equals(N3));
+            // If its own requests arrived, it could be elected, and would then rightly make the change.
+            cluster.traffic.drop(
+                    request -> request.to().equals(N3) || request.from().equals(N3));
 
             assertRefusedFor(cluster.change(before, before.member(N2), Optional.empty()));
 
