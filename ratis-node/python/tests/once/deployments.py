@@ -149,8 +149,8 @@ class DeploymentCases:
         self.client.work(self.jobs, self.bill, count=1, **options)
         self.assertEqual([*outcomes, self.outcome()], 3 * [(list(range(10)), list(range(10)))])
 
-    def switch_inside(self, statement, tenant_has_table, fails_first=False, key=None):
-        """Delivers a job twice on one connection. Returns its errors, and how often the function was called."""
+    def switch_inside(self, statement, tenant_has_table, fails_first=False, key=None, deliveries=2):
+        """Delivers a job so often on one connection. Returns its errors, and how often the function was called."""
         errors, calls = [], []
 
         def function(connection):
@@ -165,14 +165,14 @@ class DeploymentCases:
                 item.once(connection, "bill", function, key)
             except Exception as error:
                 errors.append(str(error))
-            if item.deliveries == 1:
+            if item.deliveries < deliveries:
                 raise OSError("on purpose")
 
         if not tenant_has_table:
             self.sql("DROP TABLE IF EXISTS ftq_once")
         self.client.push(self.jobs, "")
         with self.engine.connect() as connection:
-            self.client.work(self.jobs, handler, count=2, backoff=(0.001, 0.001))
+            self.client.work(self.jobs, handler, count=deliveries, backoff=(0.001, 0.001))
         return errors, len(calls)
 
     def test_a_lasting_switch_in_the_function_is_refused_and_undone(self):

@@ -268,11 +268,11 @@ class PostgresDeploymentTest(DeploymentCases, TestCase):
         self.assertEqual(self.outcome(), ([0], [0]))
         self.assertIn("where later jobs would begin", str(logged.output))
 
-    def bill_without_the_row(self):
+    def bill_without_the_row(self, deliveries=1):
         self.engine.dispose()
         with self.engine.begin() as connection:
             connection.exec_driver_sql("DELETE FROM ftq_once")
-        return self.switch_inside(self.switch, True, key=self.schema)
+        return self.switch_inside(self.switch, True, key=self.schema, deliveries=deliveries)
 
     def test_a_copy_stops_another_job_with_its_key_only_until_keep_has_passed(self):
         self.assertEqual(self.bill_without_the_row(), ([], 1))
@@ -280,9 +280,9 @@ class PostgresDeploymentTest(DeploymentCases, TestCase):
         self.sql("UPDATE ftq_once SET check_at_ms = check_at_ms - 2 * keep_ms")
         self.assertEqual(self.bill_without_the_row(), ([], 1))
 
-    def test_an_old_row_that_is_no_copy_stops_another_job_until_its_own_has_ended(self):
-        self.assertEqual(self.bill_without_the_row(), ([], 1))
-        self.sql("UPDATE ftq_once SET runs = 1, check_at_ms = check_at_ms - 2 * keep_ms")
+    def test_a_row_that_a_retry_has_used_stops_another_job_until_its_own_has_ended(self):
+        self.assertEqual(self.bill_without_the_row(deliveries=2), ([], 1))
+        self.sql("UPDATE ftq_once SET check_at_ms = check_at_ms - 2 * keep_ms")
         self.assertIn("has committed before", self.bill_without_the_row()[0][0])
         self.sql("UPDATE ftq_once SET ended = TRUE, check_at_ms = check_at_ms + keep_ms * 3 / 2")
         self.assertEqual(self.bill_without_the_row(), ([], 1))
