@@ -58,17 +58,24 @@ final class NewcomerCopy {
 
     private static CompletableFuture<Optional<Outcome>> awaitBriefly(Running running) {
         BacklogCopy copy = running.copy();
-        Outcome busy = Outcome.rejected(Reason.BUSY, copy.progress().hint());
+        Optional<Outcome> busy = busy(copy);
         return copy.end()
                 .thenApply(failure -> failure.<Outcome>map(why -> Outcome.rejected(
                         Reason.NOT_JOINING,
                         "the backlog was not copied to " + running.newcomer().id() + ": " + why
                                 + "; the same command continues the copy")))
-                .completeOnTimeout(Optional.of(busy), ANSWER_MILLIS, TimeUnit.MILLISECONDS)
-                .whenComplete((answer, never) -> {
-                    if (!Optional.of(busy).equals(answer)) {
-                        copy.stop();
+                .completeOnTimeout(busy, ANSWER_MILLIS, TimeUnit.MILLISECONDS)
+                .thenApply(answer -> {
+                    if (answer.equals(busy)) {
+                        // That progress is a second old, and a new copy may not have known its size then.
+                        return busy(copy);
                     }
+                    copy.stop();
+                    return answer;
                 });
+    }
+
+    private static Optional<Outcome> busy(BacklogCopy copy) {
+        return Optional.of(Outcome.rejected(Reason.BUSY, copy.progress().hint()));
     }
 }
