@@ -58,6 +58,7 @@ class HostileInputIT {
     }
 
     @Test
+    @Tag("full")
     void framesThatAreNone() {
         withstand(new HostileFrames(cluster.address(node)), ChatServers.BINARY);
     }

@@ -19,6 +19,7 @@ import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +92,7 @@ class IdentityIT {
     }
 
     @Test
+    @Tag("full")
     void allNodesMoveWithEverythingTheyHave() {
         TestCluster cluster = SCENARIO.cluster();
         push();

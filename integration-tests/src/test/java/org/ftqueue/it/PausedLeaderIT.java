@@ -18,6 +18,7 @@ import org.ftqueue.it.fault.Fault;
 import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A leader that is stopped (SIGSTOP), deposed and continued knows nothing of what happened meanwhile. On an idle
  * cluster nothing tells it before the first reads arrive, and it must not answer those from what it remembers.
  */
+@Tag("full")
 class PausedLeaderIT {
     private static final int QUEUE = 1;
     private static final int READERS = 8;

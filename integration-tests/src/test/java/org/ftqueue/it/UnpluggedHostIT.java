@@ -10,6 +10,7 @@ import org.ftqueue.it.fault.Fault;
 import org.ftqueue.it.load.Load;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * silence, and afterwards TCP waits longer and longer before it tries again.
  */
 @NeedsRoot
+@Tag("full")
 class UnpluggedHostIT {
     private static final List<Duration> ABSENCES = sized(
             List.of(Duration.ofSeconds(10)),

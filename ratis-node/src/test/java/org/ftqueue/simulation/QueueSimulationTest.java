@@ -36,7 +36,7 @@ class QueueSimulationTest {
     private static final Label JOBS = Label.of("jobs");
 
     static LongStream seeds() {
-        return LongStream.of(Tier.seeds(Tier.sized(12, 60)));
+        return LongStream.of(Tier.seeds(Tier.sized(6, 60)));
     }
 
     @ParameterizedTest

@@ -243,6 +243,7 @@ class LoadBalancerIT {
     }
 
     @Test
+    @Tag("full")
     void withTlsWhereTheNodesAddressesAreSilent() throws Exception {
         start(true);
         InetAddress silent = InetAddress.getByName("127.0.0.2");

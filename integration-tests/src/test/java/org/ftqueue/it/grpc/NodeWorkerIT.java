@@ -50,6 +50,7 @@ class NodeWorkerIT {
 
     @Test
     @OnProcesses
+    @Tag("full")
     void eachJobHasOneResultThroughTheDeathOfTheLeader() throws Exception {
         TestCluster cluster = SCENARIO.cluster();
         FtqClient client = SCENARIO.client();

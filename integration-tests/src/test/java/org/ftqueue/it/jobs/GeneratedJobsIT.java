@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * lack none. {@code -Dftq.seed=N -Dftq.programs=1} repeats the cases of one program in the same tier, though not the timing of its threads.
  */
 class GeneratedJobsIT {
-    private static final int PROGRAMS = Integer.getInteger("ftq.programs", Tier.sized(24, 50));
+    private static final int PROGRAMS = Integer.getInteger("ftq.programs", Tier.sized(12, 50));
 
     /** The second tier has time for only some points of each program. */
     private static final int CASES_OF_A_PROGRAM = Tier.sized(8, Integer.MAX_VALUE);

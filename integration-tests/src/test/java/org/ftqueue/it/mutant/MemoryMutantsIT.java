@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.ftqueue.it.process.Distribution;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ class MemoryMutantsIT {
 
     @ParameterizedTest
     @MethodSource("mutants")
+    @Tag("full")
     void isCaught(Mutant mutant, MemoryRun run, @TempDir Path directory) throws Exception {
         MutantClasses.of(
                 mutant, Distribution.ofSystemProperty(), Path.of(System.getProperty("ftq.repository")), directory);

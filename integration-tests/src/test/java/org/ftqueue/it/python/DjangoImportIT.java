@@ -52,6 +52,7 @@ class DjangoImportIT {
     private Path directory;
 
     @Test
+    @Tag("full")
     void aShortImportOutlastsKillsOfWorkersAndOfTheLeader() throws Exception {
         ImportRun.assertShortJobFinishes(siteWith(TASKS), directory);
     }

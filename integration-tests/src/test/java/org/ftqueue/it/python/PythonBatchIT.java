@@ -21,10 +21,12 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.process.Python;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code conf/python/batch.py} while its workers and the nodes get SIGKILL. */
+@Tag("full")
 class PythonBatchIT {
     private static final Path PROGRAM = Python.repository().resolve("conf/python/batch.py");
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

@@ -41,6 +41,7 @@ class PythonClientIT {
     }
 
     @Test
+    @Tag("full")
     void programsOfGeventEventletAndDjangoCanUseIt() throws Exception {
         run(UserEnvironment.at(home), "tests.hosts.test_green");
     }

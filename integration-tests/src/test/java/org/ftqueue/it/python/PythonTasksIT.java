@@ -10,6 +10,7 @@ import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.it.terminal.ShellSession;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ class PythonTasksIT {
     }
 
     @Test
+    @Tag("full")
     void eachJobOfAFastApiSiteMakesOneRequestAndRowAndEachDeadJobOneEvent() throws Exception {
         Postgres postgres = SharedDatabases.postgres();
         shell.set("POSTGRES_URL", postgres.url());
@@ -51,6 +53,7 @@ class PythonTasksIT {
     }
 
     @Test
+    @Tag("full")
     void theBackendKeepsDjangosContractOnTheNewestPython() throws Exception {
         assertPasses("ftq.python.newest", "test_django");
     }

@@ -24,6 +24,7 @@ import org.ftqueue.client.WorkOptions;
 import org.ftqueue.client.WorkerClock;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.it.route.TestRoute.Reply;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -355,6 +356,7 @@ class RouteTrapsIT extends RouteFixture {
 
     /** Each restart lasts until the crashing jobs are first in the queue again. */
     @Test
+    @Tag("full")
     void jobsThatCrashTheApplicationDoNotBlockANewWorker() throws IOException {
         AtomicInteger crashes = new AtomicInteger();
         serve(job -> {

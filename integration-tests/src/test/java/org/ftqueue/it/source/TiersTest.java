@@ -25,12 +25,16 @@ class TiersTest {
     private static final Map<String, String> THIRD_TIER = Map.ofEntries(
             Map.entry("/ChatKillsIT.java", "/TwoOfFiveIT.java"),
             Map.entry("/DeploymentIT.java", "/WorkerScenariosIT.java"),
+            Map.entry("/DjangoImportIT.java", "/LongProgramsIT.java"),
             Map.entry("/FullDiskUpgradeIT.java", "/RollingUpgradeIT.java"),
             Map.entry("/FullHeapIT.java", "/HeapAdmissionTest.java"),
             Map.entry("/HaltStepsIT.java", "/HaltIT.java"),
             Map.entry("/ImageIT.java", "/ImageBuildTest.java"),
+            Map.entry("/JobMutantsTest.java", "/QueueModelTest.java"),
             Map.entry("/LargestItemsIT.java", "/BacklogIT.java"),
+            Map.entry("/PausedLeaderIT.java", "/FaultsIT.java"),
             Map.entry("/PipelineIT.java", "/WorkerIT.java"),
+            Map.entry("/PythonBatchIT.java", "/BatchRulesTest.java"),
             Map.entry("/RestoreDrillIT.java", "/BackupIT.java"),
             Map.entry("/RouteServersIT.java", "/RouteExamplesIT.java"),
             Map.entry("/RouteReloadsIT.java", "/RouteTrapsIT.java"),
@@ -40,9 +44,11 @@ class TiersTest {
             Map.entry("/SmallHeapIT.java", "/LogMemoryTest.java"),
             Map.entry("/SnapshotIT.java", "/BacklogIT.java"),
             Map.entry("/SpringBookingIT.java", "/DjangoBookingIT.java"),
-            Map.entry("/SpringImportIT.java", "/DjangoImportIT.java"),
+            Map.entry("/SpringExampleIT.java", "/OnPostgresTest.java"),
+            Map.entry("/SpringImportIT.java", "/LongProgramsIT.java"),
             Map.entry("/TeamsPageIT.java", "/SharedByTeamsIT.java"),
-            Map.entry("/TwoClustersThroughGrpcIT.java", "/TwoClustersIT.java"));
+            Map.entry("/TwoClustersThroughGrpcIT.java", "/TwoClustersIT.java"),
+            Map.entry("/UnpluggedHostIT.java", "/ChangedAddressTest.java"));
 
     @Test
     void everyTestClassBelongsToATier() throws IOException {

@@ -87,6 +87,7 @@ class SqsFailoverIT {
 
     /** Both queues have a visibility timeout of 30 minutes. So a job that runs twice was stored twice, and a hidden one never runs. */
     @Test
+    @Tag("full")
     void celeryAndSqsConsumerRunEachJobOnceThroughTheGateway() throws Exception {
         programs.gateway(endpoint, cluster);
         SqsTestQueue jobs = SqsTestQueue.standard(sqs);

@@ -127,6 +127,7 @@ class BacklogIT {
     }
 
     @Test
+    @Tag("full")
     void aChunkThatNoNodeHasStallsOnlyItsQueueUntilItsFileIsBack(@TempDir Path away) throws IOException {
         TestCluster cluster = SCENARIO.cluster();
         NumberedItems stalled = filled("stalled", PORTION_BYTES);

@@ -67,6 +67,7 @@ class FullFollowerIT {
     }
 
     @Test
+    @Tag("full")
     void itCatchesUpWhenItsItemsAreConsumedAndWhenSpaceIsFreed() {
         catchesUpTwice(SPILLING);
     }

@@ -84,6 +84,7 @@ class InteractiveShellIT {
 
     @Test
     @OnProcesses
+    @Tag("full")
     void aPushThatIsCancelledWithoutAQuorumTellsItsRequest() {
         TerminalSession shell = DESK.terminal(160, 24, Desk.XTERM, DESK.environment(), "--deadline", "60s");
         shell.awaitCursorAfter("> ");

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.ftqueue.api.Item;
 import org.ftqueue.it.PageBlocks;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -219,6 +220,7 @@ class JobFilesIT {
     }
 
     @Test
+    @Tag("full")
     void thePageRunsAsShown() throws IOException {
         List<String> steps = List.of(String.join("", PageBlocks.of("jobs/files.md", "console"))
                 .substring("$ ".length())

@@ -11,6 +11,7 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.PageBlocks;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.SharedCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -71,6 +72,7 @@ class ManualExamplesIT {
     }
 
     @Test
+    @Tag("full")
     void theShellAndJavaAddTheSameSchedule() throws IOException {
         run(PageBlocks.of("jobs/schedules.md", "console").get(0).replaceAll("(?m)^\\$ ", ""));
         assertThat(done("schedule list")).contains("report").doesNotContain("cleanup");

@@ -27,6 +27,7 @@ import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.Sql;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -73,6 +74,7 @@ class OutboxCommandIT {
     }
 
     @Test
+    @Tag("full")
     void thePageWorksOnMySql() throws Exception {
         MySql server = SharedDatabases.mariaDb();
         Sql.run(server.dataSource(), "CREATE USER relay@localhost IDENTIFIED BY '" + PASSWORD + "'");

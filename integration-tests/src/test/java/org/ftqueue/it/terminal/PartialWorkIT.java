@@ -27,6 +27,7 @@ import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -70,6 +71,7 @@ class PartialWorkIT {
     }
 
     @Test
+    @Tag("full")
     void anImportGoesOnAfterAnUnknownOutcome() throws Exception {
         String command = importInto("unknown");
         List<NodeId> followers = DESK.cluster().followers();

@@ -7,12 +7,14 @@ import java.nio.file.Path;
 import java.util.TreeSet;
 import org.ftqueue.PlantedBug;
 import org.ftqueue.Slow;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A bug each in outcomes, done items, unique keys and batches, which the seeds of {@link QueueModelTest} must find. */
 @Slow
+@Tag("full")
 class JobMutantsTest {
     enum Mutant {
         A_RELEASE_AFTER_THE_LEASE_EXPIRED_COUNTS_AGAIN(

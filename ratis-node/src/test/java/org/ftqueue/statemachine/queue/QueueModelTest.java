@@ -30,6 +30,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.state.FairSteps;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -187,6 +188,7 @@ class QueueModelTest {
     /** These queues have many chunks, tombstones and runs, and are compacted. */
     @ParameterizedTest
     @CsvSource({"false,1", "true,1", "true,90"})
+    @Tag("full")
     void itDoesSoForLongQueues(boolean spills, int upgradeAt) throws IOException {
         for (long seed : Tier.seeds(Math.max(1, SEEDS / 16))) {
             Random random = new Random(new Random(seed).nextLong());
