@@ -341,7 +341,7 @@ class Worker:
             if wait.stall and options.until_empty:
                 raise wait.stall
             self._found_nothing()
-            if options.until_empty:
+            if options.until_empty and not self._failure:
                 await _left_jobs.report(self._engine, queues, wait.pause)
 
     def _must_not_wait(self) -> bool:

@@ -59,6 +59,15 @@ class FairQueueTest(WithNodes):
         self.assertEqual([client.retry_group(f"{jobs}.dead", group) for group in ("t1", "t12")], [0, 1])
         self.assertEqual([item.state for item in client.items(jobs)], ["leased", "ready"])
 
+    def test_a_worker_that_ends_at_paused_groups_says_so(self):
+        jobs = self.queue()
+        self.client.configure(jobs, fair=True)
+        self.client.push(jobs, "a", group="t1")
+        self.client.pause_group(jobs, "t1")
+        with self.assertLogs("ftqueue", "WARNING") as logged:
+            self.client.work(jobs, self.fail, until_empty=True)
+        self.assertEqual(["is in a paused group" in line for line in logged.output], [True])
+
     def test_tasks_that_a_task_enqueues_keep_its_tenant(self):
         jobs, seen = self.queue(), []
         self.client.configure(jobs, fair=True, keep_done=60)

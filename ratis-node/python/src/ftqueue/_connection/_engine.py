@@ -432,7 +432,7 @@ class ItemWait(NodeWait):
         self.throttled = False
         #: The last rejection, if it was that of a stalled queue.
         self.stall: RejectedError | None = None
-        #: The hint of the last rejection, if it was that of a paused queue.
+        #: The hint of the last rejection, if it was that of a paused queue or of paused groups.
         self.pause = ""
         #: The pop or take that may have got items.
         self._attempted: Command[Any] | None = None
@@ -469,7 +469,7 @@ class ItemWait(NodeWait):
                 self._attempted = None
                 empty_at, self.throttled = error.log_index, error.detail in _THROTTLING
                 self.stall = error if error.detail is Obstacle.STALLED else None
-                self.pause = error.hint if error.detail is Obstacle.PAUSED else ""
+                self.pause = error.hint if error.detail is Obstacle.PAUSED or "' is in a paused group;" in error.hint else ""
                 if self.stall:
                     self._engine.note_stall(error.hint)
             finally:

@@ -6,8 +6,11 @@ import static org.ftqueue.client.UnreliableCluster.QUEUE;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.ftqueue.api.Fairness;
+import org.ftqueue.api.GroupCommand;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.junit.jupiter.api.Test;
@@ -63,5 +66,26 @@ class LeftInQueueTest extends WorkerFixture {
         work(both, 0, this::note);
         cluster.pass(SECOND);
         assertThat(heard).hasSize(2).endsWith("done a");
+    }
+
+    @Test
+    void aWorkerThatEndsAtPausedGroupsSaysSo() {
+        Label tenant = Label.of("t1");
+        order(QueueCommand.Configure.fairness(QUEUE, Fairness.Change.NONE.withFair(true)));
+        order(new QueueCommand.Push(QUEUE, List.of(Item.of("a")), PushOptions.NONE.inGroup(tenant)));
+        order(new GroupCommand.PauseGroup(QUEUE, tenant));
+        work(JOBS.withUntilEmpty(), 0, this::note);
+        cluster.pass(SECOND);
+        assertThat(heard).singleElement().asString().contains("is in a paused group");
+    }
+
+    @Test
+    void aCountThatIsNotAnsweredKeepsTheWorkerOnlyBriefly() {
+        cluster.paceReads(10 * MINUTE);
+        WorkLoop loop = work(WorkOptions.of("results", "jobs").withUntilEmpty(), 0, this::note);
+        cluster.pass(SECOND);
+        assertThat(loop.ended()).isNotDone();
+        cluster.pass(WorkLoop.GRACE_MILLIS);
+        assertThat(loop.ended()).isCompleted();
     }
 }

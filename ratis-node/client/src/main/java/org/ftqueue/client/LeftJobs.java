@@ -7,10 +7,14 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand.Query.Size;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RejectionDetail.Obstacle;
+import org.ftqueue.env.EventThread;
 import org.ftqueue.wire.queue.QueueOps;
 
 /** Finds the jobs that a worker with {@link WorkOptions#untilEmpty} leaves behind. Confined to the client's thread. */
 final class LeftJobs {
+    /** Part of the refusal at a fair queue whose ready jobs are all in paused groups, which has no {@link Obstacle}. */
+    private static final String GROUPS_PAUSED = "' is in a paused group;";
+
     private LeftJobs() {}
 
     /**
@@ -18,18 +22,21 @@ final class LeftJobs {
      * them, so their ready jobs are counted; the right {@code take} allows that.
      *
      * @param lastTake the refusal that ends the worker
-     * @return completes when each count has been answered or has failed
+     * @return completes when each count has been answered or has failed, but within {@link WorkLoop#GRACE_MILLIS}
      */
     static CompletableFuture<Void> report(
             Requests client, List<QueueRef> queues, Outcome.Rejected lastTake, Consumer<String> warning) {
         if (queues.size() == 1) {
-            if (lastTake.detail().orElse(null) == Obstacle.PAUSED) {
+            if (lastTake.detail().orElse(null) == Obstacle.PAUSED || lastTake.hint().contains(GROUPS_PAUSED)) {
                 warning.accept("the worker ends, although jobs may wait: " + lastTake.hint());
             }
             return CompletableFuture.completedFuture(null);
         }
-        return CompletableFuture.allOf(
+        CompletableFuture<Void> counted = CompletableFuture.allOf(
                 queues.stream().map(queue -> count(client, queue, warning)).toArray(CompletableFuture<?>[]::new));
+        EventThread.Timer patience =
+                client.dispatcher().thread().schedule(WorkLoop.GRACE_MILLIS, () -> counted.complete(null));
+        return counted.thenRun(patience::cancel);
     }
 
     private static CompletableFuture<Void> count(Requests client, QueueRef queue, Consumer<String> warning) {

@@ -85,7 +85,7 @@ public interface WorkListener {
 
     /**
      * Jobs stay in their queue against the worker's intent: a rejected job cannot become a dead letter, or a worker with
-     * {@link WorkOptions#untilEmpty} ends although a queue is paused or has ready jobs.
+     * {@link WorkOptions#untilEmpty} ends although jobs wait in a paused queue or group.
      *
      * @param why the cause and the remedy, in one line
      */

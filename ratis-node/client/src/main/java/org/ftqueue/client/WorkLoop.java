@@ -326,7 +326,9 @@ final class WorkLoop {
     private void foundNothing(Outcome.Rejected take) {
         if (options.untilEmpty()) {
             left = 0;
-            endAfter(LeftJobs.report(client, options.queues(), take, why -> tell(hearing -> hearing.leftInQueue(why))));
+            if (faults.suspects() == 0) {
+                endAfter(LeftJobs.report(client, options.queues(), take, why -> tell(each -> each.leftInQueue(why))));
+            }
         } else if (faults.everWorked()) {
             faults.postpone();
         } else if (faults.suspects() > 0) {

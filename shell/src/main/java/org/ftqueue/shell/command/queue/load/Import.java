@@ -101,12 +101,14 @@ final class Import {
             Load all =
                     new Load(operations, steps, key, shell.options().requestId().isPresent());
             if (!plan.dryRun()) {
+                RepeatWarning repeats = new RepeatWarning(shell);
+                // Before the progress bar, unless only a refused step shows that several are needed.
                 if (key == null && steps.largest() < spool.size()) {
-                    new RepeatWarning(shell).give();
+                    repeats.give();
                 }
                 load = all;
                 try (Progress progress = shell.progress("import", spool.size())) {
-                    all.run(progress);
+                    all.run(progress, repeats);
                 }
             }
             return all;
