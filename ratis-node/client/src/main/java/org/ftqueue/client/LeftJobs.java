@@ -46,7 +46,7 @@ final class LeftJobs {
                             if (answer.outcome() instanceof Outcome.Applied size
                                     && QueueOps.SIZE.decodeReply(size.reply()) > 0) {
                                 warning.accept("the worker ends, although queue " + queue
-                                        + " has ready jobs; the queue or their groups may be paused or held back");
+                                        + " has ready jobs; they are paused, or wait for an earlier job of their group");
                             }
                         },
                         client.dispatcher().thread());

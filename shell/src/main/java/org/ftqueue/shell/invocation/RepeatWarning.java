@@ -16,7 +16,7 @@ public final class RepeatWarning {
             shell.output()
                     .remark(
                             "ftq: this file takes several requests; if the command is killed, repeating it pushes the first"
-                                    + " jobs twice; an import with --key is safe to repeat");
+                                    + " jobs twice; only an import that has --key from the start is safe to repeat");
         }
     }
 }

@@ -22,6 +22,7 @@ abstract class ItemBatches implements AutoCloseable {
     private boolean holdsBack;
     private boolean skipsEmpty;
     private long lastLine;
+    private boolean hasMore;
     private ObjLongConsumer<byte[]> observer = (item, line) -> {};
 
     /** Null at the end. */
@@ -93,7 +94,13 @@ abstract class ItemBatches implements AutoCloseable {
             lastLine = items;
             observer.accept(item, lastLine);
         }
+        hasMore = held != null || batch.size() == QueueCommand.MAX_BATCH && left > 0 && ready();
         return batch;
+    }
+
+    /** Returns whether input is known to follow the last batch. */
+    final boolean hasMore() {
+        return hasMore;
     }
 
     final void skip(long count) throws IOException {

@@ -65,9 +65,9 @@ final class PushSteps {
         return first() + lines;
     }
 
-    /** Returns whether, between two steps, the start of a file that can be read again is stored. */
-    boolean hasStoredPartOfFile() {
-        return items() > 0 && file != null && !isStream();
+    /** Returns whether the items come from a file that can be read again. */
+    boolean isFromRegularFile() {
+        return file != null && !isStream();
     }
 
     /** Of all steps. */

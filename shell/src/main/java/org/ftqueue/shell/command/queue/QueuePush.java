@@ -193,7 +193,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
                     new PushRequests(shell, operations, options.unique().isPresent());
             RepeatWarning repeats = new RepeatWarning(shell);
             Function<List<byte[]>, Operations.Done> send = batch -> {
-                if (steps.hasStoredPartOfFile()) {
+                if (batches.hasMore() && steps.isFromRegularFile()) {
                     repeats.give();
                 }
                 steps.next(batch.size(), batches.lastLine());
