@@ -27,7 +27,8 @@ final class LeftJobs {
     static CompletableFuture<Void> report(
             Requests client, List<QueueRef> queues, Outcome.Rejected lastTake, Consumer<String> warning) {
         if (queues.size() == 1) {
-            if (lastTake.detail().orElse(null) == Obstacle.PAUSED || lastTake.hint().contains(GROUPS_PAUSED)) {
+            if (lastTake.detail().orElse(null) == Obstacle.PAUSED
+                    || lastTake.hint().contains(GROUPS_PAUSED)) {
                 warning.accept("the worker ends, although jobs may wait: " + lastTake.hint());
             }
             return CompletableFuture.completedFuture(null);
@@ -45,8 +46,9 @@ final class LeftJobs {
                         answer -> {
                             if (answer.outcome() instanceof Outcome.Applied size
                                     && QueueOps.SIZE.decodeReply(size.reply()) > 0) {
-                                warning.accept("the worker ends, although queue " + queue
-                                        + " has ready jobs; they are paused, or wait for an earlier job of their group");
+                                warning.accept(
+                                        "the worker ends, although queue " + queue
+                                                + " has ready jobs; they are paused, or wait for an earlier job of their group");
                             }
                         },
                         client.dispatcher().thread());
