@@ -23,5 +23,7 @@ async def report(engine: Engine, queues: list[commands.Queue], pause: str) -> No
         with suppress(FtqError):
             if await engine.execute(commands.size(queue)):
                 log.warning(
-                    "the worker ends, although queue %r has ready jobs; they are paused, or wait for an earlier job of their group", queue
+                    "the worker ends, although queue %r has ready jobs;"
+                    " they are paused, or wait for an earlier job of their group",
+                    queue,
                 )
