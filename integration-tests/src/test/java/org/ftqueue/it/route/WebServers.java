@@ -3,6 +3,7 @@ package org.ftqueue.it.route;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.ftqueue.FreePorts;
 import org.ftqueue.api.ItemId;
@@ -23,6 +24,7 @@ final class WebServers implements AutoCloseable {
 
     private final Path directory;
     private Process nginx;
+    private String trustOptions = "";
 
     WebServers(Path directory) {
         this.directory = directory;
@@ -38,7 +40,7 @@ final class WebServers implements AutoCloseable {
                 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost -keyout route.key -out route.pem
                 "$JAVA_HOME/bin/keytool" -importcert -noprompt -file route.pem -keystore trust.p12 -storepass trusted
                 """).finish();
-        programs.set("FTQ_CLI_OPTS", "-Djavax.net.ssl.trustStore=trust.p12 -Djavax.net.ssl.trustStorePassword=trusted");
+        trustOptions = " -Djavax.net.ssl.trustStore=trust.p12 -Djavax.net.ssl.trustStorePassword=trusted";
         Files.writeString(
                 directory.resolve("nginx.conf"),
                 Files.readString(SOURCES.resolve("nginx.conf"))
@@ -70,7 +72,9 @@ final class WebServers implements AutoCloseable {
 
     /** Starts {@code ftq work} with these words, which are separated by spaces. */
     SqsPrograms.Running work(TestCluster cluster, String words) throws IOException {
-        ClassArchive.variables(cluster.distribution()).forEach(programs::set);
+        Map<String, String> variables = ClassArchive.variables(cluster.distribution());
+        variables.forEach(programs::set);
+        programs.set("FTQ_CLI_OPTS", variables.getOrDefault("FTQ_CLI_OPTS", "") + trustOptions);
         programs.set("FTQ_CONNECT", NodeAddress.join(cluster.addresses()));
         return programs.start(Stream.concat(
                         Stream.of(cluster.distribution().home().resolve("bin/ftq"), "work"),
