@@ -99,6 +99,9 @@ class CeleryPageIT {
     }
 
     private static void createQueue(String label) throws IOException {
+        if (!label.equals("celery")) {
+            ftq(command(TLS, 0).replace("celery", label));
+        }
         ftq(command(CREATE, 0).replace("celery", label));
         ftq(command(CREATE, 1).replace("celery", label));
     }
