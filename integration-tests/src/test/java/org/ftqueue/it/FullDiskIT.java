@@ -97,7 +97,7 @@ class FullDiskIT {
             assertThat(push(client)).isInstanceOf(Outcome.Applied.class);
         }
         NodeId full = cluster.followers().get(0);
-        cluster.smallDisk(full).leaveFree(HARDLY_ANY_KIBIBYTES);
+        cluster.smallDisk(full).leaveFreeOfPresentSpace(HARDLY_ANY_KIBIBYTES);
         Awaitility.await(full + " to delete its older snapshot and log")
                 .until(() -> cluster.smallDisk(full).freeBytes() > KEPT_FREE_BYTES);
         int before = cluster.log(full).length();

@@ -45,9 +45,18 @@ public final class SmallDisk implements AutoCloseable {
 
     /** Fills it, or fills it up again, until no more than this is free; 0 leaves not a byte. */
     public void leaveFree(int kibibytes) {
+        fill(kibibytes, Long.MAX_VALUE);
+    }
+
+    /** Does the same as {@link #leaveFree}, but does not take the space that the node frees meanwhile. */
+    public void leaveFreeOfPresentSpace(int kibibytes) {
+        fill(kibibytes, freeBytes() - kibibytes * 1024L);
+    }
+
+    private void fill(int kibibytes, long mostBytes) {
         byte[] block = new byte[BLOCK];
         try (OutputStream out = Files.newOutputStream(directory.resolve(BALLAST), CREATE, APPEND)) {
-            while (freeBytes() >= (kibibytes * 1024L) + BLOCK) {
+            for (long taken = 0; taken < mostBytes && freeBytes() >= (kibibytes * 1024L) + BLOCK; taken += BLOCK) {
                 out.write(block);
             }
         } catch (IOException full) {
