@@ -57,6 +57,19 @@ class PartialWorkIT {
     }
 
     @Test
+    void aPipeThatTakesSeveralRequestsWarnsOnceOfARepeat() throws Exception {
+        done("queue create slow-pipe");
+        Process push = start("queue push slow-pipe --file -");
+        for (int line = 1; line <= 3; line++) {
+            push.getOutputStream().write(Item.of("a\n"));
+            push.getOutputStream().flush();
+            String size = line + "\n";
+            Awaitility.await().until(() -> done("queue size slow-pipe").equals(size));
+        }
+        assertThat(signalled(push)).containsOnlyOnce("repeating it pushes the first jobs twice");
+    }
+
+    @Test
     void anImportGoesOnAfterASignalAndAnExportSaysThatItIsIncomplete() throws Exception {
         String command = importInto("signalled");
         Process load = start(command);

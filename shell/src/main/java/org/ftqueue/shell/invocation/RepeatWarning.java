@@ -1,6 +1,6 @@
 package org.ftqueue.shell.invocation;
 
-/** Warns that a file is loaded in several requests without a key, since a killed command cannot say how far it came. For one thread. */
+/** Warns that jobs are loaded in several requests without a key, since a killed command cannot say how far it came. For one thread. */
 public final class RepeatWarning {
     private final Invocation shell;
     private boolean given;
@@ -15,7 +15,7 @@ public final class RepeatWarning {
             given = true;
             shell.output()
                     .remark(
-                            "ftq: this file takes several requests; if the command is killed, repeating it pushes the first"
+                            "ftq: this input takes several requests; if the command is killed, repeating it pushes the first"
                                     + " jobs twice; only an import that has --key from the start is safe to repeat");
         }
     }

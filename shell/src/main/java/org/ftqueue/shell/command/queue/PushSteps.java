@@ -65,11 +65,6 @@ final class PushSteps {
         return first() + lines;
     }
 
-    /** Returns whether the items come from a file that can be read again. */
-    boolean isFromRegularFile() {
-        return file != null && !isStream();
-    }
-
     /** Of all steps. */
     long items() {
         return before + items;

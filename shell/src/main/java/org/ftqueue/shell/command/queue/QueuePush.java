@@ -193,7 +193,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
                     new PushRequests(shell, operations, options.unique().isPresent());
             RepeatWarning repeats = new RepeatWarning(shell);
             Function<List<byte[]>, Operations.Done> send = batch -> {
-                if (batches.hasMore() && steps.isFromRegularFile()) {
+                if (batches.hasMore() || steps.items() > 0) {
                     repeats.give();
                 }
                 steps.next(batch.size(), batches.lastLine());
