@@ -153,6 +153,27 @@ class RouteTrapsIT extends RouteFixture {
         await().until(() -> route.jobs().size() == 3);
     }
 
+    /** It is due when the pause ends, and has kept its place at the front. */
+    @Test
+    void aJobThatIsAlwaysRefusedLetsOthersPass() throws IOException {
+        allowDeliveries(1_000);
+        AtomicInteger refusals = new AtomicInteger();
+        serve(job -> job.field("item").equals("good")
+                ? TestRoute.DONE
+                : new Reply(429, "", Map.of("Retry-After", refusals.incrementAndGet() == 1 ? "1" : "1800")));
+        ItemId bad = push("bad");
+        WorkerClock clock = startInVirtualTime(OPTIONS);
+        await().until(() -> status(bad).failure().isPresent() && status(bad).state() == ItemState.READY);
+        ItemId good = push("good");
+
+        clock.pass(Duration.ofSeconds(1));
+        await().until(() -> refusals.get() == 2 && status(bad).state() == ItemState.DELAYED);
+        clock.pass(Duration.ofSeconds(5));
+
+        assertEndsAs(good, ItemState.DONE);
+        assertThat(status(bad).dueAt().orElseThrow()).isAfter(Instant.now().plus(Duration.ofMinutes(20)));
+    }
+
     /** Status 0 is a closed connection, after which some clients repeat a POST. */
     @ParameterizedTest
     @ValueSource(ints = {504, 0})

@@ -133,11 +133,13 @@ final class RouteRequests implements AutoCloseable {
         boolean away = isAway(item, startNanos);
         if (!away
                 && (kind == Exchange.Kind.BUSY || kind == Exchange.Kind.UNAVAILABLE || kind == Exchange.Kind.UNSENT)) {
+            // A job that is always refused would be first after each pause, and begin the next one.
+            Optional<Duration> asked = item.failure().isEmpty() ? exchange.retryAfter() : Optional.empty();
             pauseQueue.accept(
                     item,
                     busyQueues
                             .computeIfAbsent(item.queue(), queue -> new Pauses())
-                            .begin(exchange.retryAfter()));
+                            .begin(asked));
         }
         if (away && (kind == Exchange.Kind.BAD_GATEWAY || exchange.keeps() != Keeps.NOTHING)) {
             turns.suspect(item);
