@@ -46,27 +46,29 @@ class PartialWorkIT {
     }
 
     @Test
-    void aPushThatWaitsForItsInputNamesTheNextLine() throws Exception {
+    void aPushThatWaitsForItsInputNamesTheNextLineAndStoresNoPartOfIt() throws Exception {
         done("queue create piped");
         Process push = start("queue push piped --file -");
-        push.getOutputStream().write(Item.of("a\nb\nc\n"));
+        push.getOutputStream().write(Item.of("a\nb\nc\nhal"));
         push.getOutputStream().flush();
         awaitItems("piped");
+        assertThat(DESK.home().resolve("said")).content().contains("repeating it pushes the first jobs twice");
+
         assertThat(signalled(push))
-                .isEqualTo("ftq: interrupted\nftq: 3 items were pushed before; continue with --from-line 4\n");
+                .endsWith("\nftq: interrupted\nftq: 3 items were pushed before; continue with --from-line 4\n");
+        assertThat(done("queue pop piped --count 9")).isEqualTo("a\nb\nc\n");
     }
 
     @Test
-    void aPipeThatTakesSeveralRequestsWarnsOnceOfARepeat() throws Exception {
-        done("queue create slow-pipe");
-        Process push = start("queue push slow-pipe --file -");
-        for (int line = 1; line <= 3; line++) {
-            push.getOutputStream().write(Item.of("a\n"));
-            push.getOutputStream().flush();
-            String size = line + "\n";
-            Awaitility.await().until(() -> done("queue size slow-pipe").equals(size));
-        }
-        assertThat(signalled(push)).containsOnlyOnce("repeating it pushes the first jobs twice");
+    void aPipeThatEndsInALineGetsAWarning() {
+        done("queue create cut");
+        assertThat(DESK.ftq().reading("a\nhal").run("queue", "push", "cut", "--file", "-"))
+                .isEqualTo(
+                        new Ended(
+                                0,
+                                "",
+                                "ftq: standard input ends without a line end; if its writer has died, the last item is incomplete\n"));
+        assertThat(done("queue pop cut --count 9")).isEqualTo("a\nhal\n");
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.ftqueue.shell.invocation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.GroupView;
+import org.ftqueue.shell.environment.PipedInput;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalDirectory;
 import org.ftqueue.shell.render.Output;
@@ -247,12 +249,16 @@ public record Invocation(
         return Set.of("y", "yes").contains(answer);
     }
 
-    /** Standard input, for {@code --file -}. */
-    public InputStream dataInput() {
+    /** Opens a file of data, or standard input for {@code -}. Whatever is no regular file is a {@link PipedInput}. */
+    public InputStream dataInput(Path file) throws IOException {
+        if (!file.toString().equals("-")) {
+            InputStream in = Files.newInputStream(file);
+            return Files.isRegularFile(file) ? in : PipedInput.of(in);
+        }
         if (inputUse == InputUse.PROMPT || inputUse == InputUse.SCRIPT) {
             throw Failure.usage("--file - reads standard input, which is where the commands come from; name a file");
         }
-        return environment.in();
+        return PipedInput.of(environment.in());
     }
 
     /** Returns the directory for temporary files: that in {@code TMPDIR}, or the JVM's. */

@@ -15,8 +15,8 @@ public final class RepeatWarning {
             given = true;
             shell.output()
                     .remark(
-                            "ftq: this input takes several requests; if the command is killed, repeating it pushes the first"
-                                    + " jobs twice; only an import that has --key from the start is safe to repeat");
+                            "ftq: this input is stored in parts; if the command is killed, repeating it pushes the first"
+                                    + " jobs twice; only a 'queue import' that has --key from the start is safe to repeat");
         }
     }
 }

@@ -3,7 +3,6 @@ package org.ftqueue.shell.command.chat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.ftqueue.api.ChatCommand;
@@ -84,13 +83,10 @@ final class ChatSend extends ShellCommand implements DashedWords {
     }
 
     private String ofFile(Invocation shell) throws IOException {
-        if (!file.equals(Path.of("-"))) {
-            Failure.refuseDirectory(file);
-            try (InputStream in = Files.newInputStream(file)) {
-                return read(file.toString(), in);
-            }
+        Failure.refuseDirectory(file);
+        try (InputStream in = shell.dataInput(file)) {
+            return read(file.equals(Path.of("-")) ? "standard input" : file.toString(), in);
         }
-        return read("standard input", shell.dataInput());
     }
 
     /** What ends the last line is no part of the text. */

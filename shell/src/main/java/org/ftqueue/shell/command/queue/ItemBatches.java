@@ -6,10 +6,12 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.PipedInput;
 import org.ftqueue.text.TextLines;
 
 /** Items cut into batches that one push carries. For a file, the cuts depend on its content alone. */
@@ -23,6 +25,7 @@ abstract class ItemBatches implements AutoCloseable {
     private boolean skipsEmpty;
     private long lastLine;
     private boolean hasMore;
+    private Optional<PipedInput> pipe = Optional.empty();
     private ObjLongConsumer<byte[]> observer = (item, line) -> {};
 
     /** Null at the end. */
@@ -94,11 +97,24 @@ abstract class ItemBatches implements AutoCloseable {
             lastLine = items;
             observer.accept(item, lastLine);
         }
-        hasMore = held != null || batch.size() == QueueCommand.MAX_BATCH && left > 0 && ready();
+        hasMore = held != null
+                || left > 0
+                        && (batch.size() == QueueCommand.MAX_BATCH && ready()
+                                || pipe.filter(PipedInput::isOpen).isPresent());
         return batch;
     }
 
-    /** Returns whether input is known to follow the last batch. */
+    /** Names the pipe that the lines are read from. */
+    final void comeFrom(PipedInput source) {
+        pipe = Optional.of(source);
+    }
+
+    /** Returns whether the lines come from a pipe that {@link PipedInput#seemsCutOff}. */
+    final boolean seemsCutOff() {
+        return pipe.filter(PipedInput::seemsCutOff).isPresent();
+    }
+
+    /** Returns whether input follows the last batch, or may still be written. */
     final boolean hasMore() {
         return hasMore;
     }

@@ -18,6 +18,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.PipedInput;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
@@ -146,7 +147,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
 
     private byte[] wholeFile(Invocation shell) throws IOException {
         Failure.refuseDirectory(file);
-        try (InputStream in = file.equals(STANDARD_INPUT) ? shell.dataInput() : Files.newInputStream(file)) {
+        try (InputStream in = shell.dataInput(file)) {
             byte[] body = in.readNBytes(Item.MAX_BYTES + 1);
             if (body.length > Item.MAX_BYTES) {
                 throw Failure.usage(source() + " is longer than " + Item.MAX_BYTES
@@ -193,8 +194,11 @@ final class QueuePush extends ShellCommand implements DashedWords {
                     new PushRequests(shell, operations, options.unique().isPresent());
             RepeatWarning repeats = new RepeatWarning(shell);
             Function<List<byte[]>, Operations.Done> send = batch -> {
-                if (batches.hasMore() || steps.items() > 0) {
+                if (batches.hasMore()) {
                     repeats.give();
+                }
+                if (batches.seemsCutOff()) {
+                    suspects.cutOff();
                 }
                 steps.next(batch.size(), batches.lastLine());
                 Operations.Done stored = requests.send(new QueueCommand.Push(queue, batch, options));
@@ -302,7 +306,14 @@ final class QueuePush extends ShellCommand implements DashedWords {
         if (toLine != null && toLine < fromLine) {
             throw Failure.usage("--to-line " + toLine + " is before the first line to push, " + fromLine);
         }
-        ItemBatches batches = file.equals(STANDARD_INPUT) ? items(source(), shell.dataInput()) : ofFile(file, steps);
+        if (!file.equals(STANDARD_INPUT)) {
+            check(file, steps);
+        }
+        InputStream in = shell.dataInput(file);
+        ItemBatches batches = items(source(), in);
+        if (in instanceof PipedInput pipe) {
+            batches.comeFrom(pipe);
+        }
         batches.skip(fromLine - 1);
         if (toLine != null) {
             batches.end(toLine - fromLine + 1);
@@ -318,7 +329,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
     }
 
     /** Looked through before anything is pushed: half of a file would be in the way when the whole is pushed. */
-    private ItemBatches ofFile(Path path, PushSteps steps) throws IOException {
+    private void check(Path path, PushSteps steps) throws IOException {
         Failure.refuseDirectory(path);
         if (Files.isRegularFile(path)) {
             try (ItemBatches all = items(path.toString(), Files.newInputStream(path))) {
@@ -329,7 +340,6 @@ final class QueuePush extends ShellCommand implements DashedWords {
                 throw steps.interrupted(failure);
             }
         }
-        return items(path.toString(), Files.newInputStream(path));
     }
 
     private ItemBatches items(String source, InputStream in) {

@@ -14,6 +14,7 @@ final class SuspectLines {
     private final String source;
     private final List<String> untold = new ArrayList<>();
     private boolean sawEmpty;
+    private boolean sawCut;
 
     /** @param source the file as messages name it */
     SuspectLines(String source) {
@@ -39,6 +40,14 @@ final class SuspectLines {
         }
         if (line == 1) {
             examineFirst(new String(item, StandardCharsets.UTF_8).strip());
+        }
+    }
+
+    /** Notes that a pipe has ended in the middle of a line. */
+    void cutOff() {
+        if (!sawCut) {
+            sawCut = true;
+            untold.add(source + " ends without a line end; if its writer has died, the last item is incomplete");
         }
     }
 

@@ -29,7 +29,7 @@ record InputFile(Path path, FileOptions options, Invocation shell, PartialWork w
     void read(Consumer<Job> jobs) throws IOException {
         List<String> guesses = new ArrayList<>();
         boolean sized = !isStandardInput() && Files.isRegularFile(path);
-        try (InputStream in = isStandardInput() ? shell.dataInput() : work.blocking(() -> Files.newInputStream(path));
+        try (InputStream in = work.blocking(() -> shell.dataInput(path));
                 Progress progress = sized ? shell.progress("check", Files.size(path)) : Progress.silent()) {
             format().read(watched(in, progress), jobs, guesses::add);
         } finally {

@@ -2,7 +2,6 @@ package org.ftqueue.shell.command.queue.repair;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -75,7 +74,7 @@ public final class NewBody {
                 body -> send(queue, new Repair.Target(SeenJob.of(job), body), fromStart, shell);
         if (file != null) {
             Failure.refuseDirectory(file);
-            try (InputStream in = file.toString().equals("-") ? shell.dataInput() : Files.newInputStream(file)) {
+            try (InputStream in = shell.dataInput(file)) {
                 byte[] body = in.readNBytes(Item.MAX_BYTES + 1);
                 if (body.length == 0) {
                     throw Failure.usage(
