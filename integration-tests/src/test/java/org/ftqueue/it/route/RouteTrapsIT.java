@@ -168,7 +168,6 @@ class RouteTrapsIT extends RouteFixture {
 
         clock.pass(Duration.ofSeconds(1));
         await().until(() -> refusals.get() == 2 && status(bad).state() == ItemState.DELAYED);
-        clock.pass(Duration.ofSeconds(5));
 
         assertEndsAs(good, ItemState.DONE);
         assertThat(status(bad).dueAt().orElseThrow()).isAfter(Instant.now().plus(Duration.ofMinutes(20)));

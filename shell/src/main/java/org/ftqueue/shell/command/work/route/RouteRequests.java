@@ -2,13 +2,10 @@ package org.ftqueue.shell.command.work.route;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.RemoteWork;
 import org.ftqueue.client.RemoteWork.AttemptFailure;
 import org.ftqueue.client.RemoteWork.Blame;
@@ -37,7 +34,7 @@ final class RouteRequests implements AutoCloseable {
     private final RequestTurns turns = new RequestTurns();
     private final Capacity capacity;
     private final Thread capacityProbes;
-    private final Map<QueueRef, Pauses> busyQueues = new ConcurrentHashMap<>();
+    private final BusyQueues busyQueues = new BusyQueues();
     private volatile BiConsumer<WorkItem, Duration> pauseQueue = (item, pause) -> {};
 
     RouteRequests(
@@ -97,7 +94,7 @@ final class RouteRequests implements AutoCloseable {
             throw failure(item, exchange, startNanos, alone);
         }
         turns.clear(item);
-        busyQueues.remove(item.queue());
+        busyQueues.answered(item.queue(), item.id());
         availability.answered();
         return exchange.answer().get();
     }
@@ -133,13 +130,9 @@ final class RouteRequests implements AutoCloseable {
         boolean away = isAway(item, startNanos);
         if (!away
                 && (kind == Exchange.Kind.BUSY || kind == Exchange.Kind.UNAVAILABLE || kind == Exchange.Kind.UNSENT)) {
-            // A job that is always refused would be first after each pause, and begin the next one.
-            Optional<Duration> asked = item.failure().isEmpty() ? exchange.retryAfter() : Optional.empty();
-            pauseQueue.accept(
-                    item,
-                    busyQueues
-                            .computeIfAbsent(item.queue(), queue -> new Pauses())
-                            .begin(asked));
+            busyQueues
+                    .refused(item.queue(), item.id(), exchange.retryAfter())
+                    .ifPresent(pause -> pauseQueue.accept(item, pause));
         }
         if (away && (kind == Exchange.Kind.BAD_GATEWAY || exchange.keeps() != Keeps.NOTHING)) {
             turns.suspect(item);
