@@ -60,15 +60,13 @@ class PartialWorkIT {
     }
 
     @Test
-    void aPipeThatEndsInALineGetsAWarning() {
+    void aPipeThatEndsInALineGetsAWarningAndAFileDoesNot() {
         done("queue create cut");
-        assertThat(DESK.ftq().reading("a\nhal").run("queue", "push", "cut", "--file", "-"))
-                .isEqualTo(
-                        new Ended(
-                                0,
-                                "",
-                                "ftq: standard input ends without a line end; if its writer has died, the last item is incomplete\n"));
-        assertThat(done("queue pop cut --count 9")).isEqualTo("a\nhal\n");
+        FtqCommand ftq = DESK.ftq().reading("a\nhal");
+        assertThat(ftq.shell("cat | ftq queue push cut --file -").err())
+                .containsOnlyOnce("the last item is incomplete");
+        assertThat(ftq.shell("ftq queue push cut --file -")).isEqualTo(new Ended(0, "", ""));
+        assertThat(done("queue pop cut --count 9")).isEqualTo("a\nhal\na\nhal\n");
     }
 
     @Test

@@ -183,9 +183,19 @@ public final class TextLines implements AutoCloseable {
             encoding = "UTF-16";
             boolean bigEndian = (block[0] & 0xFF) == OTHER_NO_SUCH_BYTE;
             InputStream begun = new ByteArrayInputStream(Arrays.copyOfRange(block, 2, end));
-            in = new Utf16Stream(new SequenceInputStream(begun, in), bigEndian);
+            in = new Utf16Stream(joined(begun, in), bigEndian);
             end = 0;
         }
+    }
+
+    /** A plain {@link SequenceInputStream} reports nothing available at the end of its first part. */
+    private static InputStream joined(InputStream first, InputStream second) {
+        return new SequenceInputStream(first, second) {
+            @Override
+            public int available() throws IOException {
+                return first.available() > 0 ? first.available() : second.available();
+            }
+        };
     }
 
     /** Bytes up to what ends the line; null at the end of the text. */

@@ -65,7 +65,7 @@ public final class PipedInput extends InputStream {
      * @param gathering so long after the first bytes, {@link #available} waits for more, so that a short input is seen whole
      * @param signalDelay how late an end is passed on that may come from a signal
      */
-    static PipedInput of(InputStream source, Duration gathering, Duration signalDelay) {
+    public static PipedInput of(InputStream source, Duration gathering, Duration signalDelay) {
         PipedInput input = new PipedInput(source, gathering, signalDelay);
         input.reader.start();
         return input;
@@ -152,11 +152,12 @@ public final class PipedInput extends InputStream {
             begun = true;
             gatheringEndNanos = System.nanoTime() + gathering.toNanos();
         }
+        boolean completesLineFeed = held.length > 0 && held[held.length - 1] == '\n' && bytes[0] == 0;
         int kept = held.length - at;
         held = Arrays.copyOfRange(held, at, held.length + bytes.length);
         System.arraycopy(bytes, 0, held, kept, bytes.length);
         at = 0;
-        complete = endOfLines(held, held.length);
+        complete = Math.max(endOfLines(held, held.length), completesLineFeed ? 1 : 0);
         sawLineEnd |= complete > 0;
         if (complete == 0 && held.length > BLOCK_BYTES) {
             // A long line is passed on in parts. Its last byte stays, as the sign that it is incomplete.

@@ -1,5 +1,6 @@
 package org.ftqueue.shell.invocation;
 
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -258,7 +259,8 @@ public record Invocation(
         if (inputUse == InputUse.PROMPT || inputUse == InputUse.SCRIPT) {
             throw Failure.usage("--file - reads standard input, which is where the commands come from; name a file");
         }
-        return PipedInput.of(environment.in());
+        InputStream in = environment.in();
+        return in instanceof FileInputStream && Files.isRegularFile(Path.of("/dev/stdin")) ? in : PipedInput.of(in);
     }
 
     /** Returns the directory for temporary files: that in {@code TMPDIR}, or the JVM's. */

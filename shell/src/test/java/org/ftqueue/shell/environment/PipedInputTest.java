@@ -77,6 +77,20 @@ class PipedInputTest {
         assertThat(seemsCutOff("a".getBytes(UTF_8))).isFalse();
     }
 
+    @Test
+    void aLineEndOfUtf16MayComeInTwoParts() throws IOException {
+        InputStream byteByByte = new ByteArrayInputStream("a\nb\n".getBytes(UTF_16LE)) {
+            @Override
+            public synchronized int read(byte[] into, int offset, int length) {
+                return super.read(into, offset, 1);
+            }
+        };
+        try (PipedInput input = PipedInput.of(byteByByte, LONG, Duration.ZERO)) {
+            assertThat(input.readAllBytes()).asString(UTF_16LE).isEqualTo("a\nb\n");
+            assertThat(input.seemsCutOff()).isFalse();
+        }
+    }
+
     private static boolean seemsCutOff(byte[] bytes) throws IOException {
         try (PipedInput input = of(bytes)) {
             assertThat(input.readAllBytes()).isEqualTo(bytes);

@@ -83,10 +83,14 @@ final class ChatSend extends ShellCommand implements DashedWords {
     }
 
     private String ofFile(Invocation shell) throws IOException {
-        Failure.refuseDirectory(file);
-        try (InputStream in = shell.dataInput(file)) {
-            return read(file.equals(Path.of("-")) ? "standard input" : file.toString(), in);
+        if (!file.equals(Path.of("-"))) {
+            Failure.refuseDirectory(file);
+            try (InputStream in = shell.dataInput(file)) {
+                return read(file.toString(), in);
+            }
         }
+        // It stays open, since a password may be typed next.
+        return read("standard input", shell.dataInput(file));
     }
 
     /** What ends the last line is no part of the text. */

@@ -25,6 +25,7 @@ abstract class ItemBatches implements AutoCloseable {
     private boolean skipsEmpty;
     private long lastLine;
     private boolean hasMore;
+    private boolean seemsCutOff;
     private Optional<PipedInput> pipe = Optional.empty();
     private ObjLongConsumer<byte[]> observer = (item, line) -> {};
 
@@ -77,7 +78,8 @@ abstract class ItemBatches implements AutoCloseable {
     final List<byte[]> next() throws IOException {
         List<byte[]> batch = new ArrayList<>();
         long bytes = 0;
-        while (batch.size() < QueueCommand.MAX_BATCH && (held != null || batch.isEmpty() || holdsBack || ready())) {
+        while (batch.size() < QueueCommand.MAX_BATCH
+                && (held != null || left > 0 && (batch.isEmpty() || holdsBack || ready()))) {
             byte[] item = held != null ? held : checkedItem();
             held = null;
             if (item == null) {
@@ -101,6 +103,7 @@ abstract class ItemBatches implements AutoCloseable {
                 || left > 0
                         && (batch.size() == QueueCommand.MAX_BATCH && ready()
                                 || pipe.filter(PipedInput::isOpen).isPresent());
+        seemsCutOff = held == null && pipe.filter(PipedInput::seemsCutOff).isPresent() && !ready();
         return batch;
     }
 
@@ -109,9 +112,9 @@ abstract class ItemBatches implements AutoCloseable {
         pipe = Optional.of(source);
     }
 
-    /** Returns whether the lines come from a pipe that {@link PipedInput#seemsCutOff}. */
+    /** Returns whether the last batch has the last line of a pipe that {@link PipedInput#seemsCutOff}. */
     final boolean seemsCutOff() {
-        return pipe.filter(PipedInput::seemsCutOff).isPresent();
+        return seemsCutOff;
     }
 
     /** Returns whether input follows the last batch, or may still be written. */
@@ -151,7 +154,7 @@ abstract class ItemBatches implements AutoCloseable {
 
             @Override
             boolean ready() {
-                return true;
+                return rest.hasNext();
             }
         };
     }

@@ -14,7 +14,6 @@ final class SuspectLines {
     private final String source;
     private final List<String> untold = new ArrayList<>();
     private boolean sawEmpty;
-    private boolean sawCut;
 
     /** @param source the file as messages name it */
     SuspectLines(String source) {
@@ -45,10 +44,7 @@ final class SuspectLines {
 
     /** Notes that a pipe has ended in the middle of a line. */
     void cutOff() {
-        if (!sawCut) {
-            sawCut = true;
-            untold.add(source + " ends without a line end; if its writer has died, the last item is incomplete");
-        }
+        untold.add(source + " ends without a line end; if its writer has died, the last item is incomplete");
     }
 
     private void examineFirst(String line) {

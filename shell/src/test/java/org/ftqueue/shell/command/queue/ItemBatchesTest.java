@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -13,8 +14,11 @@ import java.util.List;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.PipedInput;
 import org.ftqueue.text.TextLines;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ItemBatchesTest {
 
@@ -92,6 +96,40 @@ class ItemBatchesTest {
         again.end(2);
         again.holdBack();
         assertThat(sizes(again)).containsExactly(2);
+    }
+
+    @Test
+    void aFullBatchOfArgumentsCanBeTheLast() throws IOException {
+        ItemBatches batches = ItemBatches.of(Collections.nCopies(QueueCommand.MAX_BATCH, new byte[1]));
+        assertThat(batches.next()).hasSize(QueueCommand.MAX_BATCH);
+        assertThat(batches.hasMore()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
+    void aShortPipeIsOneBatchInEachEncoding(String encoding) throws IOException {
+        try (ItemBatches batches = piped(("x".repeat(20) + "\n").repeat(5_000).getBytes(encoding))) {
+            assertThat(batches.next()).hasSize(5_000);
+            assertThat(batches.hasMore()).isFalse();
+            assertThat(batches.seemsCutOff()).isFalse();
+        }
+    }
+
+    @Test
+    void aCutLineThatIsNotPushedIsNoReasonToWarn() throws IOException {
+        try (ItemBatches batches = piped(Item.of("a\nb\nc"))) {
+            batches.end(2);
+            assertThat(texts(batches.next())).containsExactly("a", "b");
+            assertThat(batches.hasMore()).isFalse();
+            assertThat(batches.seemsCutOff()).isFalse();
+        }
+    }
+
+    private static ItemBatches piped(byte[] bytes) {
+        PipedInput pipe = PipedInput.of(new ByteArrayInputStream(bytes), Duration.ofHours(1), Duration.ZERO);
+        ItemBatches batches = ItemBatches.ofText(new TextLines("pipe", pipe, TextLines.End.LINE_FEED, Item.MAX_BYTES));
+        batches.comeFrom(pipe);
+        return batches;
     }
 
     /** Nobody knows whether there is more. */
