@@ -14,8 +14,8 @@ import org.ftqueue.api.QueueRef;
  * refusals began a pause, no other job would run. So only its first does. Thread-safe.
  */
 final class BusyQueues {
-    /** Under a lasting limit, each pause adds a job. Beyond so many, their refusals pause again, which spares the rest of the backlog. */
-    static final int MOST_REMEMBERED = 100;
+    /** Under a limit on all jobs, each pause adds one that is retried without a pause and uses up attempts. Beyond so many, each refusal pauses. */
+    static final int MOST_REMEMBERED = 10;
 
     private final Map<QueueRef, Pauses> pauses = new HashMap<>();
 

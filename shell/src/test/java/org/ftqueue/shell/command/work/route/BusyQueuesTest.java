@@ -31,9 +31,10 @@ class BusyQueuesTest {
         assertThat(pausesInARoundOf(BusyQueues.MOST_REMEMBERED)).isOne();
     }
 
+    /** Without these pauses, an ordinary quota makes dead letters of a backlog. */
     @Test
-    void aLimitThatRefusesManyJobsPausesAtEachRefusal() {
-        int jobs = BusyQueues.MOST_REMEMBERED + 1;
+    void aLimitThatRefusesElevenJobsPausesAtEachRefusal() {
+        int jobs = 11;
         assertThat(pausesInARoundOf(jobs)).isEqualTo(jobs);
         assertThat(pausesInARoundOf(jobs)).isEqualTo(jobs);
     }
