@@ -43,7 +43,7 @@ class RollingUpgradeIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"V0_2_0", "V0_3_0", "V0_4_0", "V0_5_0", "V0_6_0"})
+    @EnumSource(names = {"V0_2_0", "V0_3_0", "V0_4_0", "V0_5_0", "V0_6_0", "V0_7_0"})
     @Tag("full")
     void anUpgradeCanSkipReleases(Release release) throws Exception {
         assertUpgradesFrom(release);

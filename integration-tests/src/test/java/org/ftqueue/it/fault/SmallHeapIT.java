@@ -84,10 +84,11 @@ class SmallHeapIT {
         }
     }
 
+    /** 0.7.0 is the last release whose log can be longer than a small heap allows. */
     @Test
-    void aNodeStartsOnALongLogOfTheLastRelease() throws Exception {
+    void aNodeStartsOnALongLogOfAnEarlierRelease() throws Exception {
         Distribution release =
-                Distribution.baseline().orElseGet(() -> Release.PREVIOUS.distribution(System.out::println));
+                Distribution.baseline().orElseGet(() -> Release.V0_7_0.distribution(System.out::println));
         try (TestCluster cluster = TestCluster.start(release, spec(1, 128));
                 FtqClient client = FtqClient.connect(options(cluster))) {
             NodeId node = cluster.awaitLeader();

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.Label;
@@ -30,6 +31,7 @@ import org.ftqueue.it.process.Python;
 import org.ftqueue.it.release.Releases;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
+import org.ftqueue.it.upgrade.Release;
 import org.ftqueue.node.FtqNode;
 import org.ftqueue.node.StartMode;
 import org.ftqueue.outbox.Sql;
@@ -58,9 +60,11 @@ class UnsentPushesIT {
     private FtqNode node;
     private Process worker;
 
+    /** The second tier takes only the last release. */
     static Stream<Arguments> releasesAndLanguages() {
         return Releases.files("serials.txt").stream()
                 .map(Path::getParent)
+                .filter(release -> Tier.sized(release.endsWith(Release.PREVIOUS.toString()), true))
                 .flatMap(release -> Stream.of(Arguments.of(release, "java"), Arguments.of(release, "python")));
     }
 

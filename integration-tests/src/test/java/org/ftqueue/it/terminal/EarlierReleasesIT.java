@@ -71,6 +71,9 @@ class EarlierReleasesIT {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final Pattern NUMBER = Pattern.compile("\\d[\\d.,]*");
+    private static final String HALT_FILE = "halted/data/n1/halt.txt";
+    private static final Pattern ADVISED_INDEX = Pattern.compile("--before (\\d+)");
+    private static final Pattern VALID_SERIAL_NUMBER = Pattern.compile("(?m)revoke-certificate .*\\b([0-9a-f]+)$");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path files;
@@ -85,6 +88,14 @@ class EarlierReleasesIT {
 
     static Stream<Path> releasesWithWorkQueues() {
         return releasesWith("secured.txt");
+    }
+
+    static Stream<Path> releasesWithHaltFile() {
+        return releasesWith("halted.txt");
+    }
+
+    static Stream<Path> releasesWithIssuedFile() {
+        return releasesWith("certificates.txt");
     }
 
     /** The second tier takes only the last release. */
@@ -114,14 +125,18 @@ class EarlierReleasesIT {
                         .map(transcript -> Arguments.of(transcript.getParent(), cluster)));
     }
 
-    /** The cluster of each release that has the most kinds of data. */
+    /** For each level, the cluster of its last release that has the most kinds of data. */
     private static Stream<Arguments> richestClusters() {
-        Map<Object, Arguments> lastOfRelease = new LinkedHashMap<>();
-        allClusters().forEach(cluster -> lastOfRelease.put(cluster.get()[0], cluster));
-        return lastOfRelease.values().stream();
+        Map<Level, Arguments> lastOfLevel = new LinkedHashMap<>();
+        allClusters().forEach(cluster -> lastOfLevel.put(levelOf((Path) cluster.get()[0]), cluster));
+        return lastOfLevel.values().stream();
     }
 
-    /** The second tier opens every cluster of the last release here. It opens the richest of each earlier one to raise it. */
+    private static Level levelOf(Path release) {
+        return Release.of(release.getFileName().toString()).level();
+    }
+
+    /** The second tier opens every cluster of the last release here. It opens the richest of each level to raise it. */
     static Stream<Arguments> clusters() {
         Predicate<Arguments> ofLast = cluster -> ((Path) cluster.get()[0]).endsWith(Release.PREVIOUS.toString());
         return Tier.sized(allClusters().filter(ofLast), allClusters());
@@ -181,10 +196,14 @@ class EarlierReleasesIT {
     }
 
     /** Other tests may have the ports that it had. */
-    private void startCluster(String directory) throws IOException {
+    private void readdress(String directory) throws IOException {
         String file = directory + "/cluster.yaml";
         ConfigPorts.renew(files.resolve(file));
         succeed(directory, "node readdress --id n1 --yes --config " + quoted(file));
+    }
+
+    private void startCluster(String directory) throws IOException {
+        readdress(directory);
         restartNode(directory);
     }
 
@@ -295,8 +314,7 @@ class EarlierReleasesIT {
         startCluster(cluster);
         assertSameDigests(release, cluster);
         repeat(release, cluster, cluster);
-        assertThat(level(cluster))
-                .isEqualTo(Release.of(release.getFileName().toString()).level().number());
+        assertThat(level(cluster)).isEqualTo(levelOf(release).number());
         // Those of later releases begin at a level that has 'queue move'.
         if (release.endsWith("0.1.0") && cluster.equals("killed")) {
             assertRaised("killed");
@@ -413,6 +431,94 @@ class EarlierReleasesIT {
         unpack(release);
         start("restored", "local", "--nodes 1 --from " + quoted("backup.ftqb"));
         repeat(release, "stopped", "restored");
+    }
+
+    /** The release halted at a push. This version has no bug there, so it applies the entry. */
+    @ParameterizedTest
+    @MethodSource("releasesWithHaltFile")
+    void aHaltedNodeGetsPastItsEntryAndDeletesTheHaltFile(Path release) throws IOException {
+        unpack(release);
+        assertThat(files.resolve(HALT_FILE)).exists();
+
+        startCluster("halted");
+
+        assertThat(popAllJobs("halted")).containsExactly("first", "second", "unconfirmed");
+        assertThat(files.resolve(HALT_FILE)).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesWithHaltFile")
+    void aHaltedNodeIsRecoveredAsItsHaltFileAdvises(Path release) throws IOException {
+        unpack(release);
+        readdress("halted");
+        String report = Files.readString(files.resolve(HALT_FILE));
+        String index = matches(ADVISED_INDEX, report).get(0);
+        String recover = "recover " + quoted("halted/data/n1");
+
+        assertThat(run("halted", recover).err()).contains("n1 has halted at entry " + index + ";");
+        // This is the only doubt, since the file proves that the leader has not answered.
+        assertThat(run("halted", recover + " --before " + index).err())
+                .contains(
+                        "entry " + index + ": push 'jobs': 1 item",
+                        "may be lost, because this version applies entry " + index + " without an error. ");
+        repeat(release, "halted", "halted");
+
+        assertThat(files.resolve("halted/data/n1/before-recovery-1/halt.txt")).hasContent(report);
+        restartNode("halted");
+        assertThat(popAllJobs("halted")).containsExactly("first", "second");
+    }
+
+    private List<String> popAllJobs(String directory) {
+        return ftq.done("--dir", files.resolve(directory).toString(), "queue", "pop", "jobs", "--count", "10")
+                .lines()
+                .toList();
+    }
+
+    /** The release has renewed two certificates. Its issued.txt has all those of 'listed'; the first of 'found' came from a copy of the CA. */
+    @ParameterizedTest
+    @MethodSource("releasesWithIssuedFile")
+    void theListOfIssuedCertificatesIsReadAndContinued(Path release) throws IOException {
+        unpack(release);
+        startCluster("secured");
+        Path list = files.resolve("secured/certs/issued.txt");
+        List<String> recorded = Files.readAllLines(release.resolve("certificates.txt"));
+        assertThat(recorded).hasSize(2);
+
+        for (String line : recorded) {
+            String[] fields = line.split(" ", 2);
+            String client = fields[0];
+            String earlierSerialNumber = fields[1];
+            revokeNaming(client, earlierSerialNumber);
+
+            String before = Files.readString(list);
+            Path certificate = list.resolveSibling(client + ".pem");
+            ftq.done("cert", "renew", certificate.toString(), "--dir=" + list.getParent());
+
+            String renewed = revokeNaming(client, earlierSerialNumber);
+            String after = Files.readString(list);
+            assertThat(after).startsWith(before);
+            assertThat(after.substring(before.length()))
+                    .matches("issued\t" + renewed + "\t[^\t]+\tclient " + client + "\n");
+        }
+    }
+
+    /** Revokes a client's certificate, checks that exactly one other is named as valid, and returns the revoked serial number. */
+    private String revokeNaming(String client, String validSerialNumber) {
+        FtqCommand.Ended revoked =
+                run("secured", "access revoke-certificate " + quoted("secured/certs/" + client + ".pem"));
+        assertThat(revoked.code()).as(revoked.err()).isZero();
+        assertThat(matches(VALID_SERIAL_NUMBER, revoked.err()))
+                .as(revoked.err())
+                .containsExactly(validSerialNumber);
+        assertThat(revoked.err().contains("may be incomplete"))
+                .as("warns of unlisted certificates of %s: %s", client, revoked.err())
+                .isEqualTo(client.equals("found"));
+        return String.valueOf(Json.object(revoked.out()).get("serialNumber"));
+    }
+
+    /** Returns the first group of each match. */
+    private static List<String> matches(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(match -> match.group(1)).toList();
     }
 
     @ParameterizedTest

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tables and programs of earlier releases, on the databases that those supported. */
 public abstract class ReleasedCases {
@@ -119,10 +121,12 @@ public abstract class ReleasedCases {
         }
     }
 
-    @Test
-    protected void theLastReleaseWorksOnTheTablesOfThisOne(@TempDir Path directory) throws Exception {
+    /** The client keeps some methods only for the outbox of 0.7.0. */
+    @ParameterizedTest
+    @ValueSource(strings = {"0.7.0", "0.8.0"})
+    protected void theLastReleasesWorkOnTheTablesOfThisOne(String release, @TempDir Path directory) throws Exception {
         Outbox.createTables(database());
-        try (URLClassLoader old = jarOf("0.7.0", directory);
+        try (URLClassLoader old = jarOf(release, directory);
                 Connection connection = database().getConnection()) {
             Class<?> outbox = old.loadClass(Outbox.class.getName());
             Class<?> relay = old.loadClass(OutboxRelay.class.getName());
