@@ -43,7 +43,13 @@ final class TableRenderer {
                         .toArray(String[]::new))
                 .toArray(String[][]::new);
         Character[] border = AsciiTable.BASIC_ASCII_NO_DATA_SEPARATORS_NO_OUTSIDE_BORDER;
-        AsciiTable.getTable(border, drawn, data).lines().forEach(line -> out.print(line.stripTrailing() + "\n"));
+        AsciiTable.getTable(border, drawn, data).lines().forEach(line -> out.print(trimmed(line, columns) + "\n"));
+    }
+
+    /** The rule below the header is one character longer than the rows, and must not reach the terminal's last column. */
+    private static String trimmed(String line, OptionalInt columns) {
+        boolean fullRule = line.startsWith("-") && line.length() == columns.orElse(0);
+        return fullRule ? line.substring(0, line.length() - 1) : line.stripTrailing();
     }
 
     private static List<Fitting.Fit> fits(Result result, int[] shown, OptionalInt columns) {
