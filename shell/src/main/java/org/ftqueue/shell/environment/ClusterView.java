@@ -25,8 +25,9 @@ import org.ftqueue.client.NodeAddress;
  * The nodes of a cluster as they answered, one by one, at about one moment. Not a consistent cut.
  *
  * @param members every node that is known, in order of ids; those without an id last
+ * @param silenceLimit how long the leader may not hear a member before that member is {@linkplain Unheard missing}
  */
-public record ClusterView(List<Member> members) {
+public record ClusterView(List<Member> members, Duration silenceLimit) {
 
     /** @param status empty if the node did not answer in time */
     public record Member(
@@ -59,6 +60,11 @@ public record ClusterView(List<Member> members) {
 
     public ClusterView {
         members = List.copyOf(members);
+    }
+
+    /** Creates the view of a cluster with the default election timeouts. */
+    public ClusterView(List<Member> members) {
+        this(members, Unheard.silenceLimit(Optional.empty()));
     }
 
     public Availability availability() {
@@ -108,7 +114,7 @@ public record ClusterView(List<Member> members) {
                                     probe.reported(node.binaryAddress()),
                                     new NodeStatus.Peer(node.id(), node.endpoints(), -1))));
         }
-        return new ClusterView(members(answers, known, probe));
+        return new ClusterView(members(answers, known, probe), Unheard.silenceLimit(choice.config()));
     }
 
     /** Whose word counts on who belongs to the cluster. */
@@ -170,9 +176,11 @@ public record ClusterView(List<Member> members) {
 
     /** The same nodes, none of which answers. */
     public ClusterView silent() {
-        return new ClusterView(members.stream()
-                .map(member -> new Member(member.id(), member.endpoints(), member.address(), Optional.empty()))
-                .toList());
+        return new ClusterView(
+                members.stream()
+                        .map(member -> new Member(member.id(), member.endpoints(), member.address(), Optional.empty()))
+                        .toList(),
+                silenceLimit);
     }
 
     public List<NodeStatus> answering() {

@@ -7,6 +7,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Unheard;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -20,6 +21,8 @@ import picocli.CommandLine.Command;
         description = {
             "Print the health of the cluster in one line.",
             "Exit code 0: healthy; 1: degraded (available, but a node is missing or stalled); 4: no quorum.",
+            "A node is missing if it does not answer, or if the leader has not heard it for 3 s (or two election",
+            "timeouts, if that is longer). Just after a fault, the command waits that long for its verdict.",
             "A slow disk is named, and does not change the exit code.",
             "The quorum is tested with a linearizable read, not taken from the status that nodes report."
         },
@@ -27,16 +30,19 @@ import picocli.CommandLine.Command;
 final class ClusterHealth extends ShellCommand {
 
     @Override
-    protected ExitCode run(Invocation shell) {
+    protected ExitCode run(Invocation shell) throws InterruptedException {
         shell.raftCluster("'cluster health'");
+        long startNanos = System.nanoTime();
         boolean quorum = strictReadWorks(shell);
-        ClusterView view = shell.view();
+        ClusterView view = quorum ? SettledView.await(shell, startNanos) : shell.view();
+        Unheard unheard = Unheard.of(view);
         List<String> silent = view.notAnswering();
         List<String> stalled = view.answering().stream()
                 .filter(status -> status.state().equals(NodeStatus.STALLED))
                 .map(status -> status.id().value())
                 .toList();
-        boolean complete = silent.isEmpty() && stalled.isEmpty();
+        boolean complete = view.leader().isPresent() && silent.isEmpty() && unheard.isEmpty() && stalled.isEmpty();
+        String cutOff = unheard.describe().map(text -> "; " + text).orElse("");
         String hanging = stalled.isEmpty() ? "" : "; the disk hangs on: " + String.join(", ", stalled);
         SlowDisks slow = SlowDisks.of(view);
         String health = !quorum ? "no quorum" : complete ? "healthy" : "degraded";
@@ -44,14 +50,16 @@ final class ClusterHealth extends ShellCommand {
                 ? ""
                 : StuckElection.explain(view).map(line -> "; " + line).orElse("");
         shell.print(Result.one(
-                Field.everywhere("summary", health + ": " + details(view, silent) + hanging + slow.clause() + stuck),
+                Field.everywhere(
+                        "summary", health + ": " + details(view, silent) + cutOff + hanging + slow.clause() + stuck),
                 Field.onlyData("health", health),
                 Field.onlyData("nodes", view.members().size()),
                 Field.onlyData("answering", view.answering().size()),
                 Field.onlyData("leader", view.leader().map(leader -> leader.id())),
                 Field.onlyData("silent", new Cell.Names(silent)),
                 Field.onlyData("stalled", new Cell.Names(stalled)),
-                Field.onlyData("slow", new Cell.Names(slow.names()))));
+                Field.onlyData("slow", new Cell.Names(slow.names())),
+                Field.onlyData("unheard", new Cell.Names(unheard.names()))));
         return !quorum ? ExitCode.UNAVAILABLE : complete ? ExitCode.APPLIED : ExitCode.REJECTED;
     }
 

@@ -24,6 +24,7 @@ import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.node.FtqNode;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
+import org.ftqueue.shell.environment.Unheard;
 import org.ftqueue.shell.local.LocalLinks;
 import org.ftqueue.tls.TlsFiles;
 
@@ -31,7 +32,6 @@ import org.ftqueue.tls.TlsFiles;
 public final class Doctor {
     private static final long CLOCK_READING_NANOS = 200_000_000;
     private static final long BETWEEN_LOOKS_MILLIS = 500;
-    private static final long SHORTEST_SILENCE_MILLIS = 1_000;
 
     private final Subject subject;
     private final Duration deadline;
@@ -133,7 +133,7 @@ public final class Doctor {
                 SqsCheck.of(cluster, look, patience()),
                 JobsCheck.of(cluster, look, deadline.dividedBy(2)),
                 new LeaderCheck(look, later),
-                new PairsCheck(silentMillis(), look),
+                new PairsCheck(Unheard.silenceLimit(subject.config()).toMillis(), look),
                 new LagCheck(look));
     }
 
@@ -156,12 +156,6 @@ public final class Doctor {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    /** Two election timeouts without a word are no accident. */
-    private long silentMillis() {
-        RaftConfig raft = subject.config().map(config -> config.raft()).orElse(RaftConfig.DEFAULT);
-        return Math.max(SHORTEST_SILENCE_MILLIS, 2L * raft.electionTimeoutMaxMillis());
     }
 
     private static String user() {
