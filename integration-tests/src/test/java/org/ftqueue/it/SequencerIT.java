@@ -53,6 +53,7 @@ class SequencerIT {
                     .endsWith(address + "\n");
             assertThat(ftq.run("sequencer", "status").out())
                     .matches("([012]\trunning\t[0-9]+\t[0-9]+\t[012]\t0\t0\n){3}");
+            assertThat(ftq.run("cluster", "verify")).isEqualTo(new Ended(0, "0\tequal\n1\tequal\n2\tequal\n", ""));
         } finally {
             assertThat(ftq.run("sequencer", "local", "stop", "--dir", directory).out())
                     .isEqualTo("0\n1\n2\n");

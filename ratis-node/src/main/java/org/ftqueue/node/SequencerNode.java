@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.ftqueue.api.Digest;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
@@ -192,6 +193,11 @@ public final class SequencerNode implements AutoCloseable {
         @Override
         public Outcome read(Machine machine, byte[] query) {
             return replica.staleRead(machine, query);
+        }
+
+        @Override
+        public Optional<Digest> digestAt(long number) {
+            return replica.digestAt(number);
         }
 
         @Override

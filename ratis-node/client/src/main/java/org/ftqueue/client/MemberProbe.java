@@ -3,8 +3,10 @@ package org.ftqueue.client;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import org.ftqueue.api.Digest;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.env.DatagramEndpoint;
 import org.ftqueue.env.EventThread;
@@ -37,6 +39,21 @@ public final class MemberProbe {
                 timeout,
                 new Packet.StatusQuery(CORRELATION),
                 (id, packet) -> packet instanceof Packet.StatusReport answer ? new Answer(id, answer.report()) : null);
+    }
+
+    /**
+     * Asks for the digests that the member took at the number of a {@link FtqClient#digest}.
+     *
+     * @return empty while the member has none; fails with {@link UnavailableException} if the member does not answer in time,
+     *     as members before 0.9.0 never do
+     */
+    public static CompletableFuture<Optional<Digest>> digest(NodeAddress member, long number, Duration timeout) {
+        return ask(
+                        member,
+                        timeout,
+                        new Packet.DigestQuery(CORRELATION, number),
+                        (id, packet) -> packet instanceof Packet.DigestReport report ? report : null)
+                .thenApply(Packet.DigestReport::digest);
     }
 
     /** Who makes the group; {@link UnavailableException} if the member does not say so in time. */

@@ -42,6 +42,10 @@ final class ClientHandler {
         sender.to(client, new Packet.Welcome(group.name(), phase, group.datagramBytes(), members.texts(), hint));
     }
 
+    void digest(InetSocketAddress client, Packet.DigestQuery query) {
+        sender.to(client, new Packet.DigestReport(query.correlation(), state.digestAt(query.number())));
+    }
+
     /** False if too many are being answered; the client asks again. */
     boolean read(InetSocketAddress client, Packet.LocalRead read) {
         if (reads >= MAX_READS) {

@@ -249,6 +249,8 @@ public final class SequencerMember implements AutoCloseable {
             clients.welcome(from, running == null ? Phase.JOINING : Phase.RUNNING, waitingFor());
         } else if (packet instanceof Packet.StatusQuery query) {
             packetSender.to(from, new Packet.StatusReport(query.correlation(), reportAt(nowNanos)));
+        } else if (packet instanceof Packet.DigestQuery query) {
+            clients.digest(from, query);
         } else if (packet instanceof Packet.StatePart part && running == null && newcomer != null) {
             newcomer.received(part);
         } else if (packet instanceof Packet.LocalRead read && running != null && clients.read(from, read)) {

@@ -1,5 +1,7 @@
 package org.ftqueue.ordering.sequencer;
 
+import java.util.Optional;
+import org.ftqueue.api.Digest;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 
@@ -8,6 +10,11 @@ public interface StateView {
 
     /** Answers a query from what was delivered so far; may take a while. */
     Outcome read(Machine machine, byte[] query);
+
+    /** Returns the digests that a request under this number asked for; empty if there are none yet. Does not block. */
+    default Optional<Digest> digestAt(long number) {
+        return Optional.empty();
+    }
 
     /** How much there is. Does not block for long. */
     Size size();

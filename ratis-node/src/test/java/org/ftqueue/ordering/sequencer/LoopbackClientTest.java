@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
+import org.ftqueue.api.Digest;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.harness.Waits;
+import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.wire.datagram.Datagram;
 import org.ftqueue.wire.datagram.FrameId;
 import org.ftqueue.wire.datagram.Header;
@@ -124,6 +130,52 @@ class LoopbackClientTest {
         Outcome.Applied size =
                 (Outcome.Applied) ReplyList.decode(answer.bytes()).get(0);
         assertThat(QueueReplies.decodeNumber(size.reply())).isEqualTo(1);
+    }
+
+    @Test
+    void aMemberThatHasMissedOneDeliveryReportsOtherDigests() throws IOException {
+        connect(LoopbackGroup.running(3));
+        LoopbackSession session = new LoopbackSession(group.member(0));
+        session.push("a").join();
+        assertThat(digests()).hasSize(1);
+        assertThat(digestOf(1, 1_000)).as("of a number that is not delivered").isEmpty();
+
+        // Member 2 gets the first push a second time, in place of the next one.
+        AtomicReference<OrderedEntry> first = new AtomicReference<>();
+        group.member(2).distortion = entry -> {
+            first.compareAndSet(null, entry);
+            return new OrderedEntry(
+                    entry.index(),
+                    entry.stampNanos(),
+                    first.get().envelopes(),
+                    first.get().crc());
+        };
+        session.push("b").join();
+        session.push("c").join();
+        group.awaitAgreement();
+        group.member(2).distortion = UnaryOperator.identity();
+        assertThat(digests()).hasSize(2);
+    }
+
+    /** Returns the different digests that the three members report for one number. */
+    private List<String> digests() throws IOException {
+        long number = ((Outcome.Applied)
+                        group.member(0).submit(Envelope.digest()).join())
+                .position()
+                .index();
+        List<String> digests = new ArrayList<>();
+        for (int member = 0; member < 3; member++) {
+            LoopbackMember asked = group.member(member);
+            LoopbackGroup.soon().until(() -> asked.digestAt(number).isPresent());
+            Digest digest = digestOf(member, number).orElseThrow();
+            digests.add(digest.chainHex() + digest.contentHex());
+        }
+        return digests.stream().distinct().toList();
+    }
+
+    private Optional<Digest> digestOf(int member, long number) throws IOException {
+        client.send(member, new Packet.DigestQuery(78, number));
+        return client.receive(Packet.DigestReport.class).digest();
     }
 
     @Test

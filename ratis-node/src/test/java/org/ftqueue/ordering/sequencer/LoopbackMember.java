@@ -10,6 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.UnaryOperator;
+import org.ftqueue.api.Digest;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
@@ -18,6 +20,7 @@ import org.ftqueue.env.Clock;
 import org.ftqueue.env.Datagrams;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.observe.GroupLog;
+import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.wire.datagram.MemberReport;
@@ -31,6 +34,9 @@ final class LoopbackMember implements AutoCloseable {
 
     /** Completes with the hint when the group refuses the member, and fails when the member halts. */
     final CompletableFuture<String> end = new CompletableFuture<>();
+
+    /** Replaces each entry before the replica gets it, to plant a bug. */
+    volatile UnaryOperator<OrderedEntry> distortion = UnaryOperator.identity();
 
     final Datagrams datagrams;
     private final ExecutorService background = Executors.newSingleThreadExecutor();
@@ -63,6 +69,7 @@ final class LoopbackMember implements AutoCloseable {
         InvocationHandler recorder = (proxy, method, arguments) -> {
             if (method.getName().equals("deliver")) {
                 delivered.add(arguments[0].toString());
+                arguments[0] = distortion.apply((OrderedEntry) arguments[0]);
             }
             return method.invoke(replica, arguments);
         };
@@ -74,6 +81,11 @@ final class LoopbackMember implements AutoCloseable {
         @Override
         public Outcome read(Machine machine, byte[] query) {
             return replica.staleRead(machine, query);
+        }
+
+        @Override
+        public Optional<Digest> digestAt(long number) {
+            return replica.digestAt(number);
         }
 
         @Override

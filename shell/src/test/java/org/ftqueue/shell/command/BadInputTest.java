@@ -303,7 +303,7 @@ class BadInputTest {
             2 | chat needs a Raft cluster | chat login al --connect udp://h:1
             2 | 'cluster status' needs a Raft cluster | cluster status --connect udp://h:1
             2 | 'cluster health' needs a Raft cluster | cluster health --connect udp://h:1
-            2 | 'ftq sequencer status --connect udp://h:1,h:2' shows its | cluster verify --connect udp://h:1,h:2
+            2 | 'ftq sequencer status --connect udp://h:1,h:2' shows its | cluster members --connect udp://h:1,h:2
             2 | 'top' needs a Raft cluster | top --count 1 --connect udp://h:1
             2 | this command needs a Raft cluster | doctor --connect udp://h:1
             2 | this command needs a Raft cluster | support-dump --connect udp://h:1

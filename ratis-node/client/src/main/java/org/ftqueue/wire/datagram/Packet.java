@@ -1,6 +1,8 @@
 package org.ftqueue.wire.datagram;
 
 import java.util.List;
+import java.util.Optional;
+import org.ftqueue.api.Digest;
 import org.ftqueue.api.Machine;
 
 /**
@@ -190,6 +192,16 @@ public sealed interface Packet {
 
     /** Asks the last member to leave the group; answered as {@link StatusQuery} is, or by {@link Refused}. */
     record LeaveQuery(long correlation) implements Packet {}
+
+    /** Asks one member for the digests that it took when it delivered this number. Members know it from 0.9.0 on. */
+    record DigestQuery(long correlation, long number) implements Packet {}
+
+    /**
+     * Answers {@link DigestQuery}.
+     *
+     * @param digest empty if the member has not delivered the number, still computes the digests, or has forgotten them
+     */
+    record DigestReport(long correlation, Optional<Digest> digest) implements Packet {}
 
     private static void checkPart(int part, int parts) {
         check(part >= 0 && part < parts && parts <= 0xFFFF, "no such part");

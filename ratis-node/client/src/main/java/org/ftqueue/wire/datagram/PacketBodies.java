@@ -1,8 +1,10 @@
 package org.ftqueue.wire.datagram;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 import org.ftqueue.api.Machine;
+import org.ftqueue.wire.StatusCodec;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
@@ -37,6 +39,8 @@ final class PacketBodies {
             case STATE_QUERY -> stateQuery(out, (Packet.StateQuery) packet);
             case STATE_PART -> statePart(out, (Packet.StatePart) packet);
             case LEAVE_QUERY -> out.u64(((Packet.LeaveQuery) packet).correlation());
+            case DIGEST_QUERY -> digestQuery(out, (Packet.DigestQuery) packet);
+            case DIGEST_REPORT -> digestReport(out, (Packet.DigestReport) packet);
         }
     }
 
@@ -87,6 +91,11 @@ final class PacketBodies {
                 new Packet.StateQuery(in.i64("incarnation"), address(in), in.count64("next"), in.i64("missing"));
             case STATE_PART -> new Packet.StatePart(in.i64("incarnation"), in.count64("part"), in.rest());
             case LEAVE_QUERY -> new Packet.LeaveQuery(in.i64("correlation"));
+            case DIGEST_QUERY -> new Packet.DigestQuery(in.i64("correlation"), in.count64("number"));
+            case DIGEST_REPORT ->
+                new Packet.DigestReport(
+                        in.i64("correlation"),
+                        in.flag("has digests") ? Optional.of(StatusCodec.decodeDigest(in.rest())) : Optional.empty());
         };
     }
 
@@ -192,6 +201,15 @@ final class PacketBodies {
 
     private static void localAnswer(WireWriter out, Packet.LocalAnswer answer) {
         out.u64(answer.correlation()).u16(answer.part()).u16(answer.parts()).raw(answer.bytes());
+    }
+
+    private static void digestQuery(WireWriter out, Packet.DigestQuery query) {
+        out.u64(query.correlation()).u64(query.number());
+    }
+
+    private static void digestReport(WireWriter out, Packet.DigestReport report) {
+        out.u64(report.correlation()).flag(report.digest().isPresent());
+        report.digest().map(StatusCodec::encode).ifPresent(out::raw);
     }
 
     // ---- members that come and go

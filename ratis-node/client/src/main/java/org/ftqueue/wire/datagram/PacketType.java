@@ -21,7 +21,9 @@ enum PacketType {
     JOIN_OFFER(17, Packet.JoinOffer.class, Sender.MEMBER),
     STATE_QUERY(18, Packet.StateQuery.class, Sender.MEMBER),
     STATE_PART(19, Packet.StatePart.class, Sender.MEMBER),
-    LEAVE_QUERY(20, Packet.LeaveQuery.class, Sender.STRANGER);
+    LEAVE_QUERY(20, Packet.LeaveQuery.class, Sender.STRANGER),
+    DIGEST_QUERY(21, Packet.DigestQuery.class, Sender.STRANGER),
+    DIGEST_REPORT(22, Packet.DigestReport.class, Sender.MEMBER);
 
     /** Who may send it. */
     enum Sender {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.ftqueue.api.Digest;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Machine;
@@ -19,6 +20,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.wire.Golden;
+import org.ftqueue.wire.StatusCodec;
 import org.ftqueue.wire.WireWriter;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
@@ -112,6 +114,10 @@ class GoldenDatagramsTest {
                 Outcome.rejected(new Position(11, 0), Reason.NO_SUCH_QUEUE, "there is no queue with id 1");
         put("local-answer", member(1, 12), localAnswer(78, noSuchQueue));
         put("local-answer-unknown", member(1, 12), localAnswer(79, new Outcome.Unknown("stopping")));
+        Digest digest = StatusCodec.decodeDigest(Golden.bytes("reply-digest"));
+        put("digest-query", stranger(), new Packet.DigestQuery(82, 9));
+        put("digest-report", member(1, 12), new Packet.DigestReport(82, Optional.of(digest)));
+        put("digest-report-none", member(1, 7), new Packet.DigestReport(82, Optional.empty()));
     }
 
     private static void changing() {

@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
+import org.ftqueue.api.Digest;
 import org.ftqueue.api.Machine;
+import org.ftqueue.api.Position;
 
 /** Valid datagrams of every type, with small and extreme values in every field. */
 final class RandomDatagrams {
@@ -79,7 +82,18 @@ final class RandomDatagrams {
             case STATE_QUERY -> new Packet.StateQuery(random.nextLong(), address(), count(), random.nextLong());
             case STATE_PART -> new Packet.StatePart(random.nextLong(), count(), bytes());
             case LEAVE_QUERY -> new Packet.LeaveQuery(random.nextLong());
+            case DIGEST_QUERY -> new Packet.DigestQuery(random.nextLong(), count());
+            case DIGEST_REPORT ->
+                new Packet.DigestReport(
+                        random.nextLong(), random.nextBoolean() ? Optional.of(digest()) : Optional.empty());
         };
+    }
+
+    private Digest digest() {
+        Digest digest = new Digest(new Position(count(), 0), new byte[Digest.BYTES], new byte[Digest.BYTES]);
+        random.nextBytes(digest.chain());
+        random.nextBytes(digest.content());
+        return digest;
     }
 
     private Packet.Hello hello() {
