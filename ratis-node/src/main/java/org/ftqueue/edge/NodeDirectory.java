@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.ftqueue.api.LocalView;
+import org.ftqueue.api.LogEnd;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeClocks;
 import org.ftqueue.api.NodeDisk;
@@ -44,6 +45,11 @@ public interface NodeDirectory {
     /** Returns how far the clocks of the members differ. */
     default NodeClocks clocks() {
         return new NodeClocks(Map.of());
+    }
+
+    /** Returns the last entry of the log; empty while the log is empty or not open. */
+    default Optional<LogEnd> logEnd() {
+        return Optional.empty();
     }
 
     /** Returns how fast the disk is. */

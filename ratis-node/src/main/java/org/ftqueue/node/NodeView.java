@@ -13,6 +13,7 @@ import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.Leadership;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.LocalView;
+import org.ftqueue.api.LogEnd;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeClocks;
@@ -261,6 +262,11 @@ final class NodeView implements NodeDirectory {
     @Override
     public NodeClocks clocks() {
         return clock.offsets();
+    }
+
+    @Override
+    public Optional<LogEnd> logEnd() {
+        return engine.logEnd();
     }
 
     private Progress progress() {

@@ -121,6 +121,7 @@ enum Decoders {
     DISK("DiskCodec.decode", DiskCodec::decode, Stream.of("reply-disk")),
     TRANSPORT("TransportCodec.decode", TransportCodec::decode, Stream.of("reply-transport")),
     CLOCKS("ClocksCodec.decode", ClocksCodec::decode, Stream.of("reply-clocks")),
+    LOG_END("LogEndCodec.decode", LogEndCodec::decode, Stream.of("reply-log-end")),
     COPY("StatusCodec.decodeCopy", StatusCodec::decodeCopy, Stream.of("reply-copy", "reply-copy-writing")),
     /** Log entries as they are in the log. */
     ENTRY("LogEntryCodec.decode", LogEntryCodec::decode, GoldenEntriesTest.names()),

@@ -201,12 +201,12 @@ final class OutputContract {
                         "[^\t]+\tlocal\tled\tn[123]\t[0-9]+\t3\t3\t[0-9]+\t[0-9]+\t[0-9.]+\t[0-9.]+\n",
                         "time cluster leader nodes[] id state"),
                 answering("use", "", "(?s).*three\t(yes|no)\trunning\t.*", "clusters[] name current state place"),
-                answering("cluster status", "", THREE_NODES, NODE_FIELDS),
+                answering("cluster status", "", THREE_NODES, NODE_FIELDS + " lastIndex lastTerm"),
                 answering(
                         "cluster health",
                         "",
                         "healthy: 3 of 3 nodes answer.*\n",
-                        "health summary nodes answering leader silent stalled"),
+                        "health summary nodes answering leader silent stalled unheard"),
                 answering(
                         "cluster members",
                         "",

@@ -54,6 +54,8 @@ class OutputContractIT {
             Map.entry("applied", "appliedIndex"),
             Map.entry("committed", "committedIndex"),
             Map.entry("heard ms", "lastHeardMillis"),
+            Map.entry("last index", "lastIndex"),
+            Map.entry("last term", "lastTerm"),
             Map.entry("idle s", "idleSeconds"),
             Map.entry("oldest", "oldestReadyMillis"),
             Map.entry("ready", "size"),

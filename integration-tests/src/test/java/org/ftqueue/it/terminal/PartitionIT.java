@@ -42,6 +42,16 @@ class PartitionIT {
         return done("status").split("\t")[1];
     }
 
+    /** Returns the term of the last entry in the node's log, which is the last column. */
+    private static long lastTerm(String node) {
+        String row = done("cluster status -o csv")
+                .lines()
+                .filter(line -> line.startsWith(node + ","))
+                .findFirst()
+                .orElseThrow();
+        return Long.parseLong(row.substring(row.lastIndexOf(',') + 1));
+    }
+
     @Test
     void aMinorityRefusesTheMajorityGoesOnAndNothingAcknowledgedIsLost() {
         List<String> acknowledged = new ArrayList<>(List.of("first", "second"));
@@ -62,9 +72,14 @@ class PartitionIT {
                 .matches("ftq: " + former + " knows no leader: it does not hear (?!" + former
                         + ")n\\d, which leads the others\n");
         assertThat(leader()).isNotEqualTo(former);
+        Ended health = run("cluster health");
+        assertThat(health.code()).isEqualTo(1);
+        assertThat(health.out()).startsWith("degraded: 3 of 3").contains("cut off from the leader: " + former);
+        assertThat(lastTerm(former)).isLessThan(lastTerm(leader()));
 
         done("local heal");
         done("cluster verify");
+        assertThat(lastTerm(former)).isEqualTo(lastTerm(leader()));
         List<String> items = done("queue pop jobs --count 10").lines().toList();
         assertThat(items.stream().filter(item -> !item.equals("early"))).containsExactlyElementsOf(acknowledged);
         if (early.code() == 4) {

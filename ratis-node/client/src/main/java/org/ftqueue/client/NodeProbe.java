@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Level;
+import org.ftqueue.api.LogEnd;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeClocks;
@@ -29,6 +30,7 @@ import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.ClocksCodec;
 import org.ftqueue.wire.DiskCodec;
+import org.ftqueue.wire.LogEndCodec;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.SpaceCodec;
 import org.ftqueue.wire.StatusCodec;
@@ -162,6 +164,21 @@ public final class NodeProbe {
                 timeout,
                 welcome -> new ClientFrame.AskClocks(CORRELATION),
                 (welcome, answer) -> ClocksCodec.decode(answer.reply()));
+    }
+
+    /**
+     * Asks a node for the last entry of its log.
+     *
+     * @return fails with {@link RejectedException} while the log is empty or not open, and with {@link UnavailableException} if
+     *     the node is older than FTQueue 0.9.0
+     */
+    public static CompletableFuture<LogEnd> logEnd(NodeAddress node, Duration timeout) {
+        return ask(
+                ClientThreads.SOCKETS,
+                node,
+                timeout,
+                welcome -> new ClientFrame.AskLogEnd(CORRELATION),
+                (welcome, answer) -> LogEndCodec.decode(answer.reply()));
     }
 
     private static boolean knowsSqs(NodeFrame.Welcome welcome) {

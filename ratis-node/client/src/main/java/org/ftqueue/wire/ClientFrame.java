@@ -120,6 +120,9 @@ public sealed interface ClientFrame {
     /** Asks how far the clocks of the members are from the cluster's time of day. Nodes know it from 0.6.0 on. */
     record AskClocks(long correlation) implements ClientFrame {}
 
+    /** Asks for the index and the term of the last entry in the node's log. Nodes know it from 0.9.0 on. */
+    record AskLogEnd(long correlation) implements ClientFrame {}
+
     /** Asks the node to change something about the cluster. */
     record Change(long correlation, ClusterChange change) implements ClientFrame {}
 

@@ -62,6 +62,7 @@ public final class FrameCodec {
     private static final int ASK_CLOCKS = 0x1A;
     private static final int HOLD = 0x1B;
     private static final int SUBMIT_LAZY = 0x1C;
+    private static final int ASK_LOG_END = 0x1D;
     private static final int WELCOME = 0x81;
     private static final int ANSWER = 0x82;
     private static final int LEADER = 0x83;
@@ -127,6 +128,8 @@ public final class FrameCodec {
             header(out, ASK_TRANSPORT).u64(ask.correlation());
         } else if (frame instanceof ClientFrame.AskClocks ask) {
             header(out, ASK_CLOCKS).u64(ask.correlation());
+        } else if (frame instanceof ClientFrame.AskLogEnd ask) {
+            header(out, ASK_LOG_END).u64(ask.correlation());
         } else if (frame instanceof ClientFrame.Change change) {
             ChangeCodec.write(header(out, CHANGE).u64(change.correlation()), change.change());
         } else if (frame instanceof ClientFrame.AskDigest ask) {
@@ -175,6 +178,7 @@ public final class FrameCodec {
             case ASK_DISK -> new ClientFrame.AskDisk(in.i64("correlation"));
             case ASK_TRANSPORT -> new ClientFrame.AskTransport(in.i64("correlation"));
             case ASK_CLOCKS -> new ClientFrame.AskClocks(in.i64("correlation"));
+            case ASK_LOG_END -> new ClientFrame.AskLogEnd(in.i64("correlation"));
             case CHANGE -> new ClientFrame.Change(in.i64("correlation"), ChangeCodec.read(in));
             case ASK_DIGEST -> new ClientFrame.AskDigest(in.i64("correlation"), in.count64("index"));
             case WATCH -> new ClientFrame.Watch(in.i64("correlation"), ChatCodec.login(in), in.count64("after"));

@@ -29,6 +29,7 @@ import org.ftqueue.api.LargestQueues;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Level;
+import org.ftqueue.api.LogEnd;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeClocks;
@@ -522,5 +523,6 @@ class GoldenQueueTest {
         assertGolden("reply-transport", RaftTransport.GRPC, TransportCodec::encode, TransportCodec::decode);
         NodeClocks clocks = new NodeClocks(Map.of(new NodeId("n1"), 0L, new NodeId("n2"), -3_000L));
         assertGolden("reply-clocks", clocks, ClocksCodec::encode, ClocksCodec::decode);
+        assertGolden("reply-log-end", new LogEnd(57, 3), LogEndCodec::encode, LogEndCodec::decode);
     }
 }

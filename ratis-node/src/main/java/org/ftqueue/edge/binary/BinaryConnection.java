@@ -27,6 +27,7 @@ import org.ftqueue.wire.ClocksCodec;
 import org.ftqueue.wire.DiskCodec;
 import org.ftqueue.wire.FrameAssembler;
 import org.ftqueue.wire.FrameCodec;
+import org.ftqueue.wire.LogEndCodec;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.SpaceCodec;
 import org.ftqueue.wire.StatusCodec;
@@ -261,6 +262,8 @@ final class BinaryConnection implements Connection.Handler {
             reply(ask.correlation(), new Outcome.Applied(Position.NONE, TransportCodec.encode(node.transport())));
         } else if (frame instanceof ClientFrame.AskClocks ask) {
             reply(ask.correlation(), new Outcome.Applied(Position.NONE, ClocksCodec.encode(node.clocks())));
+        } else if (frame instanceof ClientFrame.AskLogEnd ask) {
+            reply(ask.correlation(), logEnd());
         } else if (frame instanceof ClientFrame.AskSpace ask) {
             if (isAdmin(ask.correlation(), "space")) {
                 reply(ask.correlation(), new Outcome.Applied(Position.NONE, SpaceCodec.encode(node.space())));
@@ -409,6 +412,13 @@ final class BinaryConnection implements Connection.Handler {
                             Reason.BUSY,
                             InboxPushes.MAX_WATCHES + " inboxes are watched on this connection, which is the limit"));
         }
+    }
+
+    private Outcome logEnd() {
+        return node.logEnd()
+                .<Outcome>map(end -> new Outcome.Applied(Position.NONE, LogEndCodec.encode(end)))
+                .orElseGet(() -> Outcome.rejected(
+                        Reason.NO_SUCH_POSITION, "the log of node " + node.self() + " is empty or not open"));
     }
 
     private Outcome digest(long index) {

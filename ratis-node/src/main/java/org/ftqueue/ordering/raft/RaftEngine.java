@@ -31,6 +31,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Leadership;
+import org.ftqueue.api.LogEnd;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeDisk;
 import org.ftqueue.api.NodeId;
@@ -520,6 +521,11 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         return division()
                 .filter(open -> submission.isOpen())
                 .map(open -> open.getRaftLog().getNextIndex() - 1);
+    }
+
+    /** Returns the last entry of the log, or else of the snapshot; empty if there is none, or the log is not open. Any thread. */
+    public Optional<LogEnd> logEnd() {
+        return division().filter(open -> submission.isOpen()).flatMap(LastEntry::of);
     }
 
     /** Who belongs to the cluster: by the log, and before there is one by what the founders were told. Any thread. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.ftqueue.api.Endpoints;
+import org.ftqueue.api.LogEnd;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.env.LinkFault;
@@ -26,8 +27,19 @@ import org.ftqueue.text.Durations;
 public final class NodeTable {
     private NodeTable() {}
 
-    public static Result of(ClusterView view) {
-        return result(table(view, Optional.empty()), view);
+    /** Returns the table of {@code cluster status}. */
+    public static Result of(ClusterView view, LogEnds logs) {
+        return result(
+                withSqs(table(view, Optional.empty()), view)
+                        .column(
+                                Column.notPlain("lastIndex")
+                                        .titled("last index")
+                                        .rank(5),
+                                member -> logs.of(member).map(LogEnd::index))
+                        .column(
+                                Column.notPlain("lastTerm").titled("last term").rank(5),
+                                member -> logs.of(member).map(LogEnd::term)),
+                view);
     }
 
     /** With what this machine knows of the nodes' processes. */
@@ -37,10 +49,13 @@ public final class NodeTable {
         // Last, because scripts count the columns of CSV. A table has it only where there is something to see.
         Column links = faults.isEmpty() ? Column.onlyData("links") : Column.notPlain("links");
         return result(
-                table(view, Optional.of(cluster))
-                        .column(
-                                links.rank(1),
-                                member -> new Cell.Names(links(member.id().orElseThrow(), faults))),
+                withSqs(
+                        table(view, Optional.of(cluster))
+                                .column(
+                                        links.rank(1),
+                                        member ->
+                                                new Cell.Names(links(member.id().orElseThrow(), faults))),
+                        view),
                 view);
     }
 
@@ -116,21 +131,23 @@ public final class NodeTable {
         return fault.cut() ? "cut" : Durations.format(Duration.ofMillis(fault.delayMillis()));
     }
 
+    /** Adds the column that follows all columns of earlier releases. */
+    private static Table<Member> withSqs(Table<Member> table, ClusterView view) {
+        return table.column(
+                Column.onlyData("endpoints.sqs"), member -> member.id().flatMap(view::sqsAddress));
+    }
+
     private static Result result(Table<Member> table, ClusterView view) {
         Optional<NodeStatus> leader = view.leader();
-        // After all released columns.
-        return table.column(
-                        Column.onlyData("endpoints.sqs"), member -> member.id().flatMap(view::sqsAddress))
-                .of(
-                        "nodes",
-                        view.members(),
-                        Field.onlyData("cluster", view.name()),
-                        Field.onlyData("clusterId", view.clusterId()),
-                        Field.onlyData("leader", leader.map(NodeStatus::id)),
-                        Field.onlyData("term", leader.map(NodeStatus::term)),
-                        Field.onlyData("majorityAnswers", view.majorityAnswers()),
-                        Field.onlyData(
-                                "level",
-                                leader.map(status -> status.levels().cluster().number())));
+        return table.of(
+                "nodes",
+                view.members(),
+                Field.onlyData("cluster", view.name()),
+                Field.onlyData("clusterId", view.clusterId()),
+                Field.onlyData("leader", leader.map(NodeStatus::id)),
+                Field.onlyData("term", leader.map(NodeStatus::term)),
+                Field.onlyData("majorityAnswers", view.majorityAnswers()),
+                Field.onlyData(
+                        "level", leader.map(status -> status.levels().cluster().number())));
     }
 }

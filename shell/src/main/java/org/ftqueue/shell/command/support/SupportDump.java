@@ -16,6 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.ClusterConfigFile;
+import org.ftqueue.shell.command.cluster.LogEnds;
 import org.ftqueue.shell.command.cluster.NodeTable;
 import org.ftqueue.shell.command.doctor.Doctor;
 import org.ftqueue.shell.command.doctor.LocalPorts;
@@ -82,8 +83,10 @@ record SupportDump(Subject subject, Optional<LocalDirectory> local, boolean labe
         parts.add(new Part("environment.txt", this::environment));
         parts.add(new Part("configuration.yaml", this::configuration));
         parts.addAll(doctor());
-        parts.add(new Part(
-                "nodes.json", () -> rendered(NodeTable.of(view.orElseThrow(SupportDump::noCluster)), Format.JSON)));
+        parts.add(new Part("nodes.json", () -> {
+            ClusterView nodes = view.orElseThrow(SupportDump::noCluster);
+            return rendered(NodeTable.of(nodes, LogEnds.ask(nodes)), Format.JSON);
+        }));
         parts.add(new Part("queues.json", () -> queues(view)));
         view.stream()
                 .flatMap(seen -> seen.members().stream())

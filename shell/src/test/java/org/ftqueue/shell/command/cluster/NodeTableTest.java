@@ -3,10 +3,12 @@ package org.ftqueue.shell.command.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 import org.ftqueue.api.Endpoints;
+import org.ftqueue.api.LogEnd;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.NodeStatus;
@@ -48,7 +50,8 @@ class NodeTableTest {
         ClusterView view = new ClusterView(List.of(
                 new ClusterView.Member(Optional.of(id), Optional.of(endpoints), address, Optional.of(status)),
                 new ClusterView.Member(Optional.of(new NodeId("n2")), Optional.empty(), address, Optional.empty())));
-        return Rendered.printed(format, columns, NodeTable.of(view));
+        return Rendered.printed(
+                format, columns, NodeTable.of(view, new LogEnds(Map.of(id, new LogEnd(123_456_790, 1_233)))));
     }
 
     private static List<String> titles(OptionalInt columns) {
@@ -79,7 +82,7 @@ class NodeTableTest {
     @Test
     void aWideTerminalShowsEverythingAndANarrowOneWhatMattersMost() {
         List<String> all = titles(OptionalInt.empty());
-        assertThat(all).hasSize(14).contains("pid", "address", "leader");
+        assertThat(all).hasSize(16).contains("pid", "address", "leader");
         assertThat(titles(OptionalInt.of(200))).isEqualTo(all);
         assertThat(titles(OptionalInt.of(80)))
                 .containsExactly("id", "role", "state", "term", "applied", "heard ms", "address");
@@ -91,5 +94,13 @@ class NodeTableTest {
         for (Format format : List.of(Format.JSON, Format.CSV, Format.PLAIN)) {
             assertThat(printed(format, OptionalInt.of(40))).isEqualTo(printed(format, OptionalInt.empty()));
         }
+    }
+
+    @Test
+    void theEndOfTheLogFollowsTheReleasedColumnsAndIsAbsentIfUnknown() {
+        List<String> lines = printed(Format.CSV, OptionalInt.empty()).lines().toList();
+        assertThat(lines.get(0)).endsWith(",endpoints.sqs,lastIndex,lastTerm");
+        assertThat(lines.get(1)).endsWith(",123456790,1233");
+        assertThat(lines.get(2)).endsWith(",,");
     }
 }
