@@ -27,6 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * files, because the dependencies of the starter are not on this class path.
  */
 class LibrariesTest {
+    /** Public only for the shell. The Javadoc leaves it out, and no release promises it or its nested types. */
+    private static final String INTERNAL = "org.ftqueue.outbox.UnsentCalls";
+
     @ParameterizedTest
     @ValueSource(strings = {"spring", "outbox", "testing"})
     void everyReleasedSignatureIsKept(String module) throws IOException {
@@ -114,6 +117,7 @@ class LibrariesTest {
                 }
             }
         }
+        types.remove(INTERNAL);
         // An outer class comes before its nested ones.
         for (String name : List.copyOf(types.keySet())) {
             int nested = name.lastIndexOf('$');
