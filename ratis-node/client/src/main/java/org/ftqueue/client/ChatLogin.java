@@ -237,6 +237,13 @@ public final class ChatLogin {
         }
 
         @Override
+        public void noLeader() {
+            if (feed != null) {
+                feed.notice(InboxListener::noLeader);
+            }
+        }
+
+        @Override
         public void connected(NodeAddress node) {
             if (feed != null) {
                 feed.notice(listener -> listener.connected(node));

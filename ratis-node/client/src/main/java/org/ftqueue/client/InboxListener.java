@@ -16,7 +16,13 @@ public interface InboxListener {
     /** The connection is lost; what comes now waits in the inbox. Not told when the client moves to the leader. */
     default void disconnected() {}
 
-    /** After {@link #disconnected}: messages come again, from this node. */
+    /**
+     * After {@link #disconnected}: nodes answer, but have known no leader for seconds, so the cluster has probably lost its
+     * majority. The client keeps trying. Called at most once before {@link #connected}.
+     */
+    default void noLeader() {}
+
+    /** After {@link #disconnected}: messages come again, from this node, which knows a leader. */
     default void connected(NodeAddress node) {}
 
     /**

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.ftqueue.api.InboxPage;
 import org.ftqueue.api.Reason;
@@ -23,7 +24,7 @@ final class InboxWatches {
     private final LongSupplier correlations;
     private final Set<Watcher> unsent = new LinkedHashSet<>();
     private final Map<Long, Watcher> sent = new HashMap<>();
-    private boolean lostTold;
+    private final Outage outage;
 
     /** Who watches. */
     interface Watcher {
@@ -36,7 +37,10 @@ final class InboxWatches {
         /** The connection is lost, and not left to follow the leader. */
         void disconnected();
 
-        /** After {@link #disconnected}. */
+        /** After {@link #disconnected}: nodes answer, but know no leader. */
+        void noLeader();
+
+        /** After {@link #disconnected}: a node answers that knows a leader. */
         void connected(NodeAddress node);
 
         /** The last call. */
@@ -47,6 +51,12 @@ final class InboxWatches {
         this.route = route;
         this.thread = thread;
         this.correlations = correlations;
+        this.outage = new Outage(route, thread, this::tellAll);
+    }
+
+    private void tellAll(Consumer<Watcher> notice) {
+        sent.values().forEach(notice);
+        unsent.forEach(notice);
     }
 
     void add(Watcher watcher) {
@@ -64,6 +74,9 @@ final class InboxWatches {
             }
             return removed;
         });
+        if (isEmpty()) {
+            outage.forget();
+        }
         route.flush();
     }
 
@@ -76,13 +89,16 @@ final class InboxWatches {
             long correlation = correlations.getAsLong();
             sent.put(correlation, watcher);
             route.send(watcher.watch(correlation));
-            if (lostTold) {
-                watcher.connected(route.address());
-            }
         }
-        lostTold = false;
         unsent.clear();
+        if (!isEmpty()) {
+            outage.ready();
+        }
         route.flush();
+    }
+
+    private boolean isEmpty() {
+        return unsent.isEmpty() && sent.isEmpty();
     }
 
     void pushed(NodeFrame frame) {
@@ -112,9 +128,8 @@ final class InboxWatches {
     void lost() {
         unsent.addAll(sent.values());
         sent.clear();
-        if (!route.isMoving() && !lostTold) {
-            lostTold = true;
-            unsent.forEach(Watcher::disconnected);
+        if (!isEmpty()) {
+            outage.lost();
         }
     }
 }

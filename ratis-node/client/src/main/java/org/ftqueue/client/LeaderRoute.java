@@ -124,6 +124,15 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
     }
 
     @Override
+    public boolean isLed() {
+        return isReady()
+                && leader.leader().isPresent()
+                && (leader.leader().get().equals(node)
+                        || lost == null
+                        || !lost.hostAndPort().equals(leader.address()));
+    }
+
+    @Override
     public boolean takeHeard() {
         return link != null && link.takeHeard();
     }

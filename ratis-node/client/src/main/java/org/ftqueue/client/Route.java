@@ -73,6 +73,11 @@ interface Route {
         return false;
     }
 
+    /** Returns whether requests can be sent now, to a node that names a leader which has not just failed this client. */
+    default boolean isLed() {
+        return isReady();
+    }
+
     /** Whether anything came over the connection since the last time that this was asked. */
     default boolean takeHeard() {
         return false;

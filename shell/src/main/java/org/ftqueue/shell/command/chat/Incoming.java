@@ -60,6 +60,11 @@ final class Incoming implements InboxListener, Executor, AutoCloseable {
     }
 
     @Override
+    public void noLeader() {
+        view.warning("no quorum: the nodes that answer know no leader; the chat continues when a majority is back");
+    }
+
+    @Override
     public void connected(NodeAddress node) {
         view.remark("connected to " + node);
     }

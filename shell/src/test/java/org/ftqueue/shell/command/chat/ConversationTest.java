@@ -72,6 +72,7 @@ class ConversationTest {
     void whatComesIsShownInOrder() throws IOException {
         happens(listener -> listener.message(OneUser.message(1)));
         happens(InboxListener::disconnected);
+        happens(InboxListener::noLeader);
         happens(listener -> listener.connected(new NodeAddress("127.0.0.1", 7202)));
         happens(listener -> listener.message(OneUser.message(3)));
         world.waits(3);
@@ -80,6 +81,7 @@ class ConversationTest {
                 .containsExactly(
                         "text 1",
                         "! the connection is lost; looking for another node …",
+                        "! no quorum: the nodes that answer know no leader; the chat continues when a majority is back",
                         "connected to 127.0.0.1:7202",
                         "text 3");
     }
