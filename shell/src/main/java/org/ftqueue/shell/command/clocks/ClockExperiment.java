@@ -25,8 +25,9 @@ import picocli.CommandLine.Option;
         description = {
             "Repeat the same runs under four conditions, and compare them.",
             "The four series are: baseline, a narrower range of rates, fewer internal events, and both changes.",
-            "Run k has the same seed in every series, so only the condition differs. Runs are sequential; in",
-            "real time they take 20 minutes with the defaults.",
+            "Run k has the same seed in every series, so only the condition differs. Experiments with different",
+            "seeds share no run. Runs are sequential; in real time they take 20 minutes with the defaults.",
+            "Five runs show only large differences; --virtual --runs 20 takes seconds, and shows more.",
             "The output directory gets the report and one subdirectory per series, with run-1, run-2 …",
             "Ctrl-C stops early and reports the results so far.",
             "Plain output has seven columns: series, run, rates, longest jump, longest queue, final clock drift,",
@@ -36,7 +37,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  ftq clocks experiment",
-            "  ftq clocks experiment --runs 5 --seconds 600 --virtual --out virtual",
+            "  ftq clocks experiment --virtual --runs 20 --out virtual",
             "  ftq clocks experiment --narrow-range 5..6 --small-die 4 --seed 1"
         })
 final class ClockExperiment extends ShellCommand {
@@ -85,7 +86,7 @@ final class ClockExperiment extends ShellCommand {
         long ticks = 0;
         for (Condition condition : conditions) {
             for (int run = 0; run < runs; run++) {
-                long seed = first.seed() + run;
+                long seed = RunSeeds.first(first.seed(), MOST_RUNS) + run;
                 ticks += Invocation.checked(() -> plan(words, condition, seed))
                         .settings()
                         .ticks();
@@ -165,7 +166,7 @@ final class ClockExperiment extends ShellCommand {
             for (Condition condition : conditions) {
                 for (int run = 1; run <= runs; run++) {
                     long beforeNanos = doneNanos;
-                    RunPlan plan = plan(words, condition, first.seed() + run - 1);
+                    RunPlan plan = plan(words, condition, RunSeeds.first(first.seed(), MOST_RUNS) + run - 1);
                     Path path = Series.directory(directory, condition.name(), run);
                     try {
                         ClockRuns.Made made = making.make(

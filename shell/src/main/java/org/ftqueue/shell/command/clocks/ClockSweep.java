@@ -111,7 +111,7 @@ final class ClockSweep extends ShellCommand {
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Random seed of the first run (default: 1).")
+            description = "Random seed; different seeds share no run (default: 1).")
     private long seed;
 
     @Mixin
@@ -167,7 +167,13 @@ final class ClockSweep extends ShellCommand {
             throw Failure.usage("--runs is 2 to " + MOST_RUNS + ", not " + runs);
         }
         Sweep sweep = Invocation.checked(() -> new Sweep(
-                slowRates.values(), fastRates.values(), dice.values(), machines.values(), runs, seed, seconds));
+                slowRates.values(),
+                fastRates.values(),
+                dice.values(),
+                machines.values(),
+                runs,
+                RunSeeds.first(seed, MOST_RUNS),
+                seconds));
         if (sweep.size() == 0) {
             throw Failure.usage("no slow rate is as low as a fast one: --slow-rates and --fast-rates leave nothing");
         }

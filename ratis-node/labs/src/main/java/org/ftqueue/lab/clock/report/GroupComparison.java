@@ -13,8 +13,14 @@ final class GroupComparison {
     /** A difference is told if chance alone makes one as large in fewer cases than this. */
     private static final double LEVEL = 0.01;
 
-    /** Of each group: of four there are 70 ways to deal eight runs, and two of them are as far apart as can be. */
-    private static final int ENOUGH_RUNS = 5;
+    /**
+     * Runs in each group, below which a missing difference means little. Five runs reach {@link #LEVEL} only if no values of
+     * the groups overlap, and the random rates make most of them overlap.
+     */
+    private static final int ENOUGH_RUNS = 20;
+
+    private static final String MORE_RUNS =
+            "For more runs, use 'ftq clocks experiment --virtual --runs " + ENOUGH_RUNS + "'.";
 
     private static final String HOW_TO_READ =
             ("Means over the slowest machine of each run, with 95 %% confidence intervals. A difference"
@@ -86,12 +92,9 @@ final class GroupComparison {
     }
 
     private String paragraph() {
-        int ones = one.runs().size();
-        int others = other.runs().size();
         List<String> sentences = new ArrayList<>();
-        if (Permutations.leastChance(ones, others) >= LEVEL) {
-            sentences.add("%d and %d runs are too few for a significant difference; %d of each are enough."
-                    .formatted(ones, others, ENOUGH_RUNS));
+        if (Permutations.leastChance(one.runs().size(), other.runs().size()) >= LEVEL) {
+            sentences.add(tooFew() + " a difference. " + MORE_RUNS);
         } else {
             sentences.addAll(differences());
         }
@@ -124,9 +127,17 @@ final class GroupComparison {
             sentences.add(sentence(ofOther, withOther, withOne));
         }
         if (!alike.isEmpty()) {
-            sentences.add("No significant difference in " + String.join(", and in ", alike) + ".");
+            String subjects = String.join(", and in ", alike);
+            sentences.add(
+                    Math.min(one.runs().size(), other.runs().size()) < ENOUGH_RUNS
+                            ? tooFew() + " a difference in " + subjects + ". " + MORE_RUNS
+                            : "No significant difference in " + subjects + ".");
         }
         return sentences;
+    }
+
+    private String tooFew() {
+        return one.runs().size() + " and " + other.runs().size() + " runs are too few to tell whether there is";
     }
 
     /** Where it is larger and where it is smaller is said once, of the first. */

@@ -48,17 +48,32 @@ class GroupComparisonTest {
                         + " 60.0 [58.0, 62.0] and 20.0 [18.0, 22.0]."
                         + " With ticks of 3 and 4 a second the distance from the leading clock at the end is twice that with"
                         + " ticks of 1 and 6 a second, 80.0 [78.0, 82.0] and 40.0 [38.0, 42.0]."
-                        + " No significant difference in the queue at the end, 0 [0, 0] and 0 [0, 0].");
+                        + " 5 and 5 runs are too few to tell whether there is a difference in the queue at the end,"
+                        + " 0 [0, 0] and 0 [0, 0]."
+                        + " For more runs, use 'ftq clocks experiment --virtual --runs 20'.");
     }
 
     @Test
-    void whatChanceExplainsIsNoDifference() {
+    void fiveRunsThatOverlapAreTooFewToTell() {
         assertThat(comparisons(
                         group("one", rates(1, 6), 58, 59, 60, 61, 62), group("other", rates(1, 6), 59, 60, 61, 62, 63)))
-                .containsExactly("one and other: No significant difference in the longest jump,"
-                        + " 60.0 [58.0, 62.0] and 61.0 [59.0, 63.0], and in the queue at the end, 0 [0, 0] and 0 [0, 0],"
-                        + " and in the distance from the leading clock at the end, 40.0 [38.0, 42.0] and"
-                        + " 39.0 [37.0, 41.0].");
+                .containsExactly(
+                        "one and other: 5 and 5 runs are too few to tell whether there is a difference in the longest jump,"
+                                + " 60.0 [58.0, 62.0] and 61.0 [59.0, 63.0], and in the queue at the end, 0 [0, 0] and 0 [0, 0],"
+                                + " and in the distance from the leading clock at the end, 40.0 [38.0, 42.0] and"
+                                + " 39.0 [37.0, 41.0]."
+                                + " For more runs, use 'ftq clocks experiment --virtual --runs 20'.");
+    }
+
+    @Test
+    void whatChanceExplainsInTwentyRunsIsNoDifference() {
+        Group one = group("one", rates(1, 6), LongStream.range(50, 70).toArray());
+        Group other = group("other", rates(1, 6), LongStream.range(51, 71).toArray());
+        assertThat(comparisons(one, other))
+                .singleElement()
+                .asString()
+                .startsWith("one and other: No significant difference in the longest jump,")
+                .doesNotContain("--runs");
     }
 
     /** A machine that jumps farther, in a run whose leading clock is farther ahead. */
@@ -122,7 +137,7 @@ class GroupComparisonTest {
     @Test
     void fewRunsTellNothing() {
         assertThat(comparisons(group("a", rates(1, 6), 1, 2, 3, 4), group("b", rates(3, 4), 91, 92, 93, 94)))
-                .containsExactly(
-                        "a and b: 4 and 4 runs are too few for a significant difference; 5 of each are enough.");
+                .containsExactly("a and b: 4 and 4 runs are too few to tell whether there is a difference."
+                        + " For more runs, use 'ftq clocks experiment --virtual --runs 20'.");
     }
 }
