@@ -100,6 +100,9 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
                     + "; the cause and the next step are in " + directory.haltReport(id));
         }
         String last = String.join("", logTail(id, 1));
+        if (last.endsWith(" on an empty one with --join")) {
+            return ofAnotherCluster(id, process, last);
+        }
         int remedyAt = last.indexOf("; start " + id + " with --bootstrap");
         if (remedyAt < 0) {
             return super.ended(id, process);
@@ -112,6 +115,15 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
                         + "'";
         return Failure.configuration(id + " exited with code " + process.exitValue() + ": " + cause + "; " + remedy
                 + "; see " + directory.log(id));
+    }
+
+    /** Explains a node whose data is of the cluster before a recovery or a restore. */
+    private Failure ofAnotherCluster(NodeId id, Process process, String lastLine) {
+        String cause = lastLine.replaceFirst("^ftq: ", "").replaceFirst("(; otherwise|;) keep the directory, .*", "");
+        String dir = " --dir " + ShellWord.of(root());
+        return Failure.configuration(id + " exited with code " + process.exitValue() + ": " + cause
+                + "; if you no longer need its data, run 'ftq local remove " + ShellWord.of(id.value()) + dir
+                + "' and then 'ftq local add" + dir + "'; see " + directory.log(id));
     }
 
     private List<String> arguments(NodeId id, List<String> more) {
