@@ -49,7 +49,9 @@ public final class Screens {
             enter(shell, "queue pop jobs");
             enter(shell, "queue list");
             enter(shell, "cluster health");
-            shell.await("the new leader", screen -> screen.beforeCursor().matches("ftq:local n[123]\\* t[0-9]+> "));
+            shell.await(
+                    "the new leader",
+                    screen -> screen.beforeCursor().matches("ftq:local n[123]\\* t[0-9]+( \\(degraded\\))?> "));
             write("session.svg", shell, "A queue survives the death of its leader, in the shell of a local cluster");
         }
         ftq.run("local", "start");

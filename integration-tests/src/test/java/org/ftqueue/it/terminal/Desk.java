@@ -117,7 +117,8 @@ final class Desk implements BeforeAllCallback, BeforeEachCallback, AfterEachCall
         // A dumb terminal keeps a prompt that was printed during an election.
         shell.await(
                 "the prompt of " + name,
-                screen -> screen.beforeCursor().matches(".*ftq:" + name + " (n\\d\\* t\\d+|\\(no leader\\))> "));
+                screen -> screen.beforeCursor()
+                        .matches(".*ftq:" + name + " (n\\d\\* t\\d+( \\(degraded\\))?|\\(no leader\\))> "));
     }
 
     /** Waits until the prompt names the leader and term of this moment, and is followed by the typed text. */

@@ -194,7 +194,7 @@ final class OutputContract {
                         "status",
                         "",
                         "local\tn[123]\t[0-9]+\t3\t3\t[0-9]+\t[0-9]+\n",
-                        "cluster leader term answering nodes queues items silent transport"),
+                        "cluster leader term answering nodes queues items silent transport unheard"),
                 answering(
                         "top",
                         "--count 1",

@@ -75,6 +75,7 @@ class PartitionIT {
         Ended health = run("cluster health");
         assertThat(health.code()).isEqualTo(1);
         assertThat(health.out()).startsWith("degraded: 3 of 3").contains("cut off from the leader: " + former);
+        assertThat(run("status").err()).startsWith("cut off from the leader: " + former);
         assertThat(lastTerm(former)).isLessThan(lastTerm(leader()));
 
         done("local heal");

@@ -57,11 +57,8 @@ public record Unheard(List<Node> nodes) {
     }
 
     private static Node judge(NodeStatus member, NodeStatus leader, ClusterView view) {
-        OptionalLong silentMillis = view.lastHeardMillis(member.id()).stream()
-                .filter(millis -> millis > view.silenceLimit().toMillis())
-                .findFirst();
         boolean follows = member.term() == leader.term() && member.leader().equals(Optional.of(leader.id()));
-        return new Node(member.id(), silentMillis, follows);
+        return new Node(member.id(), silentMillis(member.id(), view), follows);
     }
 
     /**
@@ -74,6 +71,23 @@ public record Unheard(List<Node> nodes) {
         return Duration.ofMillis(Math.max(SHORTEST_LIMIT.toMillis(), 2L * raft.electionTimeoutMaxMillis()));
     }
 
+    /**
+     * Returns whether the leader has not heard some member for longer than the limit, be it dead, paused or cut off. A
+     * member that only answers the client late does not count, so this suits a view with a short timeout.
+     */
+    public static boolean leaderMissesMember(ClusterView view) {
+        return view.members().stream()
+                .flatMap(member -> member.id().stream())
+                .anyMatch(id -> silentMillis(id, view).isPresent());
+    }
+
+    private static OptionalLong silentMillis(NodeId member, ClusterView view) {
+        return view.lastHeardMillis(member).stream()
+                .filter(millis -> millis > view.silenceLimit().toMillis())
+                .findFirst();
+    }
+
+    /** Returns whether no member is cut off. */
     public boolean isEmpty() {
         return nodes.isEmpty();
     }

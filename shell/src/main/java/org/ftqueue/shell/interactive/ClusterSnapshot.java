@@ -11,6 +11,7 @@ import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ClusterView.Availability;
 import org.ftqueue.shell.environment.GroupView;
+import org.ftqueue.shell.environment.Unheard;
 
 /**
  * What the shell knows of its cluster between two commands; may be a second old.
@@ -38,7 +39,13 @@ public record ClusterSnapshot(
     /** @param words in the prompt */
     public record GroupState(String words, boolean running) {}
 
-    public record Leader(String id, long term) {}
+    /** @param missesMember whether it has not heard some member for seconds */
+    public record Leader(String id, long term, boolean missesMember) {
+        /** Creates one that hears all members. */
+        public Leader(String id, long term) {
+            this(id, term, false);
+        }
+    }
 
     public record Queue(int id, String label) {}
 
@@ -72,7 +79,8 @@ public record ClusterSnapshot(
                 Optional.of(choice.title(view.name())),
                 view.leader()
                         .filter(status -> view.availability() == Availability.LED)
-                        .map(status -> new Leader(status.id().value(), status.term())),
+                        .map(status ->
+                                new Leader(status.id().value(), status.term(), Unheard.leaderMissesMember(view))),
                 view.availability(),
                 view.members().stream()
                         .flatMap(member -> member.id().stream())
@@ -148,7 +156,7 @@ public record ClusterSnapshot(
     }
 
     /**
-     * {@code ftq:demo n2* t7> }: the cluster, who leads it, in which term; or {@code (no leader)}, {@code (no quorum)},
+     * {@code ftq:demo n2* t7> }: the cluster, who leads it, in which term, and {@code (degraded)} if a member is missing; or {@code (no leader)}, {@code (no quorum)},
      * {@code (unreachable)}. Of a group {@code ftq:demo 3 of 3> }, or {@code (joining)}, {@code (stalled)}.
      */
     public String prompt() {
@@ -157,7 +165,8 @@ public record ClusterSnapshot(
 
     /** What of the prompt deserves a warning; empty if all is well. */
     Optional<String> warning() {
-        boolean well = leader.isPresent() || group.filter(GroupState::running).isPresent();
+        boolean well = leader.filter(known -> !known.missesMember()).isPresent()
+                || group.filter(GroupState::running).isPresent();
         return name.isPresent() && !well ? Optional.of(state()) : Optional.empty();
     }
 
@@ -165,6 +174,7 @@ public record ClusterSnapshot(
         if (group.isPresent()) {
             return group.get().words();
         }
-        return leader.map(known -> known.id() + "* t" + known.term()).orElse("(" + availability.words() + ")");
+        return leader.map(known -> known.id() + "* t" + known.term() + (known.missesMember() ? " (degraded)" : ""))
+                .orElse("(" + availability.words() + ")");
     }
 }

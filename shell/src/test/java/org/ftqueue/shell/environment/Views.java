@@ -88,6 +88,11 @@ public final class Views {
             return this;
         }
 
+        public Node follows(String other) {
+            leader = Optional.of(NodeId.parse(other));
+            return this;
+        }
+
         /** @param millis since it heard n1, n2 and n3; negative for never */
         public Node hears(long... millis) {
             heard = millis;

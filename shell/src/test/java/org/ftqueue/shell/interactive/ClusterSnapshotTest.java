@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.shell.environment.ClusterChoice;
+import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ClusterView.Availability;
 import org.ftqueue.shell.environment.GroupView;
 import org.ftqueue.shell.environment.Groups;
+import org.ftqueue.shell.environment.Views;
 import org.junit.jupiter.api.Test;
 
 class ClusterSnapshotTest {
@@ -48,6 +50,25 @@ class ClusterSnapshotTest {
         assertThat(stalled.warning()).contains("(stalled)");
         assertThat(group(false, false).prompt()).isEqualTo("ftq:udp://127.0.0.1:9000 (unreachable)> ");
         assertThat(stalled.addresses()).containsExactly("udp://127.0.0.1:9000", "udp://127.0.0.1:9001");
+    }
+
+    @Test
+    void aMemberThatTheLeaderDoesNotHearIsAWarningAndOneThatAnswersLateIsNot() {
+        assertThat(leaderHearsN3(45_000).prompt()).endsWith(" n1* t7 (degraded)> ");
+        assertThat(leaderHearsN3(45_000).warning()).isPresent();
+        assertThat(leaderHearsN3(50).warning()).isEmpty();
+    }
+
+    private static ClusterSnapshot leaderHearsN3(long millis) {
+        ClusterView view = Views.of(
+                Views.member(Views.Node.of(1).leads().hears(0, 12, millis)),
+                Views.member(Views.Node.of(2)),
+                Views.dead(3));
+        ClusterChoice choice = new ClusterChoice(
+                ClusterChoice.Source.CONNECT_OPTION,
+                List.of(view.members().get(0).address()),
+                Optional.empty());
+        return ClusterSnapshot.of(choice, view, List.of(), List.of());
     }
 
     private static ClusterSnapshot group(boolean... answering) {

@@ -7,6 +7,7 @@ import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.Subcommands;
+import org.ftqueue.shell.render.Format;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -43,7 +44,8 @@ public final class CausalCommands extends CommandGroup {
             description = {
                 "Show each data centre's Lamport time, visible writes, stalled writes and links.",
                 "Unreachable data centres are listed too. Exit code 4 if none answers.",
-                "Plain output has five columns, separated by tabs: id, state, time, shown, stalled."
+                "Plain output has five columns, separated by tabs: id, state, time, shown, stalled.",
+                "Cut links are then named on standard error."
             },
             footer = {
                 "",
@@ -60,6 +62,9 @@ public final class CausalCommands extends CommandGroup {
         protected ExitCode run(Invocation shell) throws IOException {
             RunView view = RunView.of(run.config(shell), shell.patience());
             shell.print(DataCentreTable.of(view));
+            if (shell.output().format() == Format.PLAIN) {
+                DataCentreTable.cutLinks(view).forEach(shell.output()::remark);
+            }
             return view.answering().isEmpty() ? ExitCode.UNAVAILABLE : ExitCode.APPLIED;
         }
     }

@@ -118,6 +118,16 @@ final class DataCentreTable {
                 .toList();
     }
 
+    /** Returns a line for each cut link, which plain output has no column for. */
+    static List<String> cutLinks(RunView view) {
+        return view.dataCentres().stream()
+                .flatMap(from -> from.status().stream()
+                        .flatMap(status -> status.links().stream())
+                        .filter(link -> link.state() == LinkStatus.State.CUT)
+                        .map(link -> "the link from " + from.id() + " to " + link.to() + " is cut"))
+                .toList();
+    }
+
     /** As people and programs read it. */
     static String state(LinkStatus link) {
         return link.state().name().toLowerCase(Locale.ROOT);

@@ -48,6 +48,7 @@ public final class ClusterCommands extends CommandGroup {
             shell.raftCluster("'cluster status'");
             ClusterView view = shell.view();
             shell.print(NodeTable.of(view, LogEnds.ask(view)));
+            CutOffNodes.remark(view, shell);
             ReportedTransport.remark(view, shell);
             return view.answering().isEmpty() ? ExitCode.UNAVAILABLE : ExitCode.APPLIED;
         }

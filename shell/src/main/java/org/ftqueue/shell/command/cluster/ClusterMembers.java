@@ -72,6 +72,7 @@ final class ClusterMembers extends ShellCommand {
                 rows,
                 Field.onlyData("index", membership.index()),
                 Field.onlyData("changing", membership.changing())));
+        CutOffNodes.remark(view, shell);
         if (membership.changing() && shell.output().forPeople()) {
             shell.output().remark("a membership change is in progress: both old and new members are listed");
         }

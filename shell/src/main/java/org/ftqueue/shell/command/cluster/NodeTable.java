@@ -13,6 +13,7 @@ import org.ftqueue.api.NodeStatus;
 import org.ftqueue.env.LinkFault;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ClusterView.Member;
+import org.ftqueue.shell.environment.Unheard;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalLinks;
 import org.ftqueue.shell.local.LocalProcess;
@@ -148,6 +149,7 @@ public final class NodeTable {
                 Field.onlyData("term", leader.map(NodeStatus::term)),
                 Field.onlyData("majorityAnswers", view.majorityAnswers()),
                 Field.onlyData(
-                        "level", leader.map(status -> status.levels().cluster().number())));
+                        "level", leader.map(status -> status.levels().cluster().number())),
+                Field.onlyData("unheard", new Cell.Names(Unheard.of(view).names())));
     }
 }

@@ -7,6 +7,7 @@ import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.GroupView;
+import org.ftqueue.shell.environment.Unheard;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
@@ -19,6 +20,7 @@ import picocli.CommandLine.Command;
         description = {
             "Show a summary of the cluster: its leader, nodes and queues. Exit code 4 if there is no leader.",
             "This is the status that the nodes report; 'ftq cluster health' tests whether they have a quorum.",
+            "A node that is cut off from the leader is named on standard error, or as 'unheard' in JSON.",
             "Plain output has seven columns, separated by tabs: cluster, leader, term, answering, nodes, queues,",
             "items. For a sequencer group they are group, standing, turn, answering, members, queues, items;",
             "exit code 4 unless all of its members take part."
@@ -53,7 +55,9 @@ public final class StatusCommand extends ShellCommand {
                 Field.notPlain("silent", new Cell.Names(silent)),
                 Field.onlyData(
                         "transport",
-                        shell.output().format().isData() ? ReportedTransport.of(view, shell) : Optional.empty())));
+                        shell.output().format().isData() ? ReportedTransport.of(view, shell) : Optional.empty()),
+                Field.onlyData("unheard", new Cell.Names(Unheard.of(view).names()))));
+        CutOffNodes.remark(view, shell);
         ReportedTransport.remark(view, shell);
         return view.leader().isPresent() ? ExitCode.APPLIED : ExitCode.UNAVAILABLE;
     }

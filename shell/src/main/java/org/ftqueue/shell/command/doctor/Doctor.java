@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,7 @@ import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.node.FtqNode;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
+import org.ftqueue.shell.environment.GroupView;
 import org.ftqueue.shell.environment.Unheard;
 import org.ftqueue.shell.local.LocalLinks;
 import org.ftqueue.tls.TlsFiles;
@@ -43,7 +45,16 @@ public final class Doctor {
 
     /** Returns before the deadline, with what is known by then. */
     public static Report examine(Subject subject, Duration deadline) throws InterruptedException {
-        return new Report(CheckRunner.of(new Doctor(subject, deadline).checks(), deadline));
+        return examine(subject, Optional.empty(), deadline);
+    }
+
+    /** Does the same, and also checks a sequencer group. */
+    static Report examine(Subject subject, Optional<Supplier<ClusterChoice>> group, Duration deadline)
+            throws InterruptedException {
+        Doctor doctor = new Doctor(subject, deadline);
+        List<Check> checks = doctor.checks();
+        group.ifPresent(choice -> checks.add(new GroupCheck(() -> GroupView.of(choice.get(), doctor.patience()))));
+        return new Report(CheckRunner.of(checks, deadline));
     }
 
     private List<Check> checks() {

@@ -15,6 +15,7 @@ import picocli.CommandLine.Option;
             "Diagnose problems with this machine and the cluster, and suggest fixes.",
             "Without a cluster, it checks only the machine. It changes nothing, except that it writes and",
             "deletes a small file to measure disk latency.",
+            "If commands go to a local sequencer group, it checks that all of its members take part.",
             "A table lists only problems, unless --all is given; the other formats list every check.",
             "Exit code 0: no problems, or only warnings; 1: a check failed.",
             "Plain output has four columns, separated by tabs: check, subject, verdict, finding."
@@ -36,7 +37,7 @@ public final class DoctorCommand extends ShellCommand {
 
     @Override
     protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
-        Report report = Doctor.examine(subject.of(shell), shell.deadline());
+        Report report = Doctor.examine(subject.of(shell), subject.currentGroup(shell), shell.deadline());
         if (shell.output().forPeople()) {
             tell(report, shell);
         } else {

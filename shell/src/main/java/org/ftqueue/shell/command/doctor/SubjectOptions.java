@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterPlace;
@@ -33,6 +34,19 @@ public final class SubjectOptions {
                 : Subject.ofFile(shell.environment(), file, node, named);
     }
 
+    /** Returns what reads the file of the current sequencer group; empty if commands go elsewhere. */
+    Optional<Supplier<ClusterChoice>> currentGroup(Invocation shell) throws IOException {
+        boolean current = file == null
+                && !isNamed(shell)
+                && shell.environment()
+                        .state()
+                        .current()
+                        .flatMap(ClusterPlace::directory)
+                        .filter(SubjectOptions::isGroup)
+                        .isPresent();
+        return current ? Optional.of(shell::cluster) : Optional.empty();
+    }
+
     /** Empty unless the cluster is one that {@code ftq local} runs. */
     public Optional<LocalDirectory> local(Invocation shell) throws IOException {
         Optional<Path> root = file == null ? directory(shell) : Optional.empty();
@@ -53,7 +67,7 @@ public final class SubjectOptions {
         }
         return fromVariable(shell)
                 ? Optional.empty()
-                // A sequencer group that happens to be the current one is nothing that anybody asked about.
+                // A sequencer group that happens to be the current one has no nodes to check; see currentGroup.
                 : shell.environment()
                         .state()
                         .current()

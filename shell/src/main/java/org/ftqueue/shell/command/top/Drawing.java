@@ -155,6 +155,13 @@ final class Drawing {
     private List<Line> header() {
         boolean led = overview.availability() == Availability.LED;
         String answering = overview.answering() + " of " + overview.nodes().size() + " nodes answer";
+        List<String> unheard = overview.nodes().stream()
+                .filter(NodeRow::unheard)
+                .map(NodeRow::name)
+                .toList();
+        if (!unheard.isEmpty()) {
+            answering += ", cut off: " + String.join(" ", unheard);
+        }
         String availability = led
                 ? overview.leader().orElse("?") + " leads, term " + Figures.whole(overview.term())
                 : overview.availability().words().toUpperCase(Locale.ROOT);
@@ -167,7 +174,9 @@ final class Drawing {
                 "pops " + Figures.rate(overview.popsPerSecond()) + "/s",
                 Figures.bytes(overview.bytes())));
         round(totals);
-        return List.of(new Line(first, led ? Emphasis.NONE : Emphasis.WARNING), Line.of(Lines.joined(totals, columns)));
+        return List.of(
+                new Line(first, led && unheard.isEmpty() ? Emphasis.NONE : Emphasis.WARNING),
+                Line.of(Lines.joined(totals, columns)));
     }
 
     private String change() {
@@ -199,7 +208,7 @@ final class Drawing {
         List<Line> lines = new ArrayList<>();
         lines.add(new Line(texts.get(0), Emphasis.TITLE));
         for (int i = 0; i < shown.size(); i++) {
-            boolean well = shown.get(i).answers();
+            boolean well = shown.get(i).answers() && !shown.get(i).unheard();
             lines.add(new Line(texts.get(i + 1), well ? Emphasis.NONE : Emphasis.WARNING));
         }
         if (cut) {

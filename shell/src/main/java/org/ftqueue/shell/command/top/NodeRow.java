@@ -6,6 +6,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.shell.environment.ClusterView;
+import org.ftqueue.shell.environment.Unheard;
 
 /**
  * One node. Numbers are empty where it does not answer.
@@ -14,6 +15,7 @@ import org.ftqueue.shell.environment.ClusterView;
  * @param lag             entries that another node has applied and this one has not; what is committed would count
  *                        entries that Raft writes for itself, which no node ever applies
  * @param lastHeardMillis since the leader heard it
+ * @param unheard         whether it answers, but is cut off from the leader
  */
 record NodeRow(
         String name,
@@ -24,7 +26,8 @@ record NodeRow(
         OptionalLong lag,
         OptionalDouble appliedPerSecond,
         OptionalLong pending,
-        OptionalLong lastHeardMillis) {
+        OptionalLong lastHeardMillis,
+        boolean unheard) {
 
     static final String UNREACHABLE = "unreachable";
     private static final double NANOS_PER_SECOND = 1e9;
@@ -45,7 +48,7 @@ record NodeRow(
         OptionalLong heard = member.id().map(now.view()::lastHeardMillis).orElse(OptionalLong.empty());
         if (member.status().isEmpty()) {
             OptionalLong none = OptionalLong.empty();
-            return new NodeRow(name, "none", UNREACHABLE, none, none, none, OptionalDouble.empty(), none, heard);
+            return new NodeRow(name, "none", UNREACHABLE, none, none, none, OptionalDouble.empty(), none, heard, false);
         }
         NodeStatus status = member.status().get();
         return new NodeRow(
@@ -57,7 +60,8 @@ record NodeRow(
                 OptionalLong.of(furthest - status.appliedIndex()),
                 before.map(earlier -> appliedPerSecond(earlier, now, status)).orElse(OptionalDouble.empty()),
                 OptionalLong.of(status.pending()),
-                heard);
+                heard,
+                Unheard.of(now.view()).names().contains(name));
     }
 
     /** Empty if the node has been started since: what it replays is not what clients do. */

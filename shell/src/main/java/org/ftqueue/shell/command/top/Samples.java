@@ -23,7 +23,8 @@ final class Samples {
             .column(Column.onlyData("appliedPerSecond"), node -> Cell.rate(node.appliedPerSecond()))
             .column(Column.onlyData("pending"), NodeRow::pending)
             .column(Column.onlyData("lastHeardMillis"), NodeRow::lastHeardMillis)
-            .column(Column.onlyData("reachable"), NodeRow::answers);
+            .column(Column.onlyData("reachable"), NodeRow::answers)
+            .column(Column.onlyData("unheard"), NodeRow::unheard);
 
     private static final Table<QueueRow> QUEUES = new Table<QueueRow>()
             .column(Column.onlyData("id"), QueueRow::id)

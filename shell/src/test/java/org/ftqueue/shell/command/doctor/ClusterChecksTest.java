@@ -18,6 +18,7 @@ import org.ftqueue.api.NodeClocks;
 import org.ftqueue.api.NodeLevels;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.shell.environment.ClusterView;
+import org.ftqueue.shell.environment.Groups;
 import org.ftqueue.shell.environment.Views;
 import org.ftqueue.shell.environment.Views.Node;
 import org.junit.jupiter.api.Test;
@@ -248,5 +249,16 @@ class ClusterChecksTest {
         } catch (Exception e) {
             throw new AssertionError(e);
         }
+    }
+
+    @Test
+    void aSequencerGroupFailsWithoutOneMemberAndAStoppedOneIsAWarning() {
+        assertThat(ofGroup(true, true)).isEqualTo(Verdict.OK);
+        assertThat(ofGroup(true, false)).isEqualTo(Verdict.FAILED);
+        assertThat(ofGroup(false, false)).isEqualTo(Verdict.WARNING);
+    }
+
+    private static Verdict ofGroup(boolean... answering) {
+        return new GroupCheck(() -> Groups.view(answering)).examine().get(0).verdict();
     }
 }

@@ -32,6 +32,8 @@ final class Looks {
             Node node = Node.of(i).pid(pid + i).applied(applied[i - 1]).hears(heard);
             if (leader.equals("n" + i)) {
                 node.leads().pending(12);
+            } else if (!leader.isEmpty()) {
+                node.follows(leader);
             }
             members.add(applied[i - 1] < 0 ? Views.dead(i) : Views.member(node));
         }

@@ -2,11 +2,13 @@ package org.ftqueue.shell.command.top;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import org.ftqueue.shell.environment.ClusterView.Availability;
+import org.ftqueue.shell.environment.Views;
 import org.junit.jupiter.api.Test;
 
 class OverviewTest {
@@ -73,5 +75,21 @@ class OverviewTest {
         assertThat(Overview.of(Optional.empty(), now, none, List.of(fresh), none)
                         .pushesPerSecond())
                 .isEmpty();
+    }
+
+    @Test
+    void aNodeThatIsCutOffFromTheLeaderIsNamedInTheFirstLine() {
+        Look look = new Look(
+                0,
+                Optional.of("demo"),
+                Views.of(
+                        Views.member(Views.Node.of(1).leads().hears(0, 12, 45_000)),
+                        Views.member(Views.Node.of(2)),
+                        Views.member(Views.Node.of(3).candidate())));
+        Overview overview = Overview.of(Optional.empty(), look, OptionalLong.empty(), List.of(), OptionalLong.empty());
+        assertThat(Drawing.block(overview, Drawing.View.of(Sort.values()[0], Duration.ofSeconds(1)), 80)
+                        .get(0)
+                        .text())
+                .contains("3 of 3 nodes answer, cut off: n3");
     }
 }
