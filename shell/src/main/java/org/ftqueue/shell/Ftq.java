@@ -9,6 +9,7 @@ import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.ShutdownHook;
+import org.ftqueue.shell.local.Lifeline;
 
 /** Entry point of the command line. */
 public final class Ftq {
@@ -16,6 +17,7 @@ public final class Ftq {
     private Ftq() {}
 
     public static void main(String[] arguments) {
+        Lifeline.watch();
         if (arguments.length > 1 && arguments[0].equals("node") && arguments[1].equals("start")) {
             // Here and not in logback.xml, of which an upgrade keeps the operator's copy.
             System.setOut(new PrintStream(LogOutput.standard(), false, StandardCharsets.UTF_8));

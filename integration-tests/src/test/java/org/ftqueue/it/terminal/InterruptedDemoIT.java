@@ -49,7 +49,7 @@ class InterruptedDemoIT {
     }
 
     /** Finds them by the directory in their arguments, since a node that is left has another parent. */
-    private static Stream<ProcessHandle> nodesIn(Path directory) {
+    static Stream<ProcessHandle> nodesIn(Path directory) {
         return ProcessHandle.allProcesses()
                 .filter(process -> commandLine(process).contains(directory + "/"));
     }

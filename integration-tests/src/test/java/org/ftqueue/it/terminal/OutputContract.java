@@ -90,6 +90,11 @@ final class OutputContract {
     static final Map<String, String> ELSEWHERE = Map.ofEntries(
             Map.entry("demo", "ReadmeIT"),
             Map.entry("work", "WorkCommandIT"),
+            Map.entry("test", "TemporaryClusterIT"),
+            Map.entry("expect", "ExpectTest"),
+            Map.entry("load start", "TemporaryClusterIT"),
+            Map.entry("load wait", "TemporaryClusterIT"),
+            Map.entry("load check", "TemporaryClusterIT"),
             Map.entry("queue export", "JobFilesIT"),
             Map.entry("definitions export", "DefinitionsIT"),
             Map.entry("definitions check", "DefinitionsIT"),

@@ -99,6 +99,8 @@ class PartitionIT {
 
         assertThat(restarted.err())
                 .isEqualTo("n3 is cut off and cannot catch up; 'ftq local heal' restores its links\n");
+        assertThat(run("local start").err())
+                .contains("faulty links: n1-n2 (slow), n1-n3 (cut), n2-n3 (cut); 'ftq local heal' restores them\n");
         assertThat(run("queue size slow --only n3").code()).isEqualTo(4);
         assertThat(done("queue size slow --only n2")).isEqualTo("1\n");
 

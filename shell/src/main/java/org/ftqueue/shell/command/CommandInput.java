@@ -36,7 +36,7 @@ record CommandInput(FtqRoot root, List<String> expressions, Optional<Path> file,
         if (fromInput || !environment.terminal().input()) {
             return context.reader(root, InputUse.SCRIPT, fromLine).runStream("standard input", environment.lines());
         }
-        if (context.check() || fromLine != 1) {
+        if (context.isCheck() || fromLine != 1) {
             throw withoutScript();
         }
         if (environment.terminal().output()) {

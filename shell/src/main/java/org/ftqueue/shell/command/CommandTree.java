@@ -30,6 +30,7 @@ import org.ftqueue.shell.command.completion.CompletionCommand;
 import org.ftqueue.shell.command.definitions.DefinitionsCommands;
 import org.ftqueue.shell.command.doctor.DoctorCommand;
 import org.ftqueue.shell.command.group.GroupCommands;
+import org.ftqueue.shell.command.load.LoadCommands;
 import org.ftqueue.shell.command.local.LocalCommands;
 import org.ftqueue.shell.command.node.LogCommands;
 import org.ftqueue.shell.command.node.NodeCommands;
@@ -44,6 +45,7 @@ import org.ftqueue.shell.command.support.SupportDumpCommand;
 import org.ftqueue.shell.command.top.TopCommand;
 import org.ftqueue.shell.command.work.WorkCommand;
 import org.ftqueue.shell.environment.Environment;
+import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.Subcommands;
@@ -108,6 +110,9 @@ final class CommandTree {
             new TopLevel("watch", WatchCommand.class),
             new TopLevel("timing", TimingCommand.class),
             new TopLevel("source", SourceCommand.class),
+            new TopLevel("test", TestCommand.class),
+            new TopLevel("expect", ExpectCommand.class),
+            new TopLevel("load", LoadCommands.class),
             new TopLevel("sleep", SleepCommand.class),
             new TopLevel("echo", EchoCommand.class),
             new TopLevel("doctor", DoctorCommand.class),
@@ -158,6 +163,7 @@ final class CommandTree {
         convert(tree, int.class, CommandTree::integer);
         convert(tree, Label.class, Label::of);
         convert(tree, NodeId.class, NodeId::parse);
+        convert(tree, NodeName.class, NodeName::parse);
         convert(tree, Path.class, text -> HomePath.of(text, environment.variables()));
         convert(tree, RequestId.class, RequestId::parse);
         convert(tree, Format.class, Format::parse);

@@ -1,10 +1,8 @@
 package org.ftqueue.shell.command;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.ftqueue.env.FileTree;
 import org.ftqueue.shell.command.cluster.ClusterSwitch;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.GracefulShutdown;
@@ -13,6 +11,7 @@ import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalDirectory;
 import org.ftqueue.shell.local.NewCluster;
+import org.ftqueue.shell.local.TemporaryDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -39,13 +38,16 @@ final class DemoCommand extends ShellCommand {
     @Override
     protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
         Optional<Path> kept = shell.options().directory();
+        Optional<TemporaryDirectory> temporary = kept.isPresent()
+                ? Optional.empty()
+                : Optional.of(TemporaryDirectory.create(shell.temporaryDirectory(), "demo"));
         LocalDirectory directory =
-                LocalDirectory.create(kept.isPresent() ? kept.get() : Files.createTempDirectory("ftqueue-demo-"));
+                LocalDirectory.create(temporary.map(TemporaryDirectory::root).orElseGet(kept::get));
         LocalCluster cluster = LocalCluster.existsIn(directory)
                 ? LocalCluster.open(directory)
                 : new NewCluster("demo", NODES).writeTo(directory);
         ClusterSwitch current = new ClusterSwitch(shell);
-        try (var shutdown = new GracefulShutdown(shell, () -> cleanUp(cluster, current, kept.isPresent()))) {
+        try (var shutdown = new GracefulShutdown(shell, () -> cleanUp(cluster, current, temporary))) {
             Invocation demo = shell.forDirectory(directory.root());
             ExitCode code = shutdown.run(() -> new DemoTour(demo.forPerson(), cluster).run());
             if (code == ExitCode.APPLIED
@@ -63,12 +65,14 @@ final class DemoCommand extends ShellCommand {
         }
     }
 
-    private static void cleanUp(LocalCluster cluster, ClusterSwitch current, boolean keep)
+    private static void cleanUp(LocalCluster cluster, ClusterSwitch current, Optional<TemporaryDirectory> temporary)
             throws IOException, InterruptedException {
-        cluster.stop();
-        current.stopped(cluster.root(), !keep);
-        if (!keep) {
-            FileTree.delete(cluster.root());
+        if (temporary.isPresent()) {
+            current.stopped(cluster.root(), true);
+            temporary.get().remove(false);
+        } else {
+            cluster.stop();
+            current.stopped(cluster.root(), false);
         }
     }
 }

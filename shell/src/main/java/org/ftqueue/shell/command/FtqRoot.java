@@ -1,6 +1,7 @@
 package org.ftqueue.shell.command;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,9 +9,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.ToIntFunction;
 import org.ftqueue.shell.command.chat.OpCode;
 import org.ftqueue.shell.command.cluster.NoQuorum;
 import org.ftqueue.shell.command.queue.QueueHint;
+import org.ftqueue.shell.command.test.ReadingCommands;
 import org.ftqueue.shell.environment.Clients;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
@@ -24,8 +27,10 @@ import org.ftqueue.shell.invocation.GlobalOptions;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Invocation.InputUse;
 import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ShellState;
 import org.ftqueue.shell.render.ErrorLines;
 import org.ftqueue.shell.render.Output;
+import org.ftqueue.shell.repl.BatchReader;
 import org.ftqueue.shell.repl.LineRunner;
 import org.ftqueue.shell.repl.OpCodeLine;
 import org.ftqueue.text.TextLines;
@@ -111,15 +116,27 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
 
     private final Environment environment;
     private final Clients clients;
+    private final ShellState state;
     private final InputUse inputUse;
     private final Optional<GlobalOptions> outer;
     private CommandLine tree;
     private FailureReport current;
     private boolean timing;
+    /** Whether it runs one command line, perhaps many times, and so needs only a part of the tree. */
+    private boolean single;
+
+    private boolean readsOnly;
     private ScriptContext context = ScriptContext.NONE;
     private Map<String, String> variablesOfLine = Map.of();
 
-    private FtqRoot(Environment environment, Clients clients, InputUse inputUse, Optional<GlobalOptions> outer) {
+    private FtqRoot(
+            Environment environment,
+            Clients clients,
+            ShellState state,
+            InputUse inputUse,
+            Optional<GlobalOptions> outer) {
+        this.state = state;
+        this.single = outer.isEmpty();
         this.environment = environment;
         this.clients = clients;
         this.inputUse = inputUse;
@@ -138,10 +155,9 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
             errors.failure("an argument is not UTF-8 text; push items of any bytes with --file FILE --raw");
             return ExitCode.USAGE.code();
         }
-        int code;
-        try (clients) {
-            code = new FtqRoot(environment, clients, InputUse.COMMAND, Optional.empty()).execute(arguments);
-        }
+        ShellState state = new ShellState(environment);
+        int code = new FtqRoot(environment, clients, state, InputUse.COMMAND, Optional.empty())
+                .runAndEnd(root -> root.execute(arguments));
         environment.out().flush();
         Optional<Failure> lost = StandardOutput.lost(environment.out());
         int lostCode = lost.map(failure -> failure.code().code()).orElse(code);
@@ -151,9 +167,44 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
         return lostCode;
     }
 
+    /** Runs all commands of a shell, and then ends what they have left: clients, load and temporary cluster. */
+    private int runAndEnd(ToIntFunction<FtqRoot> commands) {
+        int code = ExitCode.BUG.code();
+        try (clients) {
+            code = commands.applyAsInt(this);
+        } finally {
+            code = state.end(code);
+        }
+        return code;
+    }
+
+    /**
+     * Runs or checks a script as a new process would, with the options of the current command. Returns its exit code.
+     *
+     * @param transcript gets all output and errors, and in a test each line of the script
+     */
+    int runInNewShell(Path script, BatchReader.Mode mode, PrintStream transcript) {
+        Environment world = environment.ofNewShell(transcript);
+        environment.state().temporary().ifPresent(world.state()::useTemporary);
+        FtqRoot shell = new FtqRoot(world, new Clients(), new ShellState(world), InputUse.SCRIPT, Optional.empty());
+        shell.options = invocation().options().forNewShell();
+        shell.current = new FailureReport(transcript, List.of());
+        ScriptContext ofScript = new ScriptContext(false, mode == BatchReader.Mode.TEST, mode, context.files());
+        return shell.runAndEnd(root -> {
+            try {
+                return ofScript.runFile(root, script, 1);
+            } catch (IOException | RuntimeException unreadable) {
+                return root.failed(unreadable, root.current);
+            }
+        });
+    }
+
     /** The tree of commands itself, for those who describe it rather than run it. */
     public static CommandLine tree(Environment environment) {
-        return CommandTree.of(new FtqRoot(environment, new Clients(), InputUse.COMMAND, Optional.empty()), environment);
+        return CommandTree.of(
+                new FtqRoot(
+                        environment, new Clients(), new ShellState(environment), InputUse.COMMAND, Optional.empty()),
+                environment);
     }
 
     /**
@@ -174,9 +225,27 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
         return inner::runLine;
     }
 
+    /**
+     * Returns what runs the one command that the current command has in its words.
+     *
+     * @param mustOnlyRead whether a command that changes something is refused
+     */
+    LineRunner nested(Invocation reader, InputUse use, boolean mustOnlyRead) {
+        FtqRoot inner = inside(reader, use);
+        inner.context = new ScriptContext(false, false, context.mode(), context.files());
+        inner.single = true;
+        inner.readsOnly = mustOnlyRead;
+        return inner::runLine;
+    }
+
+    /** Returns whether {@code --echo} stands before the command. */
+    boolean echoes() {
+        return echo;
+    }
+
     private static FtqRoot inside(Invocation reader, InputUse use) {
         reader.environment().state().settle();
-        return new FtqRoot(reader.environment(), reader.clients(), use, Optional.of(reader.options()));
+        return new FtqRoot(reader.environment(), reader.clients(), reader.state(), use, Optional.of(reader.options()));
     }
 
     /** Returns the script that the current command stands in. */
@@ -204,7 +273,7 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
         FailureReport report = new FailureReport(environment.err(), arguments);
         current = report;
         if (tree == null) {
-            tree = outer.isPresent() ? CommandTree.of(this, environment) : CommandTree.of(this, environment, arguments);
+            tree = single ? CommandTree.of(this, environment, arguments) : CommandTree.of(this, environment);
         }
         boolean timed = timing;
         long startNanos = System.nanoTime();
@@ -243,7 +312,14 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
             return failed(CommandInput.withoutScript(), report);
         }
         Object command = last.commandSpec().userObject();
-        if (context.check() && command instanceof ShellCommand && !(command instanceof SourceCommand)) {
+        if (readsOnly && command instanceof ShellCommand && !ReadingCommands.includes(last)) {
+            return failed(
+                    Failure.usage("--within repeats only commands that change nothing, and this '"
+                            + ReadingCommands.name(last)
+                            + "' is not one; wait with a command such as 'queue size', and then run it once"),
+                    report);
+        }
+        if (context.isCheck() && command instanceof ShellCommand && !(command instanceof NestingCommand)) {
             return ExitCode.APPLIED.code();
         }
         return new RunLast().execute(parsed);
@@ -300,7 +376,7 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
     public Invocation invocation() {
         outer.ifPresent(options::inherit);
         Environment world = variablesOfLine.isEmpty() ? environment : environment.withVariables(variablesOfLine);
-        return new Invocation(world, clients, options, outer, inputUse, current);
+        return new Invocation(world, clients, state, options, outer, inputUse, current);
     }
 
     @Override
@@ -311,7 +387,8 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
         if (version) {
             return new VersionCommand().run(invocation()).code();
         }
-        ScriptContext script = new ScriptContext(keepGoing, echo, check, List.of());
+        ScriptContext script =
+                new ScriptContext(keepGoing, echo, check ? BatchReader.Mode.CHECK : BatchReader.Mode.RUN, List.of());
         return new CommandInput(this, expressions, Optional.ofNullable(file), script, fromLine).run();
     }
 }

@@ -26,7 +26,9 @@ final class HelpGroups {
             new Group("Secure a cluster", List.of("cert", "access", "session")),
             new Group("Back up and restore", List.of("backup", "recover")),
             new Group("Demos and benchmarks", List.of("demo", "bench")),
-            new Group("Write scripts", List.of("source", "sleep", "echo", "timing")),
+            new Group(
+                    "Write scripts and fault tests",
+                    List.of("test", "expect", "load", "source", "sleep", "echo", "timing")),
             new Group(
                     "Classic operations, by queue id",
                     List.of("qCreate", "qDestroy", "qId", "qPush", "qPop", "qTop", "qSize")),

@@ -15,14 +15,19 @@ import org.ftqueue.shell.repl.ScriptFile;
 /**
  * How a script runs. The scripts that it includes with {@code source} inherit this.
  *
- * @param check commands are parsed, and none but {@code source} runs
+ * @param mode  in a check, commands are parsed, and none but a {@link NestingCommand} runs
  * @param files the script and those that include it
  */
-record ScriptContext(boolean keepGoing, boolean echo, boolean check, List<Path> files) {
+record ScriptContext(boolean keepGoing, boolean echo, BatchReader.Mode mode, List<Path> files) {
     /** Of a command outside any script. */
-    static final ScriptContext NONE = new ScriptContext(false, false, false, List.of());
+    static final ScriptContext NONE = new ScriptContext(false, false, BatchReader.Mode.RUN, List.of());
 
     private static final int MAX_DEPTH = 16;
+
+    /** Returns whether the script is only checked for mistakes. */
+    boolean isCheck() {
+        return mode == BatchReader.Mode.CHECK;
+    }
 
     /**
      * Runs a file, and returns the exit code of its first failure, or 0.
@@ -38,8 +43,11 @@ record ScriptContext(boolean keepGoing, boolean echo, boolean check, List<Path> 
         if (files.size() == MAX_DEPTH) {
             throw Failure.usage(file + ": scripts can be nested at most " + MAX_DEPTH + " deep");
         }
+        if (mode == BatchReader.Mode.TEST && files.isEmpty() && script.isEmpty()) {
+            throw Failure.usage(file + " has no command, so it tests nothing");
+        }
         List<Path> nested = Stream.concat(files.stream(), Stream.of(name)).toList();
-        return new ScriptContext(keepGoing, echo, check, nested)
+        return new ScriptContext(keepGoing, echo, mode, nested)
                 .reader(caller, caller.invocation().inputUse().inScript(), fromLine)
                 .runAll(file.toString(), script);
     }
@@ -53,6 +61,14 @@ record ScriptContext(boolean keepGoing, boolean echo, boolean check, List<Path> 
         ScriptErrors err = new ScriptErrors(environment.err());
         LineRunner runner = caller.script(environment.withOutput(environment.out(), err), use, this);
         return new BatchReader(
-                runner, new BatchReader.Rules(keepGoing || check, echo, fromLine), environment.out(), err);
+                runner,
+                new BatchReader.Rules(
+                        keepGoing || isCheck(),
+                        echo,
+                        fromLine,
+                        mode,
+                        () -> environment.state().temporary().isPresent()),
+                environment.out(),
+                err);
     }
 }

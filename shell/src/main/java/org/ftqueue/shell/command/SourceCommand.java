@@ -4,12 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code source}: runs a script inside the shell or another script. */
 @Command(
@@ -20,10 +17,7 @@ import picocli.CommandLine.Spec;
         },
         footer = {"", "Examples:", "  source setup.ftq", "  source setup.ftq --from-line 12"})
 @SuppressWarnings("NullAway.Init") // Picocli sets the fields.
-final class SourceCommand extends ShellCommand {
-    @Spec
-    private CommandSpec own;
-
+final class SourceCommand extends NestingCommand {
     @Parameters(paramLabel = "FILE", description = "The script, relative to the working directory.")
     private Path file;
 
@@ -32,7 +26,6 @@ final class SourceCommand extends ShellCommand {
 
     @Override
     protected ExitCode run(Invocation shell) throws IOException {
-        FtqRoot root = (FtqRoot) own.root().userObject();
-        return ExitCode.ofNode(root.context().runFile(root, file, fromLine));
+        return ExitCode.ofNode(root().context().runFile(root(), file, fromLine));
     }
 }

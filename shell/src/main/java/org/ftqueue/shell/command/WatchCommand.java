@@ -2,12 +2,10 @@ package org.ftqueue.shell.command;
 
 import java.time.Duration;
 import java.util.List;
-import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Invocation.InputUse;
-import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.repl.LineRunner;
 import org.ftqueue.text.Durations;
 import picocli.CommandLine.Command;
@@ -29,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "  ftq watch 500ms queue list 'job*'",
             "  ftq watch --count 10 1s queue size jobs > sizes.txt"
         })
-final class WatchCommand extends ShellCommand {
+final class WatchCommand extends NestingCommand {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final Duration SHORTEST = Duration.ofMillis(100);
     /** Cursor to the corner, then nothing below it. */
@@ -51,8 +49,14 @@ final class WatchCommand extends ShellCommand {
                 Character.isDigit(words.get(0).isEmpty() ? ' ' : words.get(0).charAt(0));
         Duration pause = timed ? Invocation.checked(() -> Durations.parse(words.get(0))) : INTERVAL;
         List<String> command = timed ? words.subList(1, words.size()) : words;
-        check(pause, command, shell.environment());
-        LineRunner runner = FtqRoot.lines(shell, InputUse.SCRIPT);
+        check(pause, command);
+        if (isCheck()) {
+            return check(shell, command, false);
+        }
+        if (count == null && !shell.environment().terminal().output()) {
+            throw Failure.usage("watch runs until Ctrl-C, which needs a terminal; give --count N here");
+        }
+        LineRunner runner = root().nested(shell, InputUse.SCRIPT, false);
         boolean drawn = count == null
                 && !shell.environment().variables().getOrDefault("TERM", "dumb").equals("dumb");
         int code = 0;
@@ -84,7 +88,7 @@ final class WatchCommand extends ShellCommand {
         }
     }
 
-    private void check(Duration pause, List<String> command, Environment environment) {
+    private void check(Duration pause, List<String> command) {
         if (command.isEmpty()) {
             throw Failure.usage("no command to watch was given; for example: watch 2 status");
         }
@@ -96,9 +100,6 @@ final class WatchCommand extends ShellCommand {
         }
         if (count != null && count < 1) {
             throw Failure.usage("--count " + count + ": must be at least 1");
-        }
-        if (count == null && !environment.terminal().output()) {
-            throw Failure.usage("watch runs until Ctrl-C, which needs a terminal; give --count N here");
         }
     }
 }

@@ -104,6 +104,17 @@ public record Environment(
         return new Environment(in, lines, newOut, newErr, terminal, variables, home, questions, screen, state);
     }
 
+    /** Returns the same world, in which commands print to no terminal and can ask nobody. */
+    public Environment captured(PrintStream newOut, PrintStream newErr) {
+        return new Environment(
+                in, lines, newOut, newErr, Terminal.NONE, variables, home, questions, Screen.NONE, state);
+    }
+
+    /** Returns the world of a new process without a terminal, which prints everything to this stream. */
+    public Environment ofNewShell(PrintStream both) {
+        return new Environment(in, lines, both, both, Terminal.NONE, variables, home);
+    }
+
     private static PrintStream stream(FileDescriptor descriptor, boolean flushLines) {
         return new StandardOutput(new FileOutputStream(descriptor), flushLines);
     }

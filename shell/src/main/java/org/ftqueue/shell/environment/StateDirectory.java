@@ -8,12 +8,16 @@ import org.ftqueue.shell.environment.KnownClusters.Known;
 
 /** Where the shell keeps what outlives a command: {@code ${XDG_STATE_HOME:-~/.local/state}/ftqueue}. */
 public final class StateDirectory {
+    /** Gives a program that {@code ftq work} runs the directory of its shell's temporary cluster. */
+    public static final String TEMPORARY_VARIABLE = "FTQ_TEMPORARY_DIR";
+
     private final Path path;
     private final KeptLine current;
     private final KeptLine currentRun;
     private final KnownClusters clusters;
     private final KnownCertificates certificates;
     private volatile boolean chosenHere;
+    private volatile Optional<Path> temporary = Optional.empty();
 
     public StateDirectory(Path path) {
         this.path = path;
@@ -27,7 +31,12 @@ public final class StateDirectory {
         String chosen = variables.getOrDefault("XDG_STATE_HOME", "");
         String home = variables.getOrDefault("HOME", System.getProperty("user.home"));
         Path base = chosen.isEmpty() ? Path.of(home, ".local", "state") : Path.of(chosen);
-        return new StateDirectory(base.resolve("ftqueue"));
+        StateDirectory state = new StateDirectory(base.resolve("ftqueue"));
+        String temporary = variables.getOrDefault(TEMPORARY_VARIABLE, "");
+        if (!temporary.isEmpty()) {
+            state.useTemporary(Path.of(temporary));
+        }
+        return state;
     }
 
     public Path path() {
@@ -54,6 +63,9 @@ public final class StateDirectory {
      * process lives, whatever others start meanwhile.
      */
     public Optional<ClusterPlace> current() {
+        if (temporary.isPresent()) {
+            return temporary.map(ClusterPlace::of);
+        }
         try {
             // Addresses would be a path too.
             current.get().ifPresent(Path::of);
@@ -122,7 +134,7 @@ public final class StateDirectory {
 
     /** Whether the current cluster was chosen in this process, which counts more than {@code FTQ_CONNECT}. */
     boolean chosenHere() {
-        return chosenHere;
+        return chosenHere || temporary.isPresent();
     }
 
     public void chooseHere() {
@@ -132,14 +144,26 @@ public final class StateDirectory {
     /** The directory of the run of data centres that was started last; a cluster may be current beside it. */
     public Optional<Path> currentRun() {
         try {
-            return currentRun.get().map(Path::of);
+            return temporary.or(() -> currentRun.get().map(Path::of));
         } catch (InvalidPathException notAPath) {
             throw damaged(currentRun, "'ftq causal local start'");
         }
     }
 
     public void setCurrentRun(Path run) {
-        currentRun.set(run.toString());
+        if (temporary.isEmpty()) {
+            currentRun.set(run.toString());
+        }
+    }
+
+    /** Makes this directory the current cluster and run for the rest of this shell. Other shells do not learn of it. */
+    public void useTemporary(Path directory) {
+        temporary = Optional.of(directory);
+    }
+
+    /** Returns the directory of this shell's temporary cluster, group or run. */
+    public Optional<Path> temporary() {
+        return temporary;
     }
 
     private static Failure damaged(KeptLine line, String writer) {

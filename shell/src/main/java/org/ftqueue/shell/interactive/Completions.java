@@ -49,6 +49,9 @@ final class Completions {
 
     private Stream<Suggestion> ofCommand(List<String> words, String word) {
         Place place = Place.after(root, words);
+        if (place.onlyPositionals() && place.command().name().equals("expect")) {
+            return ofCommand(words.subList(words.indexOf("--") + 1, words.size()), word);
+        }
         if (place.wanting().isPresent()) {
             return valuesOf(place, place.wanting().get(), word);
         }

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.render.Format;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -33,10 +34,13 @@ record LiveWords(Supplier<ClusterSnapshot> glance) {
             case "N" -> isId(argument) ? ids() : Stream.empty();
             // A file does not know who leads.
             case "NODE" ->
-                argument.isOption()
-                        ? nodes()
-                        : Stream.concat(nodes(), Stream.of(new Suggestion("leader", "the node that leads now")));
-            case "MEMBER" -> nodes().filter(node -> node.word().matches("[0-9]+"));
+                List.of(argument.auxiliaryTypes()).contains(NodeName.class)
+                        ? Stream.concat(
+                                nodes(), Stream.of(NodeName.Role.values()).map(LiveWords::role))
+                        : nodes();
+            case "MEMBER" ->
+                Stream.concat(
+                        nodes().filter(node -> node.word().matches("[0-9]+")), Stream.of(role(NodeName.Role.LAST)));
             case "FILE" -> PathWords.of(word, PathWords.Wanted.FILES);
             case "DIR" -> PathWords.of(word, PathWords.Wanted.DIRECTORIES);
             case "HOST:PORT,…" -> addresses(word);
@@ -45,6 +49,10 @@ record LiveWords(Supplier<ClusterSnapshot> glance) {
                         .map(format -> Suggestion.of(format.name().toLowerCase(Locale.ROOT)));
             default -> declared(argument);
         };
+    }
+
+    private static Suggestion role(NodeName.Role role) {
+        return new Suggestion(role.toString(), role.meaning());
     }
 
     private static Stream<Suggestion> declared(ArgSpec argument) {

@@ -11,6 +11,7 @@ import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterPlace;
 import org.ftqueue.shell.environment.Credentials;
 import org.ftqueue.shell.environment.Environment;
+import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.environment.Terminal;
 import org.ftqueue.shell.render.Format;
 import org.ftqueue.shell.render.Suggestions;
@@ -81,9 +82,9 @@ public final class GlobalOptions {
             names = "--only",
             paramLabel = "NODE",
             scope = ScopeType.INHERIT,
-            description = "For queues and chat: connect only to this node, such as n1 or 1. It forwards requests to the"
-                    + " leader.")
-    private NodeId only;
+            description = "For queues and chat: connect only to this node: an id such as n1, or 'leader', 'follower' or"
+                    + " 'last'. It forwards requests to the leader.")
+    private NodeName only;
 
     @Option(
             names = {"-o", "--output"},
@@ -165,6 +166,28 @@ public final class GlobalOptions {
         clusterName = null;
     }
 
+    /** The same, and to any of its nodes. */
+    public void forgetClusterAndNode() {
+        inherited.ifPresent(GlobalOptions::forgetClusterAndNode);
+        forgetCluster();
+        only = null;
+    }
+
+    /** Returns a copy with this format, for an inner command. A change of cluster there also reaches the outer command line. */
+    GlobalOptions forInner(Format innerFormat) {
+        GlobalOptions copy = forPerson();
+        copy.format = innerFormat;
+        copy.inherited = inherited;
+        return copy;
+    }
+
+    /** Returns a copy for a shell of its own, which has plain output. */
+    public GlobalOptions forNewShell() {
+        GlobalOptions copy = forPerson();
+        copy.format = null;
+        return copy;
+    }
+
     GlobalOptions forDirectory(Path other) {
         return forCluster(ClusterPlace.of(other));
     }
@@ -224,8 +247,18 @@ public final class GlobalOptions {
     }
 
     /** The node that is asked and no other; empty for whichever serves. */
-    public Optional<NodeId> only() {
+    public Optional<NodeName> only() {
         return Optional.ofNullable(only);
+    }
+
+    /** Replaces a role by its node, so that all requests of the command go to the same one. */
+    void only(NodeId id) {
+        only = new NodeName.Id(id);
+    }
+
+    /** Returns the value of {@code --deadline}, for a command with a default of its own. */
+    public Optional<Duration> chosenDeadline() {
+        return Optional.ofNullable(deadline);
     }
 
     /** What {@code -o} said. */

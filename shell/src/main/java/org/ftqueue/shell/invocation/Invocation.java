@@ -3,6 +3,7 @@ package org.ftqueue.shell.invocation;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,9 +29,11 @@ import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.GroupView;
+import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.environment.PipedInput;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalDirectory;
+import org.ftqueue.shell.render.Format;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Progress;
 import org.ftqueue.shell.render.Result;
@@ -40,12 +43,14 @@ import org.ftqueue.shell.render.Visible;
 /**
  * What a command that runs has at hand: the world, the options that apply to it, the cluster.
  *
+ * @param state  of the script or prompt that the command belongs to
  * @param outer  what the lines of a shell or a script inherit; empty if this is the command line of a process
  * @param report where the failure of this command will be told
  */
 public record Invocation(
         Environment environment,
         Clients clients,
+        ShellState state,
         GlobalOptions options,
         Optional<GlobalOptions> outer,
         InputUse inputUse,
@@ -90,8 +95,13 @@ public record Invocation(
         return with(other, options);
     }
 
+    /** Returns the same for an inner command, whose output is read by this one. */
+    public Invocation captured(PrintStream out, PrintStream err, Format format) {
+        return with(environment.captured(out, err), options.forInner(format));
+    }
+
     private Invocation with(Environment newEnvironment, GlobalOptions newOptions) {
-        return new Invocation(newEnvironment, clients, newOptions, outer, inputUse, report);
+        return new Invocation(newEnvironment, clients, state, newOptions, outer, inputUse, report);
     }
 
     public Output output() {
@@ -205,12 +215,14 @@ public record Invocation(
 
     public FtqClient client() {
         return options.only()
-                .map(id -> clients.client(address(id), deadline()))
+                .map(node -> clients.client(address(node), deadline()))
                 .orElseGet(() -> clients.client(cluster().nodes(), deadline()));
     }
 
-    private NodeAddress address(NodeId id) {
+    private NodeAddress address(NodeName node) {
         raftCluster("--only");
+        NodeId id = NodeRoles.of(this).find(node);
+        options.only(id);
         List<ClusterView.Member> members = view().members();
         return members.stream()
                 .filter(member -> member.id().equals(Optional.of(id)))

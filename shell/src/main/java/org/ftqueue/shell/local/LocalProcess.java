@@ -103,6 +103,9 @@ public record LocalProcess(Path pidFile, Path log, List<String> words) {
         builder.environment()
                 .keySet()
                 .removeIf(name -> Overrides.isVariable(name) || CausalConfigFile.isVariable(name));
+        if (TemporaryDirectory.holds(pidFile)) {
+            Lifeline.attach(builder);
+        }
         Process process = builder.start();
         Files.writeString(pidFile, process.pid() + "\n");
         return process;

@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.render.ErrorLines;
@@ -15,15 +16,25 @@ import org.ftqueue.shell.render.ErrorLines;
  */
 public final class BatchReader {
 
+    /** Why a script is read. */
+    public enum Mode {
+        RUN,
+        /** As a test, in which a {@code -} hides no mistake and no bug. */
+        TEST,
+        /** Only to find its mistakes, also those behind a {@code -}. */
+        CHECK
+    }
+
     /**
      * @param keepGoing run everything; the exit code is that of the first failure
      * @param echo      print every line before its answer, comments included
      * @param fromLine  the number of the first line to run, from 1
+     * @param temporary tells whether the shell has a temporary cluster
      */
-    public record Rules(boolean keepGoing, boolean echo, long fromLine) {
+    public record Rules(boolean keepGoing, boolean echo, long fromLine, Mode mode, BooleanSupplier temporary) {
         /** Runs all lines. */
         public Rules(boolean keepGoing, boolean echo) {
-            this(keepGoing, echo, 1);
+            this(keepGoing, echo, 1, Mode.RUN, () -> false);
         }
     }
 
@@ -81,7 +92,10 @@ public final class BatchReader {
 
     private int run(String source, Iterator<String> lines, boolean isFile) {
         ScriptLines script = new ScriptLines(lines, isFile);
-        try (ScriptPosition position = new ScriptPosition(source, isFile, err)) {
+        // A temporary cluster ends with the script, so the script cannot be continued.
+        BooleanSupplier resumable =
+                () -> isFile && rules.mode() != Mode.TEST && !rules.temporary().getAsBoolean();
+        try (ScriptPosition position = new ScriptPosition(source, isFile, resumable, err)) {
             long last = 0;
             while (script.hasNext()) {
                 ScriptLines.Line line = script.next();
@@ -105,6 +119,11 @@ public final class BatchReader {
         if (line.last() >= rules.fromLine()) {
             throw Failure.usage("--from-line " + rules.fromLine() + " is inside the command that begins in line "
                     + line.first() + " of " + source);
+        }
+        if (line.statements().stream().anyMatch(this::leavesNoTemporaryCluster)) {
+            throw Failure.usage("--from-line " + rules.fromLine()
+                    + " would skip the start of a temporary cluster in line " + line.first() + " of " + source
+                    + ", and send the rest to another cluster; run the whole script");
         }
         if (line.statements().stream()
                 .anyMatch(statement -> statement.words().get(0).equals("use"))) {
@@ -134,7 +153,7 @@ public final class BatchReader {
                 position.reportStop();
                 return false;
             }
-            if (code != 0 && !statement.ignoreFailure() && !goesOnAfter(code, position) || nobodyReads()) {
+            if (code != 0 && !goesOnAfter(statement, code, position) || nobodyReads()) {
                 return false;
             }
         }
@@ -147,14 +166,25 @@ public final class BatchReader {
         return runner.run(statement.words());
     }
 
-    private boolean goesOnAfter(int code, ScriptPosition position) {
+    private boolean goesOnAfter(Statement failed, int code, ScriptPosition position) {
+        boolean mistake = code == ExitCode.USAGE.code() || code == ExitCode.BUG.code();
+        boolean fatal = rules.mode() != Mode.CHECK && leavesNoTemporaryCluster(failed);
+        if (failed.ignoreFailure() && !fatal && !(mistake && rules.mode() != Mode.RUN)) {
+            return true;
+        }
         firstFailure = firstFailure == 0 ? code : firstFailure;
-        if (!rules.keepGoing() && commands > 1) {
+        boolean goesOn = rules.keepGoing() && !fatal;
+        if (!goesOn && commands > 1) {
             position.reportStop();
         } else if (err.isUnreported()) {
             errors.failure("the command exited with code " + code);
         }
-        return rules.keepGoing();
+        return goesOn;
+    }
+
+    /** Returns whether this statement, which is skipped or has failed, should have given the shell its temporary cluster. */
+    private boolean leavesNoTemporaryCluster(Statement statement) {
+        return !rules.temporary().getAsBoolean() && TemporaryStart.isIn(statement);
     }
 
     /** Whoever read the answers has gone, and with them the reason to go on. */

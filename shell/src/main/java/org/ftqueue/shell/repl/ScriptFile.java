@@ -42,6 +42,16 @@ public final class ScriptFile implements Iterable<String> {
         }
     }
 
+    /** Returns whether it has only blank lines and comments. */
+    public boolean isEmpty() {
+        for (String line : this) {
+            if (!line.isBlank() && !line.strip().startsWith("#")) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Throws an {@link UncheckedIOException} at a line that is no text. */
     @Override
     public Iterator<String> iterator() {

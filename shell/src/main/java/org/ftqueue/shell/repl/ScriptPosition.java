@@ -2,6 +2,7 @@ package org.ftqueue.shell.repl;
 
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.ShutdownHook;
@@ -17,7 +18,8 @@ final class ScriptPosition implements AutoCloseable {
     private static final long OUTCOME_MILLIS = 1_500;
 
     private final String source;
-    private final boolean resumable;
+    private final boolean isFile;
+    private final BooleanSupplier resumable;
     private final ScriptErrors err;
     private final Thread hook = new Thread(this::onSignal, "script-position");
     private final Semaphore idle = new Semaphore(1);
@@ -27,8 +29,9 @@ final class ScriptPosition implements AutoCloseable {
     private boolean succeeded;
     private boolean reported;
 
-    /** Watches for signals until it is closed. A script is {@code resumable} if {@code --from-line} applies to it. */
-    ScriptPosition(String source, boolean resumable, ScriptErrors err) {
+    /** Watches for signals until it is closed. A script is {@code resumable} if {@code --from-line} can continue it. */
+    ScriptPosition(String source, boolean isFile, BooleanSupplier resumable, ScriptErrors err) {
+        this.isFile = isFile;
         this.source = source;
         this.resumable = resumable;
         this.err = err;
@@ -66,7 +69,7 @@ final class ScriptPosition implements AutoCloseable {
         succeeded = false;
         String place = source + ", line " + next.first() + (next.statements().size() > 1 ? ", command " + command : "");
         // The first command of -e is as plain as one on the command line.
-        err.moveTo(resumable || next.first() > 1 || command > 1 ? place : "");
+        err.moveTo(isFile || next.first() > 1 || command > 1 ? place : "");
     }
 
     private synchronized void end(int code) {
@@ -83,10 +86,11 @@ final class ScriptPosition implements AutoCloseable {
         String remedy = succeeded && command == line.statements().size()
                 ? onward
                 : "--from-line " + line.first() + " repeats the whole line, and " + onward;
-        if (resumable || succeeded || err.isUnreported()) {
+        boolean advises = resumable.getAsBoolean();
+        if (advises || succeeded || err.isUnreported()) {
             new ErrorLines(err)
                     .failure("the script stopped " + (succeeded ? "after" : "in") + " this command"
-                            + (resumable ? "; " + remedy : ""));
+                            + (advises ? "; " + remedy : ""));
         }
     }
 

@@ -77,6 +77,56 @@ class ScriptsTest {
         assertThat(world.err()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-queue psuh jobs a",
+                "-queue push jobs a --olny n1",
+                "-queue push jobs a --only",
+                "-local kill folower",
+                "expect --code 1 -- queue psuh jobs a",
+                "-expect -- expect --code 2 -- queue size jobs",
+                "expect --within 1s -- queue pop jobs",
+                "expect --match ( -- queue size jobs",
+                "watch 1s queue sise jobs"
+            })
+    void aCheckFindsMistakesBehindOtherWords(String line) throws IOException {
+        assertThat(world.run("--check", "-f", script("a", "expect 3 -- queue size jobs", line)))
+                .isEqualTo(2);
+        assertThat(errors()).singleElement().asString().startsWith("ftq: a, line 2: ");
+    }
+
+    @Test
+    void aDashStillIgnoresEveryFailureOfARunAndAMissingFileInACheck() throws IOException {
+        assertThat(world.run("-f", script("a", "-queue psuh", "echo on"))).isZero();
+        assertThat(world.run("--check", "-f", script("a", "-source missing", "watch status")))
+                .isZero();
+        assertThat(world.out()).isEqualTo("on\n");
+    }
+
+    /** The commands after it would go to the user's own cluster. */
+    @Test
+    void noCommandRunsWithoutTheTemporaryClusterThatComesBeforeIt() throws IOException {
+        String mistyped = script("a", "-local start --temporary --nodez 3", "echo elsewhere");
+        assertThat(world.run("--keep-going", "-f", mistyped)).isEqualTo(2);
+        String skipped = script("b", "sequencer local start --temporary", "echo elsewhere");
+        assertThat(world.run("--from-line", "2", "-f", skipped)).isEqualTo(2);
+
+        String including = script("c", "-source " + mistyped, "echo elsewhere");
+        assertThat(world.run("-f", including)).isEqualTo(2);
+        assertThat(world.run("--from-line", "2", "-f", including)).isEqualTo(2);
+
+        assertThat(world.out()).isEmpty();
+        assertThat(world.err()).contains("would skip the start of a temporary cluster");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"local start --temporary", "load start", "load wait 1", "load check"})
+    void whatEndsWithItsShellIsNoCommandOfItsOwn(String line) {
+        assertThat(world.run(line.split(" "))).isEqualTo(2);
+        assertThat(errors()).singleElement().asString().contains("script or prompt");
+    }
+
     @Test
     void aScriptKeepsItsMeaningAndWarns() {
         assertThat(world.input("echo room #5\necho I'm late, don't wait\n").run())

@@ -9,23 +9,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
-import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Pop;
 import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.shell.load.LoadClients;
 
 /** The clients of a benchmark, connected; each run has a queue of its own, which is destroyed afterwards. */
 final class Bench implements AutoCloseable {
     private static final Duration BETWEEN_REPORTS = Duration.ofMillis(100);
 
     private final BenchPlan plan;
-    private final List<FtqClient> clients = new ArrayList<>();
+    private final LoadClients clients;
     private final byte[] item;
 
     /** Returns when every client has a session; throws what the first one without says. */
@@ -33,25 +30,13 @@ final class Bench implements AutoCloseable {
         this.plan = plan;
         this.item = new byte[plan.itemBytes()];
         Arrays.fill(item, (byte) 'x');
-        for (int i = 0; i < plan.clients(); i++) {
-            // Clients start at different nodes, as they would if there were many applications.
-            List<NodeAddress> rotated = new ArrayList<>(nodes);
-            Collections.rotate(rotated, i);
-            clients.add(FtqClient.connect(ClientOptions.of(rotated).withDeadline(deadline)));
-        }
-        try {
-            all(clients.stream().map(FtqClient::session)).join();
-        } catch (RuntimeException e) {
-            clients.forEach(FtqClient::abort);
-            throw e;
-        }
+        this.clients = new LoadClients(plan.clients(), nodes, deadline);
     }
 
     /** @param progress is told the milliseconds that have gone by, of warm-up and measurement together */
     BenchRun run(Workload workload, LongConsumer progress) throws InterruptedException {
-        FtqClient first = clients.get(0);
-        String name = "bench-" + Long.toHexString(RandomGenerator.getDefault().nextLong() >>> 16);
-        QueueRef queue = QueueRef.of(first.create(Label.of(name)).join());
+        FtqClient first = clients.all().get(0);
+        QueueRef queue = clients.create(LoadClients.newLabel("bench"));
         try {
             if (workload == Workload.POP) {
                 fill(queue, first);
@@ -67,7 +52,7 @@ final class Bench implements AutoCloseable {
         long startNanos = begunNanos + TimeUnit.SECONDS.toNanos(plan.warmupSeconds());
         Measurement measurement = new Measurement(startNanos, startNanos + TimeUnit.SECONDS.toNanos(plan.seconds()));
         List<CompletableFuture<Void>> loops = new ArrayList<>();
-        for (FtqClient client : clients) {
+        for (FtqClient client : clients.all()) {
             for (int i = 0; i < plan.outstanding(); i++) {
                 loops.add(new ClosedLoop(client, commands(workload, queue), measurement).start());
             }
@@ -76,7 +61,7 @@ final class Bench implements AutoCloseable {
             TimeUnit.NANOSECONDS.sleep(BETWEEN_REPORTS.toNanos());
             progress.accept(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos));
         }
-        all(loops.stream()).join();
+        CompletableFuture.allOf(loops.toArray(CompletableFuture<?>[]::new)).join();
         return BenchRun.of(workload, plan, measurement);
     }
 
@@ -110,12 +95,6 @@ final class Bench implements AutoCloseable {
 
     @Override
     public void close() {
-        all(clients.stream().map(client -> client.closeSession().exceptionally(unanswered -> null)))
-                .join();
-        clients.forEach(FtqClient::abort);
-    }
-
-    private static CompletableFuture<Void> all(Stream<? extends CompletableFuture<?>> futures) {
-        return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new));
+        clients.close();
     }
 }

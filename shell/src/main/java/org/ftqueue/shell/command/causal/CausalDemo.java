@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ftqueue.config.LinkConfig;
 import org.ftqueue.config.LinkDelay;
-import org.ftqueue.env.FileTree;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.GracefulShutdown;
@@ -16,6 +15,7 @@ import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.local.LocalRun;
 import org.ftqueue.shell.local.NewRun;
+import org.ftqueue.shell.local.TemporaryDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -45,11 +45,23 @@ final class CausalDemo extends ShellCommand {
     protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
         RunOption.refuseConnect(shell);
         Optional<Path> chosen = shell.options().directory();
+        if (chosen.isEmpty() && !keep) {
+            TemporaryDirectory temporary = TemporaryDirectory.create(shell.temporaryDirectory(), "demo");
+            return show(newRun(temporary.root()), false, () -> temporary.remove(false), shell);
+        }
         Path root = LocalRun.created(chosen.isPresent() ? chosen.get() : Files.createTempDirectory("ftqueue-demo-"));
         requireEmpty(root);
-        boolean kept = keep || chosen.isPresent();
-        LocalRun run = new NewRun("demo", DATA_CENTRES, List.of(SLOW)).writeTo(root);
-        try (var shutdown = new GracefulShutdown(shell, () -> cleanUp(run, kept))) {
+        LocalRun run = newRun(root);
+        return show(run, true, run::stop, shell);
+    }
+
+    private static LocalRun newRun(Path root) throws IOException {
+        return new NewRun("demo", DATA_CENTRES, List.of(SLOW)).writeTo(root);
+    }
+
+    private static ExitCode show(LocalRun run, boolean kept, GracefulShutdown.CleanUp cleanUp, Invocation shell)
+            throws IOException, InterruptedException {
+        try (var shutdown = new GracefulShutdown(shell, cleanUp)) {
             return shutdown.run(new CausalDemoTour(shell, run, kept)::show);
         }
     }
@@ -59,13 +71,6 @@ final class CausalDemo extends ShellCommand {
             if (entries.findAny().isPresent()) {
                 throw Failure.configuration(root + " is not empty; the demo needs a directory of its own");
             }
-        }
-    }
-
-    private static void cleanUp(LocalRun run, boolean keep) throws IOException, InterruptedException {
-        run.stop();
-        if (!keep) {
-            FileTree.delete(run.root());
         }
     }
 }

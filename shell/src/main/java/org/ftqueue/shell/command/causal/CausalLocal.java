@@ -63,11 +63,12 @@ final class CausalLocal extends CommandGroup {
         @Parameters(
                 paramLabel = "DC",
                 completionCandidates = DataCentreWords.class,
-                description = "Id of the data centre: 1, 2, 3, …")
+                description = "Id of the data centre: 1, 2, 3, …, or 'last'.")
         private String id;
 
-        int in(LocalRun run) {
-            return RunOption.dataCentre(run.config(), id).id();
+        int in(LocalRun run, Invocation shell) {
+            return RunOption.dataCentre(run.config(), shell.state().resolveLast(id, run.root()))
+                    .id();
         }
     }
 
@@ -83,10 +84,11 @@ final class CausalLocal extends CommandGroup {
         @Override
         protected final Target target(Invocation shell) throws IOException {
             LocalRun run = RunOption.local(shell);
-            int id = dataCentre.in(run);
+            int id = dataCentre.in(run, shell);
             return new Target(
                     Cell.of(id),
                     "data centre " + id,
+                    run.root(),
                     run.process(id),
                     "'ftq causal local restart " + id + "' starts it");
         }
@@ -136,7 +138,7 @@ final class CausalLocal extends CommandGroup {
         @Override
         protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
             LocalRun run = RunOption.local(shell);
-            int id = dataCentre.in(run);
+            int id = dataCentre.in(run, shell);
             run.stop(List.of(id));
             Map<Integer, Process> started = run.startDead(List.of(id), shell.environment());
             if (started.isEmpty()) {
@@ -162,7 +164,7 @@ final class CausalLocal extends CommandGroup {
         @Override
         protected List<String> tail(Invocation shell, int count) throws IOException {
             LocalRun run = RunOption.local(shell);
-            return run.logTail(dataCentre.in(run), count);
+            return run.logTail(dataCentre.in(run, shell), count);
         }
     }
 

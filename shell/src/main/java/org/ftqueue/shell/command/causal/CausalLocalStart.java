@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.ftqueue.env.FileTree;
 import org.ftqueue.shell.command.local.DeadElsewhere;
+import org.ftqueue.shell.command.local.TemporaryOption;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.RunView;
@@ -49,12 +50,14 @@ final class CausalLocalStart extends ShellCommand {
             description = "Start a new run, and delete the data of the previous run in this directory.")
     private boolean fresh;
 
+    @Mixin
+    private TemporaryOption temporary;
+
     @Override
     protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
+        Path path = temporary.directory(
+                shell, TemporaryOption.Kind.RUN, shell.environment().state().defaultRun());
         RunOption.refuseConnect(shell);
-        Path path = shell.options()
-                .directory()
-                .orElseGet(() -> shell.environment().state().defaultRun());
         DeadElsewhere.ofRun(shell, path);
         LocalRun run = openOrCreate(path, shell);
         Map<Integer, Process> started = run.startDead(run.ids(), shell.environment());
@@ -71,7 +74,7 @@ final class CausalLocalStart extends ShellCommand {
         if (count < 1 || count > MAX_DATA_CENTRES) {
             throw Failure.usage("a local run has 1 to " + MAX_DATA_CENTRES + " data centres, not " + count);
         }
-        NewRun wanted = new NewRun("local", count, delays.links(count));
+        NewRun wanted = new NewRun(TemporaryOption.name(shell, path), count, delays.links(count));
         Path root = LocalRun.created(path);
         if (!LocalRun.existsIn(root)) {
             return wanted.writeTo(root);

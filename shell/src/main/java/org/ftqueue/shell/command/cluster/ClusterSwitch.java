@@ -31,6 +31,13 @@ public final class ClusterSwitch {
     /** A cluster or group of this machine has been started, and is the current one from now on. */
     public void started(Path directory) {
         ClusterPlace place = ClusterPlace.of(directory);
+        if (state.temporary().isPresent()) {
+            if (!state.current().equals(Optional.of(place))) {
+                remark("commands still go to the temporary cluster; for the one that has started, add "
+                        + option(place));
+            }
+            return;
+        }
         ClusterChoice cluster = choice(place);
         boolean changed = !state.isCurrent(place, true) || !state.isCurrent(place, false);
         Known known = state.makeCurrent(place, cluster.title(Optional.empty()));
@@ -44,6 +51,9 @@ public final class ClusterSwitch {
      * @param forGood its directory will be deleted, so that it cannot stay the current one
      */
     public void stopped(Path directory, boolean forGood) throws InterruptedException {
+        if (state.temporary().isPresent() && !forGood) {
+            return;
+        }
         ClusterPlace place = ClusterPlace.of(directory);
         List<Known> before = state.clusters().before(place).stream().limit(1).toList();
         state.clusters().retire(place);
@@ -66,6 +76,10 @@ public final class ClusterSwitch {
      * @param wish how to call it, if no other cluster is called so
      */
     void chosen(ClusterPlace place, String wish) {
+        if (state.temporary().isPresent()) {
+            throw Failure.usage("this shell has a temporary cluster, and keeps it to its end; add " + option(place)
+                    + " to a command for another one");
+        }
         ClusterChoice cluster = choice(place);
         Known known = state.makeCurrent(place, wish);
         // Not before it is written down: a shell that fails to change its cluster stays where it is.
@@ -98,6 +112,9 @@ public final class ClusterSwitch {
     /** @param changed whether there is something to say if commands do go there */
     private void say(Known current, ClusterChoice cluster, boolean changed) {
         Optional<ClusterChoice> decided = current();
+        if (state.temporary().isPresent()) {
+            return;
+        }
         if (decided.isEmpty()) {
             // The next command will say what is wrong.
             return;

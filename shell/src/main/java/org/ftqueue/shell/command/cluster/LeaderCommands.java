@@ -10,6 +10,7 @@ import org.ftqueue.client.ClusterAdmin;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Field;
@@ -27,8 +28,10 @@ final class LeaderCommands {
             description = "Transfer leadership to a node. Returns when it leads; requests in flight wait until then.",
             footer = {"", "Examples:", "  ftq cluster transfer 2"})
     static final class Transfer extends ShellCommand {
-        @Parameters(paramLabel = "NODE", description = "Id of the new leader, such as 2 or n2.")
-        private String node;
+        @Parameters(
+                paramLabel = "NODE",
+                description = "The new leader: an id such as 2 or n2, or 'follower' or 'last'.")
+        private NodeName node;
 
         @Override
         protected ExitCode run(Invocation shell) throws InterruptedException {
@@ -53,6 +56,7 @@ final class LeaderCommands {
 
     private static ExitCode handOver(Invocation shell, Optional<NodeId> to) throws InterruptedException {
         var cluster = shell.raftCluster(to.isPresent() ? "'cluster transfer'" : "'cluster step-down'");
+        shell.state().beforeFault(to.map(id -> "transfer " + id).orElse("step-down"));
         NodeId leader = new ClusterAdmin(cluster.nodes(), shell.deadline()).handOver(to);
         return shell.print(Result.one(Field.everywhere("leader", leader.value())));
     }
@@ -69,8 +73,8 @@ final class LeaderCommands {
     static final class Drain extends ShellCommand {
         private static final long BETWEEN_LOOKS_MILLIS = 50;
 
-        @Parameters(paramLabel = "NODE", description = "Node id, such as 2 or n2, or 'leader'.")
-        private String node;
+        @Parameters(paramLabel = "NODE", description = NodeName.HELP)
+        private NodeName node;
 
         @Option(names = "--undo", description = "Let the node serve clients again.")
         private boolean undo;
@@ -80,6 +84,7 @@ final class LeaderCommands {
             Member member = MemberChange.begin(shell, "cluster drain").named(node);
             if (!undo) {
                 awaitOthers(member.id(), shell);
+                shell.state().beforeFault("drain " + member.id());
             }
             new ClusterAdmin(shell.cluster().nodes(), shell.deadline()).drain(member, !undo);
             return shell.print(

@@ -13,7 +13,9 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.NodeRoles;
 import org.ftqueue.shell.invocation.PartialWork;
 
 /** One change of the members of a cluster, from what they are now to when the new ones are in force. */
@@ -41,14 +43,9 @@ public final class MemberChange {
         return before.members();
     }
 
-    /** The member that {@code 3}, {@code n3} or {@code leader} means. */
-    Member named(String node) {
-        NodeId id = node.equals("leader")
-                ? shell.view()
-                        .leader()
-                        .orElseThrow(() -> new Failure(ExitCode.UNAVAILABLE, "no node leads at the moment"))
-                        .id()
-                : Invocation.checked(() -> NodeId.parse(node));
+    /** Returns the member with this id or role. */
+    Member named(NodeName node) {
+        NodeId id = NodeRoles.of(shell).find(node);
         return before.member(id)
                 .orElseThrow(() -> Failure.usage(id + " does not belong to the cluster; its members are "
                         + before.members().stream().map(Member::name).collect(Collectors.joining(", "))));

@@ -6,6 +6,7 @@ import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
@@ -51,8 +52,8 @@ final class MemberCommands {
             },
             footer = {"", "Examples:", "  ftq cluster remove 4", "  ftq cluster remove n4 --yes"})
     static final class Remove extends ShellCommand {
-        @Parameters(paramLabel = "NODE", description = "Node id, such as 4 or n4, or 'leader'.")
-        private String node;
+        @Parameters(paramLabel = "NODE", description = NodeName.HELP)
+        private NodeName node;
 
         @Option(names = "--force", description = "Remove the node even if the remaining nodes have no quorum.")
         private boolean force;
@@ -87,8 +88,8 @@ final class MemberCommands {
         @Parameters(
                 index = "0",
                 paramLabel = "NODE",
-                description = "The node to replace: an id such as 3 or n3, or 'leader'.")
-        private String node;
+                description = "The node to replace: an id such as 3 or n3, or 'leader', 'follower' or 'last'.")
+        private NodeName node;
 
         @Parameters(index = "1", paramLabel = "HOST:PORT", description = "Binary-protocol address of the new node.")
         private String address;

@@ -16,6 +16,7 @@ import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.GroupView;
+import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalDirectory;
@@ -42,7 +43,10 @@ public final class NoQuorum {
                 return startable(explained(failure, view), view.answering().isEmpty(), cluster, shell);
             }
             ClusterView view = ClusterView.of(cluster, Invocation.NODE_PATIENCE);
-            Optional<Failure> cutOff = shell.options().only().flatMap(node -> explained(failure, node, view));
+            Optional<Failure> cutOff = shell.options()
+                    .only()
+                    .flatMap(node ->
+                            node instanceof NodeName.Id one ? explained(failure, one.id(), view) : Optional.empty());
             return cutOff.isPresent()
                     ? cutOff.get()
                     : startable(explained(failure, view), view.answering().isEmpty(), cluster, shell);

@@ -3,7 +3,9 @@ package org.ftqueue.shell.command.cluster;
 import java.util.Optional;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.NodeRoles;
 
 /**
  * What remains to be done of a {@code cluster replace}, which may have been run before and interrupted.
@@ -18,17 +20,17 @@ record Replacement(NodeId old, Member successor, Optional<Member> leaving, Optio
      * Compares the command's arguments with the members. A mistyped argument can look like a half-done replacement, so this asks
      * for confirmation unless the remaining step brings the cluster back to an odd size or restores the same id.
      *
-     * @param node    an id, or {@code leader}; the latter continues nothing, since the leader hands over before it is replaced
+     * @param node    {@code leader} and {@code follower} continue nothing, since they name another node after the first step
      * @param address of the successor
      */
-    static Replacement remaining(MemberChange change, String node, String address, Invocation shell)
+    static Replacement remaining(MemberChange change, NodeName node, String address, Invocation shell)
             throws InterruptedException {
-        if (node.equals("leader")) {
-            Member leader = change.named(node);
+        if (node == NodeName.Role.LEADER || node == NodeName.Role.FOLLOWER) {
+            Member leaving = change.named(node);
             Member successor = change.joining(address);
-            return new Replacement(leader.id(), successor, Optional.of(leader), Optional.of(successor));
+            return new Replacement(leaving.id(), successor, Optional.of(leaving), Optional.of(successor));
         }
-        NodeId old = Invocation.checked(() -> NodeId.parse(node));
+        NodeId old = NodeRoles.of(shell).find(node);
         Member successor = change.joiningOrJoined(address);
         Replacement rest = new Replacement(
                 old,

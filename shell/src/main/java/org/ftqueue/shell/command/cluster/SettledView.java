@@ -30,9 +30,10 @@ final class SettledView {
     static ClusterView await(Invocation shell, long startNanos) throws InterruptedException {
         long waitingSinceNanos = System.nanoTime();
         while (true) {
+            // Before the view, or a member that was last heard just before the start could count as heard since.
+            Duration sinceStart = Duration.ofNanos(System.nanoTime() - startNanos);
             ClusterView view = shell.view();
             long nowNanos = System.nanoTime();
-            Duration sinceStart = Duration.ofNanos(nowNanos - startNanos);
             if (decides(view, sinceStart)
                     || nowNanos - waitingSinceNanos
                             > view.silenceLimit().plus(MARGIN).toNanos()

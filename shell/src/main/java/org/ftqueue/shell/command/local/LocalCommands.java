@@ -8,6 +8,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.env.LinkFault;
 import org.ftqueue.shell.command.cluster.ClusterSwitch;
+import org.ftqueue.shell.command.cluster.CutOffNodes;
 import org.ftqueue.shell.command.cluster.NodeTable;
 import org.ftqueue.shell.command.cluster.ReportedTransport;
 import org.ftqueue.shell.environment.ClusterView;
@@ -66,6 +67,8 @@ public final class LocalCommands extends CommandGroup {
             ClusterView view = cluster.view();
             shell.print(NodeTable.of(cluster, view));
             ReportedTransport.remark(view, shell);
+            CutOffNodes.remark(view, shell);
+            StandingFaults.remark(cluster, shell);
             return ExitCode.APPLIED;
         }
     }
@@ -82,16 +85,20 @@ public final class LocalCommands extends CommandGroup {
         @Override
         protected final Target target(Invocation shell) throws IOException {
             LocalCluster cluster = shell.localCluster();
-            NodeId id = node.in(cluster);
+            NodeId id = node.in(cluster, shell);
             return new Target(
-                    Cell.of(id.value()), id.value(), cluster.process(id), "'ftq local restart " + id + "' starts it");
+                    Cell.of(id.value()),
+                    id.value(),
+                    cluster.root(),
+                    cluster.process(id),
+                    "'ftq local restart " + id + "' starts it");
         }
     }
 
     @Command(
             name = "kill",
             description = "Kill a node's process, as a crash would (SIGKILL).",
-            footer = {"", "Examples:", "  ftq local kill 2", "  ftq local kill leader"})
+            footer = {"", "Examples:", "  ftq local kill 2", "  ftq local kill leader", "  ftq local kill follower"})
     static final class Kill extends NodeSignal {
         Kill() {
             super(Signal.KILL);
@@ -111,7 +118,12 @@ public final class LocalCommands extends CommandGroup {
     @Command(
             name = "resume",
             description = "Resume a paused node (SIGCONT).",
-            footer = {"", "Examples:", "  ftq local resume 2"})
+            footer = {
+                "",
+                "Examples:",
+                "  ftq local resume 2",
+                "  ftq -e 'local pause leader; sleep 2; local resume last'"
+            })
     static final class Resume extends NodeSignal {
         Resume() {
             super(Signal.CONT);
@@ -129,7 +141,8 @@ public final class LocalCommands extends CommandGroup {
         @Override
         protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
             LocalCluster cluster = shell.localCluster();
-            NodeId id = node.in(cluster);
+            NodeId id = node.in(cluster, shell);
+            shell.state().beforeFault("restart " + id);
             cluster.stop(List.of(id));
             Process process =
                     cluster.startDead(List.of(id), shell.environment()).get(id);
@@ -164,6 +177,7 @@ public final class LocalCommands extends CommandGroup {
         @Override
         protected List<Cell> stop(Invocation shell) throws IOException, InterruptedException {
             LocalCluster cluster = shell.localCluster();
+            shell.state().beforeFault("stop");
             List<NodeId> stopped = cluster.stop();
             LocalLinks links = LocalLinks.in(cluster.directory());
             links.set(links.all().keySet(), LinkFault.NONE);
@@ -187,7 +201,7 @@ public final class LocalCommands extends CommandGroup {
         @Override
         protected List<String> tail(Invocation shell, int count) throws IOException {
             LocalCluster cluster = shell.localCluster();
-            return cluster.logTail(node.in(cluster), count);
+            return cluster.logTail(node.in(cluster, shell), count);
         }
     }
 }

@@ -9,13 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.env.LinkFault;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ShellState;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalLinks;
 import org.ftqueue.shell.local.LocalLinks.Link;
@@ -74,11 +77,11 @@ final class LocalLinkCommands {
                 index = "0",
                 arity = "0..1",
                 paramLabel = "NODE",
-                description = "The node at one end: an id such as 1 or n1, or 'leader'.")
-        private String from;
+                description = "The node at one end: an id such as 1 or n1, or 'leader', 'follower' or 'last'.")
+        private NodeName from;
 
         @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "The node at the other end.")
-        private String to;
+        private NodeName to;
 
         @Parameters(
                 index = "2",
@@ -102,7 +105,7 @@ final class LocalLinkCommands {
             if (from == null) {
                 return show(links, link -> true, shell);
             }
-            Link link = link(cluster);
+            Link link = link(cluster, shell);
             String wanted = action == null ? "show" : action;
             if (!ACTIONS.contains(wanted)) {
                 throw Failure.usage("'" + wanted + "' cannot be done to a link; there are cut, slow, heal and show");
@@ -111,7 +114,7 @@ final class LocalLinkCommands {
                 throw Failure.usage("unexpected argument '" + delay + "'; only 'slow' takes one");
             }
             switch (wanted) {
-                case "cut" -> links.set(Set.of(link), LinkFault.CUT);
+                case "cut" -> cause(LinkFault.CUT, links, link, shell);
                 case "slow" -> slow(links, link, shell);
                 case "heal" -> links.set(Set.of(link), LinkFault.NONE);
                 default -> {
@@ -121,17 +124,24 @@ final class LocalLinkCommands {
             return show(links, link::equals, shell);
         }
 
-        private Link link(LocalCluster cluster) {
+        private Link link(LocalCluster cluster, Invocation shell) {
             if (to == null) {
                 throw Failure.usage(
                         "a link has two ends; for example: ftq local link " + ShellWord.of(from) + " n2 cut");
             }
-            NodeId one = LocalArguments.node(from, cluster);
-            NodeId other = LocalArguments.node(to, cluster);
+            List<NodeId> ends = LocalArguments.nodes(List.of(from, to), cluster, shell);
+            NodeId one = ends.get(0);
+            NodeId other = ends.get(1);
             if (one.equals(other)) {
                 throw Failure.usage("a link joins two nodes, and both ends of this one are " + one);
             }
             return Link.between(one, other);
+        }
+
+        private static void cause(LinkFault fault, LocalLinks links, Link link, Invocation shell)
+                throws IOException, InterruptedException {
+            shell.state().beforeFault("link " + link.one() + " " + link.other() + " " + state(fault));
+            links.set(Set.of(link), fault);
         }
 
         private void slow(LocalLinks links, Link link, Invocation shell) throws IOException, InterruptedException {
@@ -143,7 +153,7 @@ final class LocalLinkCommands {
                 throw Failure.usage("'" + delay + "' has no unit; a delay looks like 200ms or 1s");
             }
             Duration each = Invocation.checked(() -> Durations.parse(delay));
-            links.set(Set.of(link), Invocation.checked(() -> LinkFault.slow(each.toMillis())));
+            cause(Invocation.checked(() -> LinkFault.slow(each.toMillis())), links, link, shell);
             Duration answer = each.multipliedBy(2);
             if (answer.compareTo(links.electionTimeout()) >= 0 && shell.output().forPeople()) {
                 shell.output()
@@ -173,13 +183,14 @@ final class LocalLinkCommands {
                 "  ftq local heal"
             })
     static final class Isolate extends ShellCommand {
-        @Parameters(arity = "1..*", paramLabel = "NODE", description = "Node id, such as 1 or n1, or 'leader'.")
-        private List<String> nodes;
+        @Parameters(arity = "1..*", paramLabel = "NODE", description = NodeName.HELP)
+        private List<NodeName> nodes;
 
         @Override
         protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
             LocalCluster cluster = cluster(shell);
-            Collection<NodeId> alone = LocalArguments.nodes(nodes, cluster);
+            List<NodeId> alone = LocalArguments.nodes(nodes, cluster, shell);
+            String names = alone.stream().map(NodeId::value).collect(Collectors.joining(" "));
             List<Link> between = new ArrayList<>();
             for (NodeId inside : alone) {
                 cluster.ids().stream()
@@ -187,10 +198,14 @@ final class LocalLinkCommands {
                         .forEach(outside -> between.add(Link.between(inside, outside)));
             }
             if (between.isEmpty()) {
-                throw Failure.usage("there is no other node to cut off from " + String.join(" ", nodes));
+                throw Failure.usage("there is no other node to cut off from " + names);
             }
             LocalLinks links = LocalLinks.in(cluster.directory());
+            shell.state().beforeFault("isolate " + names);
             links.set(between, LinkFault.CUT);
+            shell.state()
+                    .hit(new ShellState.Victim(
+                            cluster.root(), alone.get(alone.size() - 1).value()));
             return show(links, between::contains, shell);
         }
     }
@@ -206,13 +221,14 @@ final class LocalLinkCommands {
         @Parameters(
                 arity = "0..*",
                 paramLabel = "NODE",
-                description = "Restore only the links of this node: an id such as 1 or n1, or 'leader'.")
-        private List<String> nodes = new ArrayList<>();
+                description =
+                        "Restore only the links of this node: an id such as 1 or n1, or 'leader', 'follower' or 'last'.")
+        private List<NodeName> nodes = new ArrayList<>();
 
         @Override
         protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
             LocalCluster cluster = cluster(shell);
-            Collection<NodeId> named = LocalArguments.nodes(nodes, cluster);
+            Collection<NodeId> named = LocalArguments.nodes(nodes, cluster, shell);
             Predicate<Link> meant = link -> named.isEmpty() || named.stream().anyMatch(link::joins);
             LocalLinks links = LocalLinks.in(cluster.directory());
             links.set(links.all().keySet().stream().filter(meant).toList(), LinkFault.NONE);

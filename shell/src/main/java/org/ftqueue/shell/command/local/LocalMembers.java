@@ -65,7 +65,7 @@ final class LocalMembers {
         @Override
         protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
             LocalCluster cluster = shell.localCluster();
-            NodeId id = node.in(cluster);
+            NodeId id = node.in(cluster, shell);
             MemberChange change = MemberChange.begin(shell.forDirectory(cluster.root()), "local remove");
             Optional<Member> leaving = change.members().stream()
                     .filter(member -> member.id().equals(id))

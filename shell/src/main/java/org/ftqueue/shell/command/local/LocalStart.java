@@ -53,6 +53,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  ftq local start",
             "  ftq local start --nodes 5 --dir /tmp/five",
+            "  ftq -e 'local start --temporary; local kill leader; cluster status'",
             "  ftq local start --transport grpc --set raft.snapshotEveryEntries=1000",
             "  ftq local start --tls --dir /tmp/secured",
             "  ftq local start --dir /tmp/restored --from monday.ftqb"
@@ -88,11 +89,13 @@ final class LocalStart extends ShellCommand {
     @Mixin
     private SetOption set;
 
+    @Mixin
+    private TemporaryOption temporary;
+
     @Override
     protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
-        Path path = shell.options()
-                .directory()
-                .orElseGet(() -> shell.environment().state().defaultCluster());
+        Path path = temporary.directory(
+                shell, TemporaryOption.Kind.CLUSTER, shell.environment().state().defaultCluster());
         DeadElsewhere.ofCluster(shell, path);
         LocalCluster cluster = openOrCreate(path, shell);
         if (tls && !cluster.hasTls()) {
@@ -114,6 +117,7 @@ final class LocalStart extends ShellCommand {
         }
         shell.print(NodeTable.of(cluster, view));
         ReportedTransport.remark(view, shell);
+        StandingFaults.remark(cluster, shell);
         new ClusterSwitch(shell).started(cluster.root());
         if (!shell.output().format().isData()) {
             console(cluster, view).ifPresent(shell.output()::remark);
@@ -155,7 +159,7 @@ final class LocalStart extends ShellCommand {
             if (paused) {
                 throw Failure.usage("--paused is for a restore; add --from FILE");
             }
-            return openOrCreate(path, Optional.empty());
+            return openOrCreate(path, Optional.empty(), shell);
         }
         // Before anything is made for it.
         Failure.refuseDirectory(backup);
@@ -167,7 +171,7 @@ final class LocalStart extends ShellCommand {
                 notes.add("access control is on, so this cluster has TLS; your client '" + ClusterChoice.USER
                         + "' is admin in it");
             }
-            LocalCluster cluster = openOrCreate(path, Optional.of(state));
+            LocalCluster cluster = openOrCreate(path, Optional.of(state), shell);
             if (!shell.output().format().isData()) {
                 notes.forEach(shell.output()::remark);
             }
@@ -175,12 +179,13 @@ final class LocalStart extends ShellCommand {
         }
     }
 
-    private LocalCluster openOrCreate(Path path, Optional<OpenBackup> state) throws IOException {
+    private LocalCluster openOrCreate(Path path, Optional<OpenBackup> state, Invocation shell) throws IOException {
         LocalDirectory directory = LocalDirectory.create(path);
         if (!LocalCluster.existsIn(directory)) {
             // The keys of TLS follow when --tls has named the certificates.
             LocalSettings first = settings(flag -> !tls || !flag.startsWith("tls."));
-            NewCluster cluster = new NewCluster("local", nodes == null ? DEFAULT_NODES : nodes, first);
+            NewCluster cluster = new NewCluster(
+                    TemporaryOption.name(shell, directory.root()), nodes == null ? DEFAULT_NODES : nodes, first);
             return state.isPresent()
                     ? cluster.writeTo(
                             directory,

@@ -49,7 +49,9 @@ final class SequencerLocal extends CommandGroup {
                 .or(() -> shell.environment().state().currentDirectory())
                 .orElse(usual);
         Path root = LocalGroup.resolved(path);
-        boolean chosen = shell.options().directory().isPresent() || LocalGroup.existsIn(root);
+        boolean chosen = shell.options().directory().isPresent()
+                || shell.environment().state().temporary().isPresent()
+                || LocalGroup.existsIn(root);
         return LocalGroup.open(chosen ? root : LocalGroup.resolved(usual));
     }
 
@@ -74,13 +76,14 @@ final class SequencerLocal extends CommandGroup {
 
     /** {@code MEMBER}: one of the group. */
     static final class MemberArgument {
-        @Parameters(paramLabel = "MEMBER", description = "Id of the member: 0, 1, 2, …")
+        @Parameters(paramLabel = "MEMBER", description = "Id of the member: 0, 1, 2, …, or 'last'.")
         private String member;
 
-        int in(LocalGroup group) {
+        int in(LocalGroup group, Invocation shell) {
+            String word = shell.state().resolveLast(member, group.root());
             List<Integer> ids = group.config().ids();
             return ids.stream()
-                    .filter(id -> Integer.toString(id).equals(member))
+                    .filter(id -> Integer.toString(id).equals(word))
                     .findFirst()
                     .orElseThrow(() -> Failure.usage("there is no member '" + member + "' in this group; there are "
                             + String.join(
@@ -100,10 +103,11 @@ final class SequencerLocal extends CommandGroup {
         @Override
         protected final Target target(Invocation shell) throws IOException {
             LocalGroup group = group(shell);
-            int id = member.in(group);
+            int id = member.in(group, shell);
             return new Target(
                     Cell.of(id),
                     "member " + id,
+                    group.root(),
                     group.process(id),
                     "'ftq sequencer local start' starts a stopped group");
         }
@@ -153,7 +157,7 @@ final class SequencerLocal extends CommandGroup {
         @Override
         protected List<String> tail(Invocation shell, int count) throws IOException {
             LocalGroup group = group(shell);
-            return group.logTail(member.in(group), count);
+            return group.logTail(member.in(group, shell), count);
         }
     }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.ftqueue.shell.command.cluster.ClusterSwitch;
+import org.ftqueue.shell.command.local.TemporaryOption;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.GroupView;
@@ -42,16 +43,18 @@ final class SequencerLocalStart extends ShellCommand {
     @Mixin
     private FaultOptions faults;
 
+    @Mixin
+    private TemporaryOption temporary;
+
     @Override
     protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
+        Path path = temporary.directory(
+                shell, TemporaryOption.Kind.GROUP, shell.environment().state().defaultGroup());
         if (members != null && (members < 1 || members > MAX_MEMBERS)) {
             throw Failure.usage("a local group has 1 to " + MAX_MEMBERS + " members, not " + members);
         }
         int datagramBytes = shape.datagramBytes();
         List<String> further = faults.words();
-        Path path = shell.options()
-                .directory()
-                .orElseGet(() -> shell.environment().state().defaultGroup());
         Path root = LocalGroup.created(path);
         if (LocalGroup.existsIn(root)) {
             LocalGroup group = LocalGroup.open(root);
@@ -60,11 +63,14 @@ final class SequencerLocalStart extends ShellCommand {
             }
         }
         int count = members == null ? USUAL_MEMBERS : members;
-        LocalGroup group = new NewGroup("local", count, datagramBytes, shape.strict()).writeTo(root);
+        LocalGroup group =
+                new NewGroup(TemporaryOption.name(shell, root), count, datagramBytes, shape.strict()).writeTo(root);
         var started = group.start(further, shell.environment());
         GroupView view = group.awaitRunning(started);
         faults.seed().ifPresent(seed -> {
-            if (shell.output().forPeople()) {
+            // The output of a failed test must have it.
+            if (shell.output().forPeople()
+                    || shell.environment().state().temporary().isPresent()) {
                 shell.output().remark("the random faults use --seed " + seed);
             }
         });

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.ftqueue.env.ChildProcesses;
@@ -31,9 +32,15 @@ final class Program implements AutoCloseable {
 
     private final List<String> command;
     private final Supplier<Map<String, String>> secrets;
+    private final Optional<TemporaryCluster> temporary;
     private final Watchdog watchdog;
 
-    private Program(List<String> command, Supplier<Map<String, String>> secrets, Watchdog watchdog) {
+    private Program(
+            List<String> command,
+            Supplier<Map<String, String>> secrets,
+            Optional<TemporaryCluster> temporary,
+            Watchdog watchdog) {
+        this.temporary = temporary;
         this.command = command;
         this.secrets = secrets;
         this.watchdog = watchdog;
@@ -43,7 +50,11 @@ final class Program implements AutoCloseable {
      * @param secrets variables that each run gets; it inherits none of them otherwise
      * @throws Failure if there is no such program
      */
-    static Program of(List<String> words, Supplier<Map<String, String>> secrets, Environment environment)
+    static Program of(
+            List<String> words,
+            Supplier<Map<String, String>> secrets,
+            Optional<TemporaryCluster> temporary,
+            Environment environment)
             throws IOException {
         String name = words.get(0);
         if (!isThere(name, environment)) {
@@ -53,12 +64,15 @@ final class Program implements AutoCloseable {
                             : "there is no program '" + name + "' on the PATH");
         }
         if (!SearchPath.has("setsid", environment)) {
-            return new Program(words, secrets, Watchdog.none());
+            return new Program(words, secrets, temporary, Watchdog.none());
         }
         List<String> command = new ArrayList<>(List.of("setsid"));
         command.addAll(words);
         return new Program(
-                List.copyOf(command), secrets, Watchdog.start(Path.of(System.getProperty("java.io.tmpdir"), SOCKETS)));
+                List.copyOf(command),
+                secrets,
+                temporary,
+                Watchdog.start(Path.of(System.getProperty("java.io.tmpdir"), SOCKETS)));
     }
 
     private static boolean isThere(String name, Environment environment) {
@@ -87,6 +101,7 @@ final class Program implements AutoCloseable {
             Files.write(file, input);
             ProcessBuilder builder = ChildProcesses.builder(command).redirectInput(file.toFile());
             String mark = MARKS + RUNS.incrementAndGet();
+            temporary.ifPresent(cluster -> cluster.nameIn(builder.environment()));
             builder.environment().putAll(secrets.get());
             builder.environment().keySet().removeIf(ItemVariables::isOfAnItem);
             if (variables.containsKey("TRACEPARENT")) {

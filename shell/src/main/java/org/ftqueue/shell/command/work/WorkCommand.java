@@ -233,8 +233,11 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
         if (route.isPresent()) {
             return post(options, route.get(), new QueueLabels(byId), shell);
         }
-        try (Program program =
-                Program.of(words.subList(labels.size(), words.size()), secrets(shell), shell.environment())) {
+        try (Program program = Program.of(
+                words.subList(labels.size(), words.size()),
+                secrets(shell),
+                TemporaryCluster.of(shell),
+                shell.environment())) {
             return work(options, program, new QueueLabels(byId), shell);
         }
     }

@@ -82,7 +82,7 @@ class CompletionScriptTest {
 
     @Test
     void nodesAndNothingToLeave() throws Exception {
-        assertThat(complete("ftq local kill ", "")).containsExactly("n1", "n2", "n3", "leader");
+        assertThat(complete("ftq local kill ", "")).containsExactly("n1", "n2", "n3", "leader", "follower", "last");
         assertThat(complete("ftq qui", "qui")).isEmpty();
         assertThat(complete("ftq --dir x local kill n", "n")).containsExactly("n1", "n2", "n3");
     }

@@ -92,14 +92,14 @@ class LocalLinkCommandsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     local link n1                    | a link has two ends; for example: ftq local link --dir DIR n1 n2 cut
                     local link n1 n1 cut             | a link joins two nodes, and both ends of this one are n1
-                    local link n1 n4 cut             | there is no node 'n4' in this cluster; there are n1, n2, n3 and leader
+                    local link n1 n4 cut             | there is no node n4 in this cluster; there are n1, n2, n3
                     local link n1 n2 break           | 'break' cannot be done to a link; there are cut, slow, heal and show
                     local link n1 n2 slow            | how slow? For example: ftq local link --dir DIR n1 n2 slow 200ms
                     local link n1 n2 slow 200        | '200' has no unit; a delay looks like 200ms or 1s
                     local link n1 n2 slow soon       | 'soon' is not a duration; one looks like 500ms, 10s or 2m
                     local link n1 n2 slow 2h         | a link is slow by 0 to 3600000 ms, not by 7200000
                     local link n1 n2 cut 200ms       | unexpected argument '200ms'; only 'slow' takes one
-                    local isolate n7                 | there is no node 'n7' in this cluster; there are n1, n2, n3 and leader
+                    local isolate n7                 | there is no node n7 in this cluster; there are n1, n2, n3
                     local isolate n1 n2 n3           | there is no other node to cut off from n1 n2 n3
                     """)
     void whatCannotBeDoneIsToldInOneLine(String line, String answer) {

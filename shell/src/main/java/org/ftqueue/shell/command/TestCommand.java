@@ -1,0 +1,194 @@
+package org.ftqueue.shell.command;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.ftqueue.shell.command.test.CapturedOutput;
+import org.ftqueue.shell.command.test.JunitReport;
+import org.ftqueue.shell.command.test.TestFiles;
+import org.ftqueue.shell.command.test.TestRun;
+import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.GracefulShutdown;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.render.Cell;
+import org.ftqueue.shell.render.Column;
+import org.ftqueue.shell.render.ErrorLines;
+import org.ftqueue.shell.render.Field;
+import org.ftqueue.shell.render.Output;
+import org.ftqueue.shell.render.StatusLine;
+import org.ftqueue.shell.render.Table;
+import org.ftqueue.shell.render.Visible;
+import org.ftqueue.shell.repl.BatchReader.Mode;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ftq test}: runs scripts as tests, one after the other, each in a shell of its own. */
+@Command(
+        name = "test",
+        description = {
+            "Run scripts as tests, and report which have passed.",
+            "Each script is checked for mistakes, and then runs in a fresh shell. It passes if all its commands",
+            "succeed; 'expect' and 'load check' make its assertions. A failure shows the script's last lines.",
+            "Begin a script with 'local start --temporary', or its commands go to your current cluster.",
+            "Exits with code 1 if a script has failed, or none was found."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ftq test conf/scripts/faults",
+            "  ftq test kill-leader.ftq --repeat 20 --junit report.xml",
+            "",
+            "A script:",
+            "  local start --temporary",
+            "  load start; load wait 100",
+            "  local kill leader",
+            "  load wait 100; load check --max-pause 10s"
+        })
+final class TestCommand extends NestingCommand {
+    private static final int MAX_REPEAT = 10_000;
+    private static final int TRANSCRIPT_BYTES = 8 << 10;
+    private static final int TRANSCRIPT_LINES = 40;
+
+    private static final Table<TestRun> TABLE = new Table<TestRun>()
+            .column(Column.everywhere("script"), TestRun::script)
+            .column(Column.everywhere("repetition"), run -> Math.max(1, run.repetition()))
+            .column(Column.everywhere("passed"), TestRun::passed)
+            .column(Column.everywhere("code"), TestRun::code)
+            .column(Column.everywhere("seconds"), run -> new Cell.Real(run.seconds(), 1))
+            .column(Column.everywhere("cause"), run -> run.passed() ? Optional.empty() : run.cause());
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "FILE",
+            description = "A script, or a directory whose *.ftq files are run, also those in its subdirectories.")
+    private List<Path> paths = new ArrayList<>();
+
+    @Option(names = "--repeat", paramLabel = "N", description = "Run each script N times (default: 1).")
+    private int repeat = 1;
+
+    @Option(names = "--junit", paramLabel = "FILE", description = "Also write the results as JUnit XML, for CI.")
+    private @Nullable Path junit;
+
+    @Option(names = "--echo", description = "Print each command with its result on standard error, while it runs.")
+    private boolean echo;
+
+    @Override
+    protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
+        if (repeat < 1 || repeat > MAX_REPEAT) {
+            throw Failure.usage("--repeat " + repeat + ": a script runs 1 to " + MAX_REPEAT + " times");
+        }
+        if (junit != null && (TestFiles.isScript(junit) || Files.isDirectory(junit))) {
+            throw Failure.usage("--junit " + junit
+                    + " names the file for the report, such as report.xml; it cannot be a script or a directory");
+        }
+        if (isCheck()) {
+            return ExitCode.APPLIED;
+        }
+        List<Path> scripts = new ArrayList<>();
+        for (Path path : paths) {
+            List<Path> found = TestFiles.of(path);
+            if (found.isEmpty()) {
+                throw new Failure(ExitCode.REJECTED, "there is no script in " + path + "; their names end in .ftq");
+            }
+            scripts.addAll(found);
+        }
+        return GracefulShutdown.of(shell, () -> runAll(scripts, shell));
+    }
+
+    private ExitCode runAll(List<Path> scripts, Invocation shell) throws IOException {
+        List<TestRun> runs = new ArrayList<>();
+        for (Path script : scripts) {
+            for (int repetition = 1; repetition <= repeat; repetition++) {
+                int shown = repeat == 1 ? 0 : repetition;
+                // If CI kills the job, the report must not look green.
+                runs.add(TestRun.unfinished(script, shown));
+                writeReport(runs);
+                TestRun run = run(script, shown, shell);
+                boolean interrupted = Thread.interrupted() || run.code() == ExitCode.INTERRUPTED.code();
+                runs.set(runs.size() - 1, run);
+                tell(run, shell);
+                if (interrupted) {
+                    summarise(runs, shell);
+                    throw Failure.interrupted();
+                }
+            }
+        }
+        return summarise(runs, shell);
+    }
+
+    private TestRun run(Path script, int repetition, Invocation shell) {
+        boolean live = echo || root().echoes();
+        CapturedOutput transcript = new CapturedOutput(TRANSCRIPT_BYTES);
+        PrintStream out = live ? transcript.streamAlsoTo(shell.environment().err()) : transcript.stream();
+        Optional<StatusLine> status = live ? Optional.empty() : shell.statusLine();
+        status.ifPresent(line -> line.show("running " + script));
+        long startNanos = System.nanoTime();
+        int code;
+        try {
+            code = root().runInNewShell(script, Mode.CHECK, out);
+            code = code == 0 ? root().runInNewShell(script, Mode.TEST, out) : code;
+        } finally {
+            status.ifPresent(StatusLine::close);
+        }
+        Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
+        return new TestRun(script, repetition, code, took, code == 0 ? List.of() : lastLines(transcript));
+    }
+
+    private static List<String> lastLines(CapturedOutput transcript) {
+        List<String> lines = transcript.text().lines().toList();
+        int dropped = Math.max(0, lines.size() - TRANSCRIPT_LINES);
+        List<String> shown = new ArrayList<>(dropped > 0 || transcript.isCut() ? List.of("…") : List.of());
+        shown.addAll(lines.subList(dropped, lines.size()));
+        return shown;
+    }
+
+    /** Data comes at the end, so a person who waits for it gets these lines on standard error. */
+    private static void tell(TestRun run, Invocation shell) {
+        List<String> lines = new ArrayList<>(List.of(run.line()));
+        run.transcript().forEach(line -> lines.add(("    " + line.replace("\t", "  ")).stripTrailing()));
+        for (String line : lines) {
+            if (shell.output().format().isData()) {
+                new ErrorLines(shell.environment().err()).remark(line);
+            } else {
+                print(Visible.line(line), shell);
+            }
+        }
+    }
+
+    /** A reader that has gone ({@code ftq test … | head}) must not turn the verdict into a success. */
+    private static void print(String line, Invocation shell) {
+        shell.environment().out().print(line + "\n");
+        shell.environment().out().flush();
+    }
+
+    private ExitCode summarise(List<TestRun> runs, Invocation shell) throws IOException {
+        writeReport(runs);
+        long passed = runs.stream().filter(TestRun::passed).count();
+        long failed = runs.size() - passed;
+        if (shell.output().format().isData()) {
+            try {
+                shell.print(
+                        TABLE.of("tests", runs, Field.onlyData("passed", passed), Field.onlyData("failed", failed)));
+            } catch (Output.ReaderGone gone) {
+                // The exit code still has the verdict.
+            }
+        } else {
+            print(passed + " passed, " + failed + " failed", shell);
+        }
+        return failed == 0 ? ExitCode.APPLIED : ExitCode.REJECTED;
+    }
+
+    private void writeReport(List<TestRun> runs) throws IOException {
+        if (junit != null) {
+            JunitReport.write(junit, runs);
+        }
+    }
+}

@@ -1,0 +1,218 @@
+package org.ftqueue.shell.invocation;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.ftqueue.shell.environment.Environment;
+import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Failures;
+import org.ftqueue.shell.environment.NodeName;
+import org.ftqueue.shell.environment.ShutdownHook;
+import org.ftqueue.shell.load.Load;
+import org.ftqueue.shell.local.TemporaryDirectory;
+import org.ftqueue.shell.render.ErrorLines;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the commands of one script or prompt share, and what ends with it, also at a signal: the temporary cluster, the load, and the
+ * node of the last fault. A script that {@code source} includes is part of the shell. Thread-safe.
+ */
+public final class ShellState {
+    /** How long a signal lets the interrupted command report, before the cluster is removed under it. */
+    private static final Duration TIME_TO_END = Duration.ofSeconds(3);
+
+    private final Environment environment;
+    private final Thread owner = Thread.currentThread();
+    private final Thread hook = new Thread(this::onSignal, "end-of-shell");
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile boolean signalled;
+    private boolean hooked;
+    private @Nullable TemporaryDirectory temporary;
+    private @Nullable Load load;
+    private boolean loadOfPrompt;
+    private @Nullable Victim last;
+
+    /**
+     * A node, member or data centre that was killed, paused or isolated.
+     *
+     * @param directory of its local cluster, group or run
+     */
+    public record Victim(Path directory, String id) {}
+
+    /** Creates the state of the shell that the calling thread runs, and ends with {@link #end}. */
+    public ShellState(Environment environment) {
+        this.environment = environment;
+    }
+
+    /**
+     * Creates the directory of a temporary cluster, to which all later commands go. An earlier temporary cluster is removed.
+     *
+     * @param parent where temporary files belong
+     */
+    public synchronized Path startTemporary(Path parent) throws IOException, InterruptedException {
+        requireNoLoad();
+        endAtSignal();
+        TemporaryDirectory earlier = temporary;
+        temporary = TemporaryDirectory.create(parent, "temporary");
+        environment.state().useTemporary(temporary.root());
+        if (earlier != null) {
+            earlier.remove(false);
+        }
+        return temporary.root();
+    }
+
+    /** Throws a {@link Failure} if a load has yet to be checked. */
+    public synchronized void requireNoLoad() {
+        if (load != null) {
+            throw Failure.usage("a load is running; end it with 'load check' first");
+        }
+    }
+
+    /**
+     * Takes over a load that has started.
+     *
+     * @param atPrompt whether a person has started it, who may leave without a check
+     */
+    public synchronized void keep(Load started, boolean atPrompt) {
+        load = started;
+        loadOfPrompt = atPrompt;
+        endAtSignal();
+    }
+
+    /** Returns the load that has yet to be checked. Throws a {@link Failure} if there is none. */
+    public synchronized Load load() {
+        if (load == null) {
+            throw Failure.usage("no load is running; 'load start' starts one, in the same script or prompt");
+        }
+        return load;
+    }
+
+    /** Forgets the load, which has ended with a verdict. */
+    public synchronized void loadChecked() {
+        load = null;
+    }
+
+    /** Tells the load, if there is one, that a fault such as {@code kill n2} is about to begin. */
+    public synchronized void beforeFault(String fault) {
+        if (load != null) {
+            load.fault(fault);
+        }
+    }
+
+    /** Makes this the node that {@code last} names. */
+    public synchronized void hit(Victim victim) {
+        last = victim;
+    }
+
+    /**
+     * Returns the node that {@code last} names in the cluster, group or run of this directory.
+     *
+     * @throws Failure if this shell's last fault was elsewhere, or it has caused none
+     */
+    String lastIn(Path directory) {
+        return last().filter(victim -> victim.directory().equals(directory))
+                .orElseThrow(ShellState::noLast)
+                .id();
+    }
+
+    /** Returns the id of a member or data centre: the word itself, unless it is {@code last}. Throws as {@link #lastIn}. */
+    public String resolveLast(String word, Path directory) {
+        return word.equals(NodeName.Role.LAST.toString()) ? lastIn(directory) : word;
+    }
+
+    synchronized Optional<Victim> last() {
+        return Optional.ofNullable(last);
+    }
+
+    static Failure noLast() {
+        return Failure.usage("'last' is the node that this script or prompt has last killed, paused or isolated, and"
+                + " there is none in this cluster; name the node by its id");
+    }
+
+    private void endAtSignal() {
+        if (ended.getCount() == 0) {
+            throw Failure.interrupted();
+        }
+        if (!hooked) {
+            ShutdownHook.add(hook);
+            hooked = true;
+        }
+    }
+
+    private void onSignal() {
+        signalled = true;
+        owner.interrupt();
+        try {
+            if (!ended.await(TIME_TO_END.toMillis(), TimeUnit.MILLISECONDS)) {
+                end(ExitCode.INTERRUPTED.code());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Stops the load and removes the temporary cluster. Blocks, and ignores interrupts.
+     *
+     * @param code with which the commands have ended
+     * @return the exit code of the shell
+     */
+    public synchronized int end(int code) {
+        if (ended.getCount() == 0 || (load == null && temporary == null && !hooked)) {
+            return code;
+        }
+        try {
+            return removeTemporary(stopLoad(signalled ? ExitCode.INTERRUPTED.code() : code));
+        } finally {
+            ended.countDown();
+            ShutdownHook.remove(hook);
+        }
+    }
+
+    private int stopLoad(int code) {
+        if (load == null) {
+            return code;
+        }
+        if (!load.abandon(temporary == null)) {
+            report("the load's queue may be left; 'ftq queue destroy " + load.label() + " --force' removes it");
+        }
+        if (code != 0) {
+            return code;
+        }
+        report(loadOfPrompt ? "the load was stopped without a check" : "the script has ended without 'load check'");
+        return loadOfPrompt ? code : ExitCode.REJECTED.code();
+    }
+
+    private int removeTemporary(int code) {
+        boolean interrupted = false;
+        try {
+            while (temporary != null) {
+                try {
+                    if (temporary.remove(code != 0 && code != ExitCode.INTERRUPTED.code())) {
+                        report("the temporary cluster is removed; its logs are kept in " + temporary.root());
+                    }
+                    temporary = null;
+                } catch (InterruptedException again) {
+                    interrupted = true;
+                }
+            }
+            return code;
+        } catch (IOException | Failure left) {
+            Failure failure = Failures.of(left);
+            report("the temporary cluster could not be removed: " + failure.getMessage());
+            return code == 0 ? failure.code().code() : code;
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private void report(String line) {
+        new ErrorLines(environment.err()).failure(line);
+    }
+}

@@ -1,0 +1,125 @@
+package org.ftqueue.shell.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.ftqueue.shell.environment.TestEnvironment;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.w3c.dom.Element;
+
+/** {@code ftq test} on scripts that need no cluster. */
+class TestCommandTest {
+    private final Path directory;
+    private final TestEnvironment world;
+
+    TestCommandTest(@TempDir Path directory) {
+        this.directory = directory;
+        this.world = new TestEnvironment(directory.resolve("state"));
+    }
+
+    private String script(String name, String... lines) throws IOException {
+        Path file = directory.resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.write(file, List.of(lines)).toString();
+    }
+
+    private List<String> output() {
+        return world.out()
+                .replace(directory + "/", "")
+                .replaceAll("  \\([0-9.]+ s\\)", "")
+                .lines()
+                .toList();
+    }
+
+    @Test
+    void aFailureShowsItsTranscriptAndTheOthersStillRun() throws IOException {
+        script("a.ftq", "echo one", "expect 2 -- echo 3", "echo never");
+        script("below/b.ftq", "echo unseen");
+        script("setup.txt", "not a test");
+        script(".#a.ftq", "not a test");
+
+        assertThat(world.run("test", directory.toString())).isEqualTo(1);
+        assertThat(output())
+                .containsExactly(
+                        "FAIL  a.ftq",
+                        "    ftq> echo one",
+                        "    one",
+                        "    ftq> expect 2 -- echo 3",
+                        "    ftq: a.ftq, line 2: wrong output: echo 3",
+                        "      expected: \"2\"",
+                        "      actual:   \"3\"",
+                        "PASS  below/b.ftq",
+                        "1 passed, 1 failed");
+        assertThat(world.err()).isEmpty();
+    }
+
+    @Test
+    void eachRepetitionCounts() throws IOException {
+        assertThat(world.run("test", script("a.ftq", "echo shown"), "--repeat", "2", "--echo"))
+                .isZero();
+        assertThat(output()).containsExactly("PASS  a.ftq #1", "PASS  a.ftq #2", "2 passed, 0 failed");
+        assertThat(world.err()).isEqualTo("ftq> echo shown\nshown\n".repeat(2));
+    }
+
+    @Test
+    void aMistakeFailsBeforeAnyCommandRunsAndNoDashHidesOne() throws IOException {
+        String parsed = script("a.ftq", "echo first", "-queue psuh jobs");
+        String later = script("b.ftq", "-queue size jobs", "-load check");
+
+        assertThat(world.run("test", parsed, later)).isEqualTo(1);
+        assertThat(output()).doesNotContain("    first").contains("    ftq> -load check", "0 passed, 2 failed");
+    }
+
+    @Test
+    void nothingToRunIsAFailure() throws IOException {
+        assertThat(world.run(
+                        "test",
+                        Files.createDirectory(directory.resolve("empty")).toString()))
+                .isEqualTo(1);
+        assertThat(world.err()).contains("there is no script in");
+        assertThat(world.run("test", directory.resolve("missing.ftq").toString()))
+                .isEqualTo(1);
+        assertThat(output()).contains("    ftq: missing.ftq: no such file or directory");
+        assertThat(world.run("test", script("later.ftq", "", " # later"))).isEqualTo(1);
+        assertThat(output()).contains("    ftq: later.ftq has no command, so it tests nothing");
+    }
+
+    @Test
+    void theReportNeverReplacesAScript() throws IOException {
+        String first = script("a.ftq", "echo a");
+        assertThat(world.run("test", "--junit", first, script("b.ftq", "echo b")))
+                .isEqualTo(2);
+        assertThat(Path.of(first)).hasContent("echo a");
+    }
+
+    @Test
+    void aScriptThatTestsItselfEnds() throws IOException {
+        assertThat(world.run("test", script("a.ftq", "test " + directory))).isEqualTo(1);
+        assertThat(world.out()).contains("cannot include itself");
+    }
+
+    @Test
+    void theReportIsWellFormedWhateverAScriptPrints() throws Exception {
+        script("a.ftq", "echo '<&]]>\u0001\uFFFF'; expect 2 -- echo 3");
+        script("b & c.ftq", "echo fine");
+        Path report = directory.resolve("reports/ftq.xml");
+
+        assertThat(world.run("test", directory.toString(), "--junit", report.toString()))
+                .isEqualTo(1);
+
+        Element suite = DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(report.toFile())
+                .getDocumentElement();
+        assertThat(List.of(suite.getAttribute("tests"), suite.getAttribute("failures")))
+                .containsExactly("2", "1");
+        Element failure = (Element) suite.getElementsByTagName("failure").item(0);
+        assertThat(failure.getAttribute("message")).endsWith("a.ftq, line 1, command 2: wrong output: echo 3");
+        assertThat(failure.getTextContent()).contains("<&]]>", "expected: \"2\"");
+    }
+}

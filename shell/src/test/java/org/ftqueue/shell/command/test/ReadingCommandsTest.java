@@ -1,0 +1,52 @@
+package org.ftqueue.shell.command.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.ftqueue.shell.environment.TestEnvironment;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+import picocli.CommandLine.ParseResult;
+
+class ReadingCommandsTest {
+    private static final CommandLine TREE = TestEnvironment.tree();
+
+    @Test
+    void eachNameIsACommand() {
+        assertThat(ReadingCommands.names()).allSatisfy(name -> {
+            CommandLine command = TREE;
+            for (String word : name.split(" ")) {
+                assertThat(command.getSubcommands()).containsKey(word);
+                command = command.getSubcommands().get(word);
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "queue size jobs, true",
+        "queue pop jobs, false",
+        "chat read, false",
+        "queue limits, true",
+        "queue limits --max-items 3, false",
+        "queue failures jobs, true",
+        "queue failures jobs --retry a, false",
+        "local link n1 n2, true",
+        "local link n1 n2 show, true",
+        "local link n1 n2 cut, false",
+        "causal link 1 3 delay 5s, false",
+        "causal client bob get put read, true",
+        "causal client bob read put a b, false",
+        "causal client bob -f file, false",
+        "access chat off, false",
+        "use five, false"
+    })
+    void someCommandsOnlyReadInSomeForms(String line, boolean reads) {
+        ParseResult parsed = TREE.parseArgs(line.split(" "));
+        while (parsed.hasSubcommand()) {
+            parsed = parsed.subcommand();
+        }
+        assertThat(ReadingCommands.includes(parsed)).isEqualTo(reads);
+    }
+}
