@@ -7,13 +7,12 @@ import java.util.stream.Stream;
 import org.ftqueue.it.load.Load;
 import org.ftqueue.it.load.Workload;
 import org.ftqueue.it.process.TestGroup;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Datagrams get lost, doubled, delayed and overtaken on real sockets; what clients are told stays one order. */
+/** Datagrams get lost on real sockets; what clients are told stays one order. */
 @Alone
 class SequencerFaultsIT {
     private static final long ANSWERS = sized(400L, 4_000L);
@@ -41,16 +40,6 @@ class SequencerFaultsIT {
         if (loss.equals("0.3")) {
             assertThat(group.report(0).orElseThrow().protocol().nacksSent()).isPositive();
         }
-        scenario.conclude();
-    }
-
-    @Test
-    void everythingAtOnceInBothDirections() {
-        scenario.group(3, "--loss=0.1", "--duplicate=0.1", "--reorder=0.1", "--delay=0..5", "--seed=" + scenario.seed())
-                .start();
-        Load load = scenario.load(new Workload(4, 2, 1, 3, scenario.seed()));
-        scenario.recorder().awaitFurtherAnswers(ANSWERS);
-        load.finish();
         scenario.conclude();
     }
 }

@@ -5,13 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import org.ftqueue.harness.Waits;
-import org.ftqueue.it.check.Ending;
-import org.ftqueue.it.check.Operation;
-import org.ftqueue.it.load.Load;
-import org.ftqueue.it.load.RecordingClient;
-import org.ftqueue.it.load.Workload;
 import org.ftqueue.it.process.TestGroup;
 import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
@@ -23,7 +16,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A sequencer group as its users meet it: started, used, stalled, and started wrongly. */
 class SequencerIT {
-    private static final int PAUSED = 1;
 
     @RegisterExtension
     final GroupScenario scenario = new GroupScenario();
@@ -117,30 +109,5 @@ class SequencerIT {
         Ended ended = FtqCommand.in(scenario.user()).run(("sequencer start " + options).split(" "));
         assertThat(ended.code()).isEqualTo(7);
         assertThat(ended.err()).contains(why).hasLineCount(1);
-    }
-
-    /** A turn that nobody takes stalls the group and loses nothing. */
-    @Test
-    void aPausedMemberStallsTheGroupUntilItGoesOn() {
-        TestGroup group = scenario.group(3).start();
-        Load load = scenario.load(new Workload(4, 2, 1, 2, scenario.seed()));
-        scenario.recorder().awaitFurtherAnswers(100);
-        group.pause(PAUSED);
-        for (int member : List.of(0, 2)) {
-            group.awaitLog(member, "has not heard from member " + PAUSED);
-            group.awaitReport(member, report -> report.silent().stream().anyMatch(silent -> silent.member() == PAUSED));
-        }
-        RecordingClient patient = scenario.recordingClient();
-        CompletableFuture<Ending> waiting = patient.perform(new Operation.Push(1, List.of(patient.nextValue())));
-        group.awaitReport(0, report -> report.protocol().waiting() > 0);
-        assertThat(waiting).isNotDone();
-        assertThat(scenario.ftq().run("sequencer", "status", "-o", "json").out())
-                .contains("\"silent\":[\"1\"]");
-        group.resume(PAUSED);
-        assertThat(waiting).succeedsWithin(Waits.TIMEOUT).isInstanceOf(Ending.Answered.class);
-        group.awaitLog(0, "hears from member " + PAUSED + " again");
-        scenario.recorder().awaitFurtherAnswers(100);
-        load.finish();
-        scenario.conclude();
     }
 }

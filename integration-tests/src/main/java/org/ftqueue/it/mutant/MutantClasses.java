@@ -23,12 +23,17 @@ public final class MutantClasses {
      */
     public static Distribution of(Mutant mutant, Distribution distribution, Path repository, Path directory)
             throws IOException {
+        return of(mutant.toString(), mutant.patches(), distribution, repository, directory);
+    }
+
+    static Distribution of(String name, List<Patch> patches, Distribution distribution, Path repository, Path directory)
+            throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new IllegalStateException("this Java has no compiler; a mutant needs a JDK");
         }
         Map<String, String> sources = new TreeMap<>();
-        for (Patch patch : mutant.patches()) {
+        for (Patch patch : patches) {
             String before = sources.containsKey(patch.file()) ? sources.get(patch.file()) : patch.source(repository);
             sources.put(patch.file(), patch.apply(before));
         }
@@ -47,7 +52,7 @@ public final class MutantClasses {
             arguments.add(file.toString());
         }
         if (compiler.run(null, null, null, arguments.toArray(String[]::new)) != 0) {
-            throw new IllegalStateException("the mutant " + mutant + " does not compile");
+            throw new IllegalStateException("the mutant " + name + " does not compile");
         }
         return distribution.behind(classes);
     }

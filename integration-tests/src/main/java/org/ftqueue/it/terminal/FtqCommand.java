@@ -36,9 +36,14 @@ public record FtqCommand(Distribution distribution, UserEnvironment environment,
 
     /** Runs it to its end. */
     public Ended run(String... arguments) {
+        return runWithin(SECONDS, arguments);
+    }
+
+    /** The same for a command that takes longer than usual. */
+    public Ended runWithin(int seconds, String... arguments) {
         List<String> line = new ArrayList<>(List.of(program().toString()));
         line.addAll(List.of(arguments));
-        return run(line, SECONDS);
+        return run(line, seconds);
     }
 
     /** Runs a line of a shell, in which {@code ftq} is the command. */

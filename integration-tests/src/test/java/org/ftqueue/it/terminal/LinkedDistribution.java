@@ -9,11 +9,11 @@ import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.FileTree;
 
 /** A distribution of its own for a test that changes it, with links to the jars of the one that is tested. */
-final class LinkedDistribution {
+public final class LinkedDistribution {
     private LinkedDistribution() {}
 
     /** @param wanted says of the name of a jar whether it is there */
-    static Distribution in(Path home, Predicate<String> wanted) throws IOException {
+    public static Distribution in(Path home, Predicate<String> wanted) throws IOException {
         Distribution whole = Distribution.ofSystemProperty();
         for (String part : List.of("bin", "conf")) {
             FileTree.copy(whole.home().resolve(part), home.resolve(part));

@@ -1,0 +1,64 @@
+package org.ftqueue.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.terminal.FtqCommand;
+import org.ftqueue.it.terminal.UserEnvironment;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code ftq test conf/scripts/faults}, as the distribution has them. */
+class FaultScriptsIT {
+    private static final int SECONDS = 1_200;
+    private static final int LINES_OF_A_SCREEN = 32;
+
+    private final Path scripts = Distribution.ofSystemProperty().home().resolve("conf/scripts/faults");
+
+    @Test
+    void allPass(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home) throws IOException {
+        FtqCommand.Ended ended = FtqCommand.in(UserEnvironment.at(home))
+                .with("TMPDIR", home.toString())
+                .runWithin(SECONDS, "test", scripts.toString());
+
+        assertThat(ended.out()).endsWith("\n" + files().size() + " passed, 0 failed\n");
+        assertThat(ended.code()).as(ended.err()).isZero();
+        assertThat(home).isEmptyDirectory();
+    }
+
+    /** The shipped scripts run all commands of the second script, so that one is only checked. */
+    @Test
+    void thePageShowsWhatAFailureLooksLike(@TempDir Path home) throws IOException {
+        List<String> blocks = PageBlocks.of("operating/fault-tests.md", "text");
+        Files.writeString(home.resolve("failover.ftq"), blocks.get(0).replace("expect 3", "expect 4"));
+        Files.writeString(home.resolve("partition.ftq"), blocks.get(2));
+
+        FtqCommand.Ended ended = FtqCommand.in(UserEnvironment.at(home))
+                .with("TMPDIR", home.toString())
+                .shell("cd; ftq --check -f partition.ftq && ftq test failover.ftq");
+
+        assertThat(ended.out().replaceAll("kept in .*", ""))
+                .endsWith(blocks.get(1).replaceAll("kept in .*", ""));
+    }
+
+    @Test
+    void eachFitsOnAScreen() throws IOException {
+        assertThat(files())
+                .isNotEmpty()
+                .allSatisfy(file -> assertThat(Files.readAllLines(file))
+                        .hasSizeLessThanOrEqualTo(LINES_OF_A_SCREEN)
+                        .allMatch(line -> line.length() <= 100));
+    }
+
+    private List<Path> files() throws IOException {
+        try (Stream<Path> files = Files.list(scripts)) {
+            return files.toList();
+        }
+    }
+}
