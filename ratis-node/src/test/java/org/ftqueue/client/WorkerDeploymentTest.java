@@ -49,6 +49,27 @@ class WorkerDeploymentTest extends WorkerFixture {
         assertThat(items()).singleElement().matches(item -> item.state() == ItemState.READY && item.deliveries() == 0);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theListenerHearsNothingAfterTheEndOfAWorkerThatStoppedDuringAnOutage(boolean fails) {
+        push("a");
+        WorkLoop loop = work(JOBS, 2 * SECOND, item -> {
+            if (fails) {
+                throw new IllegalStateException("on purpose");
+            }
+        });
+        cluster.pass(SECOND);
+        cluster.setLeaderless(true);
+        cluster.pass(5 * SECOND);
+        cluster.execute(() -> loop.stop(0));
+        cluster.pass(10 * SECOND);
+        assertThat(loop.ended()).isDone();
+
+        cluster.setLeaderless(false);
+        cluster.pass(MINUTE);
+        assertThat(heard).containsExactly("disconnected", "unsettled a");
+    }
+
     @Test
     void aHandlerThatEndsWithinTheGracePeriodIsDone() {
         push("a", "b");

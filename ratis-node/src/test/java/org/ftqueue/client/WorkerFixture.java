@@ -194,6 +194,12 @@ abstract class WorkerFixture {
         }
 
         @Override
+        public void unsettled(WorkItem item) {
+            heard.add("unsettled " + item.text());
+            WorkListener.super.unsettled(item);
+        }
+
+        @Override
         public void overdue(WorkItem item) {
             heard.add("overdue " + item.text());
         }

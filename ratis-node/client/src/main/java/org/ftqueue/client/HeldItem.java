@@ -130,6 +130,11 @@ final class HeldItem {
         return item;
     }
 
+    /** Returns whether the listener was told its end. The handler may still run. */
+    boolean hasEnded() {
+        return state == State.ENDED;
+    }
+
     void start(Executor handlers) {
         if (loop.options().sameGroup()) {
             item.passGroupOn();
@@ -192,7 +197,7 @@ final class HeldItem {
 
     private void warnIfRunning() {
         if (!handled) {
-            loop.tell(listener -> LoggedWork.outlastsCancellation(item));
+            loop.log(() -> LoggedWork.outlastsCancellation(item));
         }
     }
 

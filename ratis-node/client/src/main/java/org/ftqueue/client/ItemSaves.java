@@ -158,8 +158,8 @@ final class ItemSaves implements JobSteps.Holder {
                 output.remove(PendingOutput.Entry::isCommitted);
             }
             notSaved.removeIf(entry -> !entry.isCommitted());
-            LastPushes.Refusals refusals = (lost, answer) ->
-                    loop.tell(listener -> LoggedWork.notPushed(held.item(), lost, Answers.failure(answer)));
+            LastPushes.Refusals refusals =
+                    (lost, answer) -> loop.log(() -> LoggedWork.notPushed(held.item(), lost, Answers.failure(answer)));
             return new LastPushes(loop.requests(), refusals, held.item(), cluster, job, notSaved).send(knowsSerials);
         });
         return inFlight;

@@ -7,7 +7,7 @@ import org.ftqueue.api.Label;
 /**
  * Hears what becomes of the items of a {@link Worker}. Each ends with one of {@link #done}, {@link #failed}, {@link #dead},
  * {@link #returned}, {@link #stopped}, {@link #cancelled}, {@link #lost} and {@link #unsettled}.
- * Called on a thread of the worker, one call at a time, so it may block; the work
+ * No call follows the completion of {@link Worker#ended}. Called on a thread of the worker, one call at a time, so it may block; the work
  * goes on meanwhile. A failure whose method is not overridden is logged.
  */
 public interface WorkListener {

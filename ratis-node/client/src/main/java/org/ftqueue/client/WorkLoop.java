@@ -539,8 +539,16 @@ final class WorkLoop {
         next();
     }
 
+    /** Drops the event after the worker's end: the listener has then heard an end of each delivery, though requests may still be answered. */
     void tell(Consumer<WorkListener> event) {
-        events.execute(() -> event.accept(listener));
+        if (!over.isDone()) {
+            events.execute(() -> event.accept(listener));
+        }
+    }
+
+    /** Writes a line of the log on the listener's thread, also after the worker's end. */
+    void log(Runnable line) {
+        events.execute(line);
     }
 
     private void connection(Optional<String> trouble) {
@@ -559,9 +567,13 @@ final class WorkLoop {
         if (!over.complete(null)) {
             return;
         }
-        held.forEach(each -> tell(hearing -> hearing.unsettled(each.item())));
+        held.stream()
+                .filter(each -> !each.hasEnded())
+                .forEach(each -> events.execute(() -> listener.unsettled(each.item())));
 
-        failure.ifPresent(why -> tell(hearing -> hearing.workerFailed(why)));
-        events.execute(() -> failure.ifPresentOrElse(ended::completeExceptionally, () -> ended.complete(null)));
+        // A late answer can still set the field.
+        Optional<RuntimeException> cause = failure;
+        cause.ifPresent(why -> events.execute(() -> listener.workerFailed(why)));
+        events.execute(() -> cause.ifPresentOrElse(ended::completeExceptionally, () -> ended.complete(null)));
     }
 }
