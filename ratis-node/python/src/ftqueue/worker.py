@@ -146,16 +146,23 @@ class Worker:
             now = self._now()
             self._watch(now)
             if now > self._hurried_at + GRACE_SECONDS + 2 or (now > self._stopped_at + GRACE_SECONDS and not self._runs):
-                for run in self._runs:
-                    log.warning("item %s may be delivered again: the worker ends before the cluster has answered", str(run))
-                for task in self._tasks:
-                    task.cancel()
+                await self._abandon()
                 break
         await self._take_session.close()
         if self._failure:
             # A thread or task in the background has no caller that listens.
             log.error("the worker has ended, and takes no more items: %s", describe(self._failure))
             raise self._failure
+
+    async def _abandon(self) -> None:
+        """Ends all requests. What their tasks log comes before the last line of each item, and before the worker's end."""
+        unsettled = [str(run) for run in self._runs if not run.end_is_logged]
+        for task in self._tasks:
+            task.cancel()
+        if self._tasks:
+            await asyncio.wait(self._tasks, timeout=_TICK_SECONDS)
+        for name in unsettled:
+            log.warning("item %s may be delivered again: the worker ends before the cluster has answered", name)
 
     @property
     def _stopped(self) -> bool:
@@ -433,6 +440,7 @@ class Worker:
     async def _report_death(self, run: Run, reason: str, raised: BaseException) -> None:
         """Takes the place of a handler meanwhile, so that a slow log slows the worker instead of filling its memory."""
         line, run.extend_at = f"item {run} is a dead letter after delivery {run.item.deliveries}: {reason}", math.inf
+        run.end_is_logged = True
         self._waiting.remove(run.item)
         self._busy += 1
         try:

@@ -15,6 +15,7 @@ from ftqueue._connection import _dispatcher, _engine
 from ftqueue._wire import _replies
 from ftqueue._wire._codec import sized
 from ftqueue._worker._insisting import insist
+from ftqueue._worker._work_options import Application
 from tests import LIMIT, eventually
 from tests.clock import virtual_clock
 from tests.unit.fake import DROP, EXECUTE_AND_DROP, EXECUTE_AND_SAY_UNKNOWN, SAY_NOTHING, WithFakeNodes
@@ -77,6 +78,46 @@ class WorkerTest(WithEndlessQueue):
         for second in range(1000):
             watched._watch(second)
         self.assertEqual((engine.execute.call_count, item.interrupted), (10, False))
+
+    def test_a_dead_letter_with_a_slow_report_is_not_logged_as_unsettled_too(self):
+        def report(item, line, raised):
+            stop.set()
+            eventually(lambda: clock.advance(0.2) or ended.is_set())
+
+        def reply_to(command):
+            return struct.pack(">BQ", 1, 0) + sized(1, b"q.dead") if command[0] == GIVE_BACK else self.reply_to(command)
+
+        stop, ended, self.fake.reply_to = threading.Event(), threading.Event(), reply_to
+        self.addCleanup(ended.set)
+        client, application = self.connect(*self.fake.nodes), Application(report_death=report)
+        with virtual_clock() as clock, self.assertNoLogs("ftqueue", "WARNING"):
+            client.work("q", lambda item: 1 / 0, count=1, stop=stop, grace=0, _application=application)
+        self.assertTrue(stop.is_set())
+
+    def test_the_failure_of_an_unsettled_item_is_logged_before_its_last_line(self):
+        def script(attempt):
+            if attempt.command[:1] != bytes([GIVE_BACK]):
+                return None
+            stop.set()
+            return SAY_NOTHING
+
+        def move_clock():
+            stop.wait(LIMIT)
+            eventually(lambda: clock.advance(0.2) or ended.is_set())
+
+        stop, ended, self.fake.script = threading.Event(), threading.Event(), script
+        client = self.connect(*self.fake.nodes)
+        with virtual_clock() as clock, self.assertLogs("ftqueue", "WARNING") as logged, ThreadPoolExecutor() as pool:
+            pool.submit(move_clock)
+            try:
+                client.work("q", lambda item: 1 / 0, count=1, stop=stop, grace=0)
+            finally:
+                self.fake.script = lambda attempt: None
+                ended.set()
+        self.fake.nodes[0].disconnect()
+        failure, last = (line for line in logged.output if "of queue 'q'" in line)
+        self.assertIn("failed in delivery 1", failure)
+        self.assertIn("may be delivered again", last)
 
     def test_a_lease_is_extended_at_once_if_the_answer_to_its_take_was_late(self):
         client = self.connect(*self.fake.nodes)

@@ -165,6 +165,8 @@ class Run:
     #: Since when its work is not stored.
     started_at = 0.0
     overdue = has_saved = drops_progress = outlasts_cancellation = False
+    #: The log says that the job is dead or cancelled. Its report or its last pushes may still keep the run.
+    end_is_logged = False
     #: The refusal which has said that the lease is lost.
     lost: BaseException | None = None
     ending: BaseException | None = None

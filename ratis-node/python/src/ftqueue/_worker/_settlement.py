@@ -95,6 +95,7 @@ class Settlement:
             await self._carry_out(run, why, *(run.decided or self._decide(run, cause, why)))
         except FtqError as error:
             if is_cancelled(error):
+                run.end_is_logged = True
                 if group := run.item.group:
                     overlap = "item %s was cancelled while it ran, so the next job of group '%s' may have run beside it"
                     log.warning(overlap, str(run), group)
@@ -103,9 +104,10 @@ class Settlement:
                 await _last_pushes.send(self._engine, run, Job.CANCELLED)
                 return
             await _last_pushes.send(self._engine, run, Job.LEFT)
-            log.warning("item %s may be delivered again, and its results are dropped: %s", str(run), error)
             if run.overdue and is_lost(error):
                 await self._report_if_expired(run, raised or DescribedError("its handler returned after the lease had expired"))
+            if not run.end_is_logged:
+                log.warning("item %s may be delivered again, and its results are dropped: %s", str(run), error)
 
     def _decide(self, run: Run, cause: Cause, why: BaseException, wait: _rules.Wait = _NO_WAIT) -> tuple[Cause, Decision]:
         item, asked = run.item, retry_delay(why)
