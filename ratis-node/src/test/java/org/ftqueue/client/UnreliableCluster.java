@@ -3,12 +3,15 @@ package org.ftqueue.client;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.ftqueue.EventQueue;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.HeldTake;
@@ -48,6 +51,7 @@ final class UnreliableCluster implements EventThread {
     private final EventQueue events = new EventQueue();
     private final Replica replica = new Replica(Runnable::run, events::nowNanos);
     private final HandlerThreads handlers = new HandlerThreads();
+    private final Set<SessionId> usedSessions = new LinkedHashSet<>();
     private SessionId lastSession;
     private long index;
     private long outageEndsNanos;
@@ -58,7 +62,12 @@ final class UnreliableCluster implements EventThread {
     private boolean leaderless;
     private final List<Runnable> heldTakes = new ArrayList<>();
     private final List<Envelope> lazy = new ArrayList<>();
+    private final List<Runnable> waitingForAnEntry = new ArrayList<>();
+    private boolean delaysLazy;
+    private boolean refused;
+    private Function<Envelope, Optional<Outcome>> refusals = request -> Optional.empty();
     private long submitted;
+    private long submittedCommands;
     private long readNanos;
     private long nextReadNanos;
     private long connections;
@@ -111,6 +120,30 @@ final class UnreliableCluster implements EventThread {
         return new FtqClient(new Dispatcher(options, clock, this, (same, thread, listener) -> new Link(listener)));
     }
 
+    /** Returns the connections of a client that has no {@link Dispatcher} in this JVM. */
+    Route route(Route.Listener listener) {
+        return new Link(listener);
+    }
+
+    long nowNanos() {
+        return events.nowNanos();
+    }
+
+    /** From now on a lazy request waits for the next other request, and at most 10 ms, as at a leader. */
+    void delayLazyRequests() {
+        delaysLazy = true;
+    }
+
+    /** From now on a request for which this function has an outcome gets that answer, and is not ordered. */
+    void refuse(Function<Envelope, Optional<Outcome>> answers) {
+        refusals = answers;
+    }
+
+    /** Returns whether the function of {@link #refuse} has answered a request. */
+    boolean hasRefused() {
+        return refused;
+    }
+
     /** Lets so much time pass. */
     void pass(long millis) {
         boolean[] over = {false};
@@ -131,6 +164,12 @@ final class UnreliableCluster implements EventThread {
     /** Forgets the session of the last command that a client has sent. */
     void closeLastSession() {
         order(Envelope.close(lastSession));
+    }
+
+    /** Forgets each session in which a client has sent a command. */
+    void closeUsedSessions() {
+        usedSessions.forEach(session -> order(Envelope.close(session).by(caller)));
+        usedSessions.clear();
     }
 
     /** Lets time pass until it is there. */
@@ -167,6 +206,11 @@ final class UnreliableCluster implements EventThread {
     /** Returns how many requests clients have sent for the log. */
     long submitted() {
         return submitted;
+    }
+
+    /** Returns how many of them were commands, and neither reads nor requests about sessions. */
+    long submittedCommands() {
+        return submittedCommands;
     }
 
     /** Returns the requests that clients have marked as lazy. */
@@ -282,6 +326,10 @@ final class UnreliableCluster implements EventThread {
     private final class Link implements Route {
         private static final long ROUND_TRIP_MILLIS = 5;
         private static final long LATE_MILLIS = 2_000;
+        private static final long LAZY_MILLIS = 10;
+
+        /** A real route pauses too while no node knows a leader. */
+        private static final long SEARCH_PAUSE_MILLIS = 100;
 
         private final Listener listener;
         private final Map<Long, LocalView.Waiter> waiters = new HashMap<>();
@@ -296,7 +344,8 @@ final class UnreliableCluster implements EventThread {
 
         @Override
         public void open() {
-            events.after(nanos(ROUND_TRIP_MILLIS), () -> {
+            long pauseNanos = leaderless ? TimeUnit.MILLISECONDS.toNanos(SEARCH_PAUSE_MILLIS) : 0;
+            events.after(pauseNanos + nanos(ROUND_TRIP_MILLIS), () -> {
                 if (!closed) {
                     serial = ++connections;
                     listener.ready();
@@ -355,11 +404,21 @@ final class UnreliableCluster implements EventThread {
         private void submit(ClientFrame.Submit submit) {
             long connection = serial;
             submitted++;
+            if (submit.envelope().kind() == Envelope.Kind.COMMAND) {
+                submittedCommands++;
+                usedSessions.add(submit.envelope().session());
+            }
             if (submit.lazy()) {
                 lazy.add(fingerprinted(submit.envelope()));
             }
             if (leaderless) {
                 execute(() -> answer(connection, submit, Outcome.rejected(Reason.NO_LEADER, "no quorum")));
+                return;
+            }
+            Optional<Outcome> scripted = refusals.apply(submit.envelope());
+            if (scripted.isPresent()) {
+                refused = true;
+                events.after(nanos(ROUND_TRIP_MILLIS), () -> answer(connection, submit, scripted.get()));
                 return;
             }
             lastSession = submit.envelope().kind() == Envelope.Kind.COMMAND
@@ -375,7 +434,22 @@ final class UnreliableCluster implements EventThread {
                 long outage = Math.max(0, outageEndsNanos - events.nowNanos());
                 // What a node took is ordered later, whether or not its client is still there.
                 long late = outage > 0 || happens(0.05) ? nanos(LATE_MILLIS) : 0;
-                events.after(outage + late + nanos(ROUND_TRIP_MILLIS), () -> order(connection, submit));
+                events.after(outage + late + nanos(ROUND_TRIP_MILLIS), () -> arrive(connection, submit));
+            }
+        }
+
+        private void arrive(long connection, ClientFrame.Submit submit) {
+            waitingForAnEntry.add(() -> order(connection, submit));
+            if (delaysLazy && submit.lazy()) {
+                schedule(LAZY_MILLIS, this::orderWaiting);
+            } else {
+                orderWaiting();
+            }
+        }
+
+        private void orderWaiting() {
+            while (!waitingForAnEntry.isEmpty()) {
+                waitingForAnEntry.remove(0).run();
             }
         }
 

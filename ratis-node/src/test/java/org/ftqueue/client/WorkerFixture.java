@@ -45,7 +45,7 @@ abstract class WorkerFixture {
     static final long MINUTE = 60 * SECOND;
     static final long HOUR = 60 * MINUTE;
 
-    private static final Optional<Identity> ADMIN = Optional.of(Identity.client("admin"));
+    static final Optional<Identity> ADMIN = Optional.of(Identity.client("admin"));
 
     final List<String> heard = new ArrayList<>();
     final List<String> backPressure = new ArrayList<>();

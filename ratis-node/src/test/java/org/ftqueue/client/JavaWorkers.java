@@ -1,0 +1,84 @@
+package org.ftqueue.client;
+
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.logging.Logger;
+import org.ftqueue.env.Randomness;
+
+/** Runs {@link WorkLoop} with the real dispatcher and sessions. Until it is closed, it takes over the log of all workers in this JVM. */
+final class JavaWorkers implements SimulatedWorkers {
+    private final Logger log = Logger.getLogger(Worker.class.getName());
+    private final Map<Integer, Runnable> stops = new HashMap<>();
+    private final UnreliableCluster cluster;
+    private final WorkerHistory history;
+    private final ScriptedHandler handler;
+    private final Randomness jitter;
+
+    JavaWorkers(UnreliableCluster cluster, WorkerHistory history, long seed) {
+        this.cluster = cluster;
+        this.history = history;
+        this.handler = new ScriptedHandler(cluster, history);
+        this.jitter = Randomness.seeded(seed);
+        log.setFilter(line -> {
+            history.logged(line.getMessage() + (line.getThrown() == null ? "" : ": " + line.getThrown()));
+            return false;
+        });
+    }
+
+    @Override
+    public void start(int worker, Settings settings) {
+        Duration backoff = Duration.ofMillis(settings.backoffMillis());
+        WorkOptions options = WorkOptions.of(settings.queues().toArray(String[]::new))
+                .withParallel(settings.slots())
+                .withLease(Duration.ofMillis(settings.leaseMillis()))
+                .withLimit(Duration.ofMillis(TIMEOUT_MILLIS))
+                .withDelays(backoff, backoff);
+        options = settings.sameGroup() ? options.withSameGroup() : options;
+        WorkLoop loop = new WorkLoop(
+                new Requests(cluster.client(WorkerFixture.OPTIONS).dispatcher()),
+                settings.untilEmpty() ? options.withUntilEmpty() : options,
+                item -> handler.handle(worker, item),
+                listener(worker),
+                // One event starts one thread, so handlers never run beside each other.
+                call -> cluster.execute(() -> cluster.handlers().execute(call)),
+                Runnable::run,
+                jitter);
+        var unused = loop.ended()
+                .whenComplete((nothing, why) ->
+                        history.workerEnded(worker, Optional.ofNullable(why).map(Throwable::toString)));
+        stops.put(worker, () -> loop.stop(settings.graceMillis()));
+        cluster.execute(loop::start);
+    }
+
+    /** Hears every method, also one that is added later, and logs as the default listener does. */
+    private WorkListener listener(int worker) {
+        WorkListener logging = new LoggedWork();
+        return (WorkListener) Proxy.newProxyInstance(
+                WorkListener.class.getClassLoader(), new Class<?>[] {WorkListener.class}, (self, method, arguments) -> {
+                    String lease = arguments != null && arguments[0] instanceof WorkItem item
+                            ? item.lease().toString()
+                            : "";
+                    history.heard(worker, method.getName(), lease);
+                    return method.invoke(logging, arguments);
+                });
+    }
+
+    @Override
+    public void stop(int worker) {
+        cluster.execute(stops.get(worker));
+    }
+
+    @Override
+    public Set<String> corrections() {
+        return Set.of("unsettled");
+    }
+
+    @Override
+    public void close() {
+        log.setFilter(null);
+    }
+}

@@ -1,0 +1,112 @@
+package org.ftqueue.client;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutionException;
+import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+
+/**
+ * Runs the scripts of {@link SimulatedWorkers} on handler threads, in virtual time. One event can wake several handlers. Each then waits
+ * for its turn, in the order of their starts, so a seed repeats exactly.
+ */
+final class ScriptedHandler {
+    private static final String NEXT_STATEMENT = "next";
+
+    private final UnreliableCluster cluster;
+    private final WorkerHistory history;
+    private final NavigableMap<Integer, CompletableFuture<Void>> turns = new ConcurrentSkipListMap<>();
+
+    /** Stands in for the table {@code ftq_once}, whose module is built after this one. Only the handler whose turn it is uses it. */
+    private final Map<ItemId, Map<String, JobRun.Split>> effects = new HashMap<>();
+
+    private int starts;
+
+    ScriptedHandler(UnreliableCluster cluster, WorkerHistory history) {
+        this.cluster = cluster;
+        this.history = history;
+    }
+
+    /** Is the {@link WorkHandler} of this worker. */
+    void handle(int worker, WorkItem item) throws InterruptedException, ExecutionException {
+        int place = ++starts;
+        history.began(worker, item.lease().toString(), item.id().toString(), item.text());
+        List<String> statements = List.of(item.text().split("; "));
+        int first = Integer.parseInt(item.checkpoints().getOrDefault(NEXT_STATEMENT, "0"));
+        for (int next = first; next < statements.size(); next++) {
+            List<String> words = new ArrayList<>(List.of(statements.get(next).split(" ")));
+            if (words.get(0).equals("first") && item.lease().delivery() == 1) {
+                words.remove(0);
+            }
+            try {
+                execute(item, words, next);
+            } finally {
+                awaitTurn(place);
+            }
+        }
+    }
+
+    private void execute(WorkItem item, List<String> words, int index) throws InterruptedException, ExecutionException {
+        switch (words.get(0)) {
+            case "sleep" -> timer(words.get(1)).get();
+            case "deaf" -> timer(words.get(1)).join();
+            case "push" ->
+                item.push(words.get(1), words.subList(2, words.size()).toArray(String[]::new));
+            case "once" -> once(item, words.get(1), words.get(2));
+            case "join" ->
+                item.push(new QueueCommand.Push(
+                        QueueRef.of(Label.of(words.get(1))),
+                        List.of(Item.of("x")),
+                        PushOptions.NONE.inBatch(Label.of(words.get(2)))));
+            case "open" ->
+                item.openBatch(new BatchDefinition(Label.of(words.get(2)), Label.of(words.get(1)), Item.of("x")));
+            case "close" -> item.closeBatch(Label.of(words.get(1)));
+            case "checkpoint" -> item.checkpoint(NEXT_STATEMENT, Integer.toString(index + 1));
+            case "fail" -> throw new IllegalStateException("on purpose");
+            case "reject" -> throw new PermanentFailureException("on purpose");
+            default -> {}
+        }
+    }
+
+    /** Makes the calls of {@link JobRun} that the outbox's once makes. */
+    private void once(WorkItem item, String queue, String text) {
+        JobRun run = JobRun.of(item);
+        Map<String, JobRun.Split> rows = effects.computeIfAbsent(item.id(), id -> new HashMap<>());
+        Optional<JobRun.Split> stored = Optional.ofNullable(rows.get(text));
+        stored.flatMap(JobRun.Split::owed).ifPresent(run::adopt);
+        try (JobRun.Part part = run.record(text, false).orElseThrow()) {
+            if (stored.isPresent()) {
+                part.replay(stored.get().replayed());
+            } else {
+                item.push(queue, text);
+                rows.put(text, part.split(true, false));
+                history.committed(item.lease().toString(), text);
+            }
+            part.keep();
+        }
+    }
+
+    private CompletableFuture<Void> timer(String millis) {
+        CompletableFuture<Void> due = new CompletableFuture<>();
+        cluster.schedule(Long.parseLong(millis), () -> due.complete(null));
+        return due;
+    }
+
+    private void awaitTurn(int place) {
+        CompletableFuture<Void> turn = new CompletableFuture<>();
+        turns.put(place, turn);
+        cluster.execute(() -> turns.pollFirstEntry().getValue().complete(null));
+        turn.join();
+    }
+}

@@ -1,0 +1,56 @@
+package org.ftqueue.client;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The real workers of one language, on an {@link UnreliableCluster}. They report to a {@link WorkerHistory}. Confined to the test's thread.
+ *
+ * <p>The body of a job is its script: statements with {@code "; "} between them. A run begins after the last stored checkpoint.
+ *
+ * <pre>
+ * job NAME               does nothing, like any statement of one word that is not listed here
+ * sleep MILLIS           ends early at an interrupt
+ * deaf MILLIS            ignores interrupts
+ * push QUEUE TEXT...     one push with these items
+ * once QUEUE TEXT        commits an effect that pushes the text
+ * join QUEUE BATCH       pushes a member of the batch
+ * open QUEUE BATCH       opens a batch that ends with a push to the queue
+ * close BATCH
+ * checkpoint
+ * fail                   an ordinary failure
+ * reject                 a permanent failure
+ * first STATEMENT        only in the first delivery
+ * </pre>
+ */
+interface SimulatedWorkers extends AutoCloseable {
+    /** The timeout of each handler. */
+    int TIMEOUT_MILLIS = 10_000;
+
+    /** Makes the workers of one run. The seed chooses the jitter of their backoff. */
+    interface Language {
+        SimulatedWorkers join(UnreliableCluster cluster, WorkerHistory history, long seed);
+    }
+
+    /** The options of one worker. {@code graceMillis} is how long its handlers may take after {@link #stop}. */
+    record Settings(
+            List<String> queues,
+            int slots,
+            int leaseMillis,
+            int backoffMillis,
+            int graceMillis,
+            boolean sameGroup,
+            boolean untilEmpty) {}
+
+    /** Starts a worker with a client of its own, which stays open after the worker's end. Each worker needs a new number. */
+    void start(int worker, Settings settings);
+
+    /** Begins the grace period of a worker. */
+    void stop(int worker);
+
+    /** Returns the ends that may follow {@code failed} or {@code returned}, if the cluster does not confirm those. */
+    Set<String> corrections();
+
+    @Override
+    void close();
+}

@@ -1,0 +1,22 @@
+package org.ftqueue.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.LongStream;
+import org.ftqueue.Tier;
+import org.junit.jupiter.api.Test;
+
+/** The Java worker in the {@link WorkerSimulation}. */
+class WorkerSimulationTest {
+    @Test
+    void eachSeedPasses() {
+        // Seed 6: the listener heard events after the worker's end.
+        SimulatedSeeds.check(JavaWorkers::new, Tier.sized(40, 2_000), LongStream.of(6));
+    }
+
+    @Test
+    void aSeedRepeatsExactly() {
+        assertThat(new WorkerSimulation(1).run(JavaWorkers::new).trace())
+                .isEqualTo(new WorkerSimulation(1).run(JavaWorkers::new).trace());
+    }
+}
