@@ -20,6 +20,13 @@ class PythonWorkerSimulationTest {
     }
 
     @Test
+    void workGoesOnBesideEachBadJob() throws IOException {
+        try (PythonProcess python = new PythonProcess()) {
+            BadJobTrial.checkAll(python);
+        }
+    }
+
+    @Test
     void aSeedRepeatsExactly() throws IOException {
         // A process logs some warnings only once.
         try (PythonProcess python = new PythonProcess();

@@ -15,6 +15,11 @@ class WorkerSimulationTest {
     }
 
     @Test
+    void workGoesOnBesideEachBadJob() {
+        BadJobTrial.checkAll(JavaWorkers::new);
+    }
+
+    @Test
     void aSeedRepeatsExactly() {
         assertThat(new WorkerSimulation(1).run(JavaWorkers::new).trace())
                 .isEqualTo(new WorkerSimulation(1).run(JavaWorkers::new).trace());

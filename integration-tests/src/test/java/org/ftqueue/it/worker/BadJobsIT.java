@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -30,38 +30,56 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.Pushed;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.api.Reason;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkOptions;
 import org.ftqueue.client.Worker;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.it.process.Python;
-import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.sqs.SecuredSqsNode;
-import org.ftqueue.it.worker.BadJob.Fate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Work goes on beside each {@link BadJob}. A trial is a real worker of two queues, with the bad job at the head of the first. It runs until
- * its queues are empty, so its end shows that it holds nothing. All trials run at once, since a refused checkpoint waits for 30 seconds.
+ * Work goes on beside a job whose push a real node refuses, with sockets, TLS and threads. A trial is a worker of two queues, with the bad
+ * job at the head of the first. It runs until its queues are empty, so its end shows that it holds nothing. The node's {@code BadJobTrial}
+ * tries every kind of refusal in virtual time.
  */
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class BadJobsIT {
     private static final int HEALTHY = 5;
-    private static final Duration CHECKPOINT_WAIT = Duration.ofSeconds(35);
 
     private final Queue<String> log = new ConcurrentLinkedQueue<>();
     private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("bad-job"));
     private final List<FtqClient> clients = new ArrayList<>();
 
-    private record Trial(String prefix, BadJob job, boolean checkpoint, int slots, boolean python) {
+    /** In its texts, {@code @} stands for the prefix of a trial's names. */
+    private enum Refusal {
+        NO_RIGHT("other-@", "ftq access grant bob push other-@"),
+        FULL("@full", "'@full' holds 1 item"),
+        NO_QUEUE("@missing", "@missing");
+
+        final String target;
+
+        /** The worker must log it with the job's id. */
+        final String cause;
+
+        Refusal(String target, String cause) {
+            this.target = target;
+            this.cause = cause;
+        }
+    }
+
+    private record Trial(String prefix, Refusal refusal, boolean checkpoint, boolean python) {
+        static final int SLOTS = 4;
+
         String named(String text) {
             return text.replace("@", prefix);
         }
@@ -69,22 +87,13 @@ class BadJobsIT {
         QueueRef queue(String name) {
             return QueueRef.of(Label.of(prefix + name));
         }
-
-        /** A checkpoint keeps the only slot, so its worker cannot drain the second queue for it. It passes the limit of its own queue. */
-        Fate fate() {
-            boolean passes = job.fate() == Fate.DONE && !job.body().contains("@second");
-            return checkpoint && slots == 1 && !passes ? Fate.GOES_BACK : job.fate();
-        }
     }
 
     private static List<Trial> trials() {
         List<Trial> all = new ArrayList<>();
-        for (Reason reason : Reason.values()) {
-            for (BadJob job : BadJob.of(reason)) {
-                for (int bits = 0; bits < 8; bits++) {
-                    all.add(new Trial(
-                            "a-" + all.size() + "-", job, (bits & 1) != 0, (bits & 2) != 0 ? 4 : 1, (bits & 4) != 0));
-                }
+        for (Refusal refusal : Refusal.values()) {
+            for (int bits = 0; bits < 4; bits++) {
+                all.add(new Trial("a-" + all.size() + "-", refusal, (bits & 1) != 0, (bits & 2) != 0));
             }
         }
         return all;
@@ -102,45 +111,25 @@ class BadJobsIT {
                 .start();
         threads.execute(() -> python.inputReader(StandardCharsets.UTF_8).lines().forEach(log::add));
         try (TestCluster cluster = secured.cluster();
-                RefusingProxy proxy = new RefusingProxy(
-                        SharedCluster.ONE_NODE.take().addresses().get(0));
                 PrintWriter orders = new PrintWriter(python.outputWriter(StandardCharsets.UTF_8), true)) {
             secured.admin().done("access", "grant", "bob", "push,take,manage", "a-*");
             String address = NodeAddress.join(cluster.addresses());
             String key = secured.admin().done("access", "key", "bob").strip();
             var asBob = Map.of(
                     "FTQ_CONNECT", address, "FTQ_AUTHORITY", secured.authority().toString(), "FTQ_ACCESS_KEY", key);
-            var byProxy = Map.of("FTQ_CONNECT", proxy.address().hostAndPort());
             FtqClient admin = connect(Map.of(
                     "FTQ_CONNECT",
                     address,
                     "FTQ_CERTIFICATE",
                     secured.adminCertificate().toString()));
-            FtqClient plain = connect(Map.of(
-                    "FTQ_CONNECT",
-                    NodeAddress.join(SharedCluster.ONE_NODE.take().addresses())));
 
             Map<Trial, ItemId> badJobs = new HashMap<>();
-            trials().forEach(trial ->
-                    badJobs.put(trial, fill(trial, trial.job.setup().isPresent() ? admin : plain)));
-            secured.admin()
-                    .done(
-                            "-e",
-                            trials().stream()
-                                    .map(trial -> trial.named(trial.job.setup().orElse("")))
-                                    .collect(Collectors.joining("\n")));
+            trials().forEach(trial -> badJobs.put(trial, fill(trial, admin)));
 
             List<CompletableFuture<String>> failures = new ArrayList<>();
             for (Trial trial : trials()) {
-                Optional<String> setup = trial.job.setup();
-                start(trial, setup.isPresent() ? asBob : byProxy, orders);
-                failures.add(CompletableFuture.runAsync(
-                                () -> {
-                                    check(trial, badJobs.get(trial), setup.isPresent() ? admin : plain);
-                                    assertThat(proxy.hasRefused(trial.named(trial.job.body())))
-                                            .isEqualTo(setup.isEmpty());
-                                },
-                                threads)
+                start(trial, asBob, orders);
+                failures.add(CompletableFuture.runAsync(() -> check(trial, badJobs.get(trial), admin), threads)
                         .handle((passed, why) ->
                                 why == null ? "" : trial + ": " + why.getCause() + linesOf(trial) + "\n"));
             }
@@ -151,7 +140,6 @@ class BadJobsIT {
             clients.forEach(FtqClient::abort);
             threads.shutdownNow();
             logger.setFilter(null);
-            SharedCluster.ONE_NODE.destroyQueues();
         }
     }
 
@@ -164,11 +152,20 @@ class BadJobsIT {
 
     /** The bad job also pushes to the target of the healthy ones. Returns its id. */
     private static ItemId fill(Trial trial, FtqClient operator) {
-        Stream.of("first", "second", "out", "side")
+        Stream.of("first", "second", "out", "full")
                 .map(name -> operator.create(Label.of(trial.prefix + name)))
                 .toList()
                 .forEach(CompletableFuture::join);
-        String body = trial.named("push @out 1; " + trial.job.body() + (trial.checkpoint ? "; checkpoint" : ""));
+        operator.configure(new QueueCommand.Configure(
+                        trial.queue("full"),
+                        Optional.empty(),
+                        Optional.empty(),
+                        OptionalLong.of(1),
+                        OptionalLong.empty()))
+                .join();
+        operator.push(trial.queue("full"), List.of(Item.of("x"))).join();
+        String body = trial.named(
+                "push @out 1; push " + trial.refusal.target + " 1" + (trial.checkpoint ? "; checkpoint" : ""));
         Pushed bad = operator.pushForIds(trial.queue("first"), List.of(Item.of(body)), PushOptions.NONE)
                 .join();
         for (String name : List.of("first", "second")) {
@@ -180,53 +177,44 @@ class BadJobsIT {
 
     private void start(Trial trial, Map<String, String> variables, PrintWriter python) {
         if (trial.python) {
-            python.println(trial.prefix + "\t" + trial.slots + "\t"
+            python.println(trial.prefix + "\t" + Trial.SLOTS + "\t"
                     + variables.entrySet().stream().map(Object::toString).collect(Collectors.joining("\t")));
             return;
         }
         WorkOptions options = WorkOptions.of(trial.prefix + "first", trial.prefix + "second")
-                .withParallel(trial.slots)
+                .withParallel(Trial.SLOTS)
                 .withDelays(Duration.ofHours(1), Duration.ofHours(1))
                 .withUntilEmpty();
         FtqClient client = connect(variables);
-        var unused = client.work(options, BadJob::run).ended().thenRun(() -> {
+        var unused = client.work(options, BadJobsIT::run).ended().thenRun(() -> {
             client.close();
             log.add(trial.prefix + " has ended");
         });
     }
 
-    private void check(Trial trial, ItemId bad, FtqClient operator) {
-        Callable<Long> results = () -> operator.size(trial.queue("out")).join();
-        if (trial.fate() != Fate.DONE) {
-            String cause = trial.named(trial.job.cause()).toLowerCase(Locale.ROOT);
-            expect(
-                    "the cause",
-                    () -> linesOf(trial).stream()
-                            .anyMatch(line -> line.contains("item " + bad)
-                                    && line.toLowerCase(Locale.ROOT).contains(cause)));
-            if (trial.fate() == Fate.WAITS_FOR_SPACE && trial.slots == 1) {
-                expect(
-                        "the second queue",
-                        () -> operator.details(trial.queue("second"))
-                                        .join()
-                                        .summary()
-                                        .popped()
-                                == HEALTHY);
-                // One take may have crossed the refusal.
-                assertThat(operator.size(trial.queue("first")).join())
-                        .as("held back")
-                        .isGreaterThanOrEqualTo(HEALTHY - 1);
+    /** The handler of all jobs; {@code bad_jobs.py} understands the same statements. */
+    private static void run(WorkItem item) {
+        for (String statement : item.text().split("; ")) {
+            if (statement.equals("checkpoint")) {
+                item.checkpoint("a", "1");
             } else {
-                expect("the healthy jobs", () -> results.call() == 2 * HEALTHY);
-            }
-            var before = operator.cancel(trial.queue("first"), List.of(bad)).join();
-            if (trial.fate() != Fate.GOES_BACK && !trial.checkpoint) {
-                assertThat(before).containsExactly(Optional.of(ItemState.LEASED));
+                item.push(statement.split(" ")[1], "x");
             }
         }
+    }
+
+    private void check(Trial trial, ItemId bad, FtqClient operator) {
+        String cause = trial.named(trial.refusal.cause);
+        expect(
+                "the cause",
+                () -> linesOf(trial).stream().anyMatch(line -> line.contains("item " + bad) && line.contains(cause)));
+        expect("the healthy jobs", () -> operator.size(trial.queue("out")).join() == 2 * HEALTHY);
+        var before = operator.cancel(trial.queue("first"), List.of(bad)).join();
+        if (trial.refusal != Refusal.NO_QUEUE && !trial.checkpoint) {
+            assertThat(before).containsExactly(Optional.of(ItemState.LEASED));
+        }
         expect("the worker's end", () -> log.contains(trial.prefix + " has ended"));
-        assertThat(operator.size(trial.queue("out")).join())
-                .isEqualTo(2 * HEALTHY + (trial.fate() == Fate.DONE ? 1 : 0));
+        assertThat(operator.size(trial.queue("out")).join()).isEqualTo(2 * HEALTHY);
         assertThat(operator.details(trial.queue("first")).join().leased()).isZero();
     }
 
@@ -235,11 +223,6 @@ class BadJobsIT {
     }
 
     private static void expect(String what, Callable<Boolean> condition) {
-        await(what)
-                .dontCatchUncaughtExceptions()
-                .pollInSameThread()
-                .pollInterval(Duration.ofSeconds(1))
-                .atMost(CHECKPOINT_WAIT.plusSeconds(Waits.SECONDS))
-                .until(condition);
+        await(what).dontCatchUncaughtExceptions().pollInSameThread().until(condition);
     }
 }
