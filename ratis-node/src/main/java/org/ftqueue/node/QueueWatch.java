@@ -20,9 +20,6 @@ final class QueueWatch {
     /** Queues that are told apart. */
     static final int MOST_QUEUES = 100;
 
-    /** With this system property a node measures no jobs, so that a benchmark can tell what measuring costs. */
-    private static final String UNMEASURED_PROPERTY = "ftq.jobs.unmeasured";
-
     private static final long MARK_MILLIS = TimeUnit.SECONDS.toMillis(10);
     private static final long UNREADY_MILLIS = TimeUnit.SECONDS.toMillis(1);
     private static final long SHORTEST_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -72,9 +69,7 @@ final class QueueWatch {
         this.timer = timer;
         this.background = background;
         this.sampleNanos = clock.monotonicNanos();
-        if (!Boolean.getBoolean(UNMEASURED_PROPERTY)) {
-            replica.jobMeter().enable();
-        }
+        replica.jobMeter().enable();
     }
 
     /** Any thread; once. */

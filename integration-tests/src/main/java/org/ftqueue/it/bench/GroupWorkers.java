@@ -9,10 +9,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
-import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.client.Answer;
 import org.ftqueue.client.ClientOptions;
@@ -33,13 +31,6 @@ final class GroupWorkers implements AutoCloseable {
     private final FtqBacklog nodes;
     private final List<FtqClient> clients;
     private int queues;
-
-    /** Hears of each item after its acknowledgement, on any thread. */
-    interface Listener {
-        Listener NONE = (item, taken, acknowledged) -> {};
-
-        void done(QueuedItem item, Position taken, Position acknowledged);
-    }
 
     GroupWorkers(Distribution distribution) {
         this(distribution, FtqBacklog.SPEC);
@@ -81,34 +72,30 @@ final class GroupWorkers implements AutoCloseable {
     }
 
     /** Has the workers finish so many items, and returns the items a second. Throws if a request is not applied. */
-    double work(QueueRef queue, int count, Listener listener) {
+    double work(QueueRef queue, int count) {
         var take =
                 new QueueCommand.TakeItems(new QueueCommand.Take(List.of(queue), 1, 2 * TIMEOUT.toMillis()), "bench");
         AtomicLong left = new AtomicLong(count);
         long begun = System.nanoTime();
         Batches.run(WORKERS, WORKERS, i -> {
             CompletableFuture<Void> ended = new CompletableFuture<>();
-            next(clients.get(i), take, left, listener, ended);
+            next(clients.get(i), take, left, ended);
             return ended;
         });
         return perSecond(count, begun);
     }
 
     private static void next(
-            FtqClient client,
-            QueueCommand.TakeItems take,
-            AtomicLong left,
-            Listener listener,
-            CompletableFuture<Void> ended) {
+            FtqClient client, QueueCommand.TakeItems take, AtomicLong left, CompletableFuture<Void> ended) {
         if (left.getAndDecrement() <= 0) {
             ended.complete(null);
             return;
         }
         var unused = client.takeWaiting(take, TIMEOUT)
-                .thenCompose(answer -> acknowledge(client, applied(answer), listener))
+                .thenCompose(answer -> acknowledge(client, applied(answer)))
                 .whenComplete((done, failure) -> {
                     if (failure == null) {
-                        next(client, take, left, listener, ended);
+                        next(client, take, left, ended);
                     } else {
                         left.set(0);
                         ended.completeExceptionally(failure);
@@ -116,11 +103,9 @@ final class GroupWorkers implements AutoCloseable {
                 });
     }
 
-    private static CompletableFuture<Void> acknowledge(FtqClient client, Outcome.Applied taken, Listener listener) {
+    private static CompletableFuture<Void> acknowledge(FtqClient client, Outcome.Applied taken) {
         TakenItem only = QueueOps.TAKE_ITEMS.decodeReply(taken.reply()).get(0);
-        return client.submit(new QueueCommand.Acknowledge(only.lease()))
-                .thenAccept(answer -> listener.done(
-                        only.item(), taken.position(), applied(answer).position()));
+        return client.submit(new QueueCommand.Acknowledge(only.lease())).thenAccept(GroupWorkers::applied);
     }
 
     private static Outcome.Applied applied(Answer answer) {

@@ -33,7 +33,7 @@ public final class NeighbourSpeed {
     /** Prints a table. The numbers among the arguments are the rounds, the seconds of a measurement, and the most queues. */
     public static void main(String[] args) throws Exception {
         List<Double> numbers = Parts.numbers(args);
-        Predicate<String> chosen = Parts.chosen(args, "--large", "--failing", "--results", "--queues");
+        Predicate<String> chosen = Parts.chosen(args, "--large", "--failing", "--queues");
         Map<String, Distribution> builds = new LinkedHashMap<>();
         builds.put(FtqSystem.NAME, Distribution.ofSystemProperty());
         Distribution.baseline().ifPresent(baseline -> builds.put("baseline", baseline));
@@ -47,9 +47,6 @@ public final class NeighbourSpeed {
         }
         if (chosen.test("--failing")) {
             new Floods(run).ofFailingBatches();
-        }
-        if (chosen.test("--results")) {
-            ResultReads.measure(run);
         }
         if (chosen.test("--queues")) {
             ManyQueues.measure(run, numbers.size() > 2 ? numbers.get(2).intValue() : 100_000);

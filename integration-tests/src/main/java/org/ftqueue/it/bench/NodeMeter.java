@@ -53,11 +53,6 @@ public final class NodeMeter {
                 .sum();
     }
 
-    /** Returns the index of the last log entry that the leader has applied. */
-    long entries() {
-        return cluster.status(cluster.awaitLeader()).orElseThrow().appliedIndex();
-    }
-
     /** Collects the garbage of a JVM. The last word of the histogram is the sum of the remaining objects. */
     public static long liveHeapBytes(long pid) throws IOException {
         String jcmd = Distribution.javaExecutable().resolveSibling("jcmd").toString();

@@ -3,8 +3,6 @@ package org.ftqueue.it.bench;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.function.BiFunction;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueDetails;
@@ -13,7 +11,7 @@ import org.ftqueue.it.load.work.BulkJobs;
 import org.ftqueue.it.process.TestCluster;
 
 /**
- * What a part of {@link OutageSpeed} works with.
+ * What {@link FailingJobs} works with.
  *
  * @param scale 1 for the full size
  */
@@ -22,9 +20,6 @@ record OutageRun(TestCluster cluster, FtqClient client, NodeMeter meter, double 
     static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private static final int AT_ONCE = 4;
-
-    /** Jobs of 1,000 bytes fit into one command. */
-    private static final int TRANSACTION_JOBS = 500;
 
     static double secondsSince(long nanos) {
         return (System.nanoTime() - nanos) / 1e9;
@@ -45,16 +40,6 @@ record OutageRun(TestCluster cluster, FtqClient client, NodeMeter meter, double 
     /** Pushes small jobs with equal options. Blocks. */
     void push(BulkJobs jobs, int count, PushOptions options) {
         inBatches(count, QueueCommand.MAX_BATCH, (from, to) -> jobs.push(from, to - from, options));
-    }
-
-    /** Pushes jobs with options of their own. Blocks. */
-    void pushEach(BulkJobs jobs, int count, IntFunction<PushOptions> options) {
-        inBatches(
-                count,
-                TRANSACTION_JOBS,
-                (from, to) -> new QueueCommand.Transaction(IntStream.range(from, to)
-                        .<QueueCommand>mapToObj(job -> jobs.push(job, 1, options.apply(job)))
-                        .toList()));
     }
 
     /** Executes a command for each range of the numbers below {@code count}. Blocks, and throws if one is refused. */

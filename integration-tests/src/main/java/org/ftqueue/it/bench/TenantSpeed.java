@@ -200,7 +200,7 @@ public final class TenantSpeed {
     // ---- rates
 
     private static DoubleSupplier turn(GroupWorkers workers, QueueRef queue) {
-        return () -> workers.work(queue, JOBS_OF_A_TURN, GroupWorkers.Listener.NONE);
+        return () -> workers.work(queue, JOBS_OF_A_TURN);
     }
 
     private void besidePlainQueue() {

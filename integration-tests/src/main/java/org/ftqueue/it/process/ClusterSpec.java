@@ -44,8 +44,6 @@ public record ClusterSpec(
         CONTAINER,
         /** The collector of a service, instead of the serial one of {@code ftq local}. */
         G1,
-        /** A JVM that measures no wait and run times, to tell what they cost. */
-        UNMEASURED_JOBS,
         /** A JDWP port on loopback, for {@link Debugger}. */
         DEBUG_PORT,
         /** Fsyncs that {@link SlowFsyncs} can delay. Needs gcc. */
@@ -173,9 +171,6 @@ public record ClusterSpec(
         List<String> options = new ArrayList<>();
         if (has(Own.LINKS)) {
             options.add(ClusterLinks.writeHosts(directory, id, nodes));
-        }
-        if (has(Own.UNMEASURED_JOBS)) {
-            options.add("-Dftq.jobs.unmeasured=true");
         }
         if (has(Own.DEBUG_PORT)) {
             options.add(Debugger.JVM_OPTION);
