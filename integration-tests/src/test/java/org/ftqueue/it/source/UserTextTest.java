@@ -40,6 +40,7 @@ class UserTextTest {
             // an option with a number
             "shell/command/cluster/ClusterUpgrade: items",
             "offline/DroppedEntries: index",
+            "lab/clock/report/GroupComparison: ENOUGH_RUNS",
             // quoted before
             "shell/command/cert/CertificateDirectory: option()",
             // in quotes already, and a replicated answer, which must not change below level 3

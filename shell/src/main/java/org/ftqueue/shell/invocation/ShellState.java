@@ -15,6 +15,7 @@ import org.ftqueue.shell.environment.ShutdownHook;
 import org.ftqueue.shell.load.Load;
 import org.ftqueue.shell.local.TemporaryDirectory;
 import org.ftqueue.shell.render.ErrorLines;
+import org.ftqueue.text.ShellWord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -178,7 +179,8 @@ public final class ShellState {
             return code;
         }
         if (!load.abandon(temporary == null)) {
-            report("the load's queue may be left; 'ftq queue destroy " + load.label() + " --force' removes it");
+            report("the load's queue may be left; 'ftq queue destroy --force " + ShellWord.operands(load.label())
+                    + "' removes it");
         }
         if (code != 0) {
             return code;

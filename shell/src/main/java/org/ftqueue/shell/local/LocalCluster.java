@@ -120,10 +120,10 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
     /** Explains a node whose data is of the cluster before a recovery or a restore. */
     private Failure ofAnotherCluster(NodeId id, Process process, String lastLine) {
         String cause = lastLine.replaceFirst("^ftq: ", "").replaceFirst("(; otherwise|;) keep the directory, .*", "");
-        String dir = " --dir " + ShellWord.of(root());
         return Failure.configuration(id + " exited with code " + process.exitValue() + ": " + cause
-                + "; if you no longer need its data, run 'ftq local remove " + ShellWord.of(id.value()) + dir
-                + "' and then 'ftq local add" + dir + "'; see " + directory.log(id));
+                + "; if you no longer need its data, run 'ftq local remove " + ShellWord.of(id.value()) + " --dir "
+                + ShellWord.of(root())
+                + "' and then 'ftq local add --dir " + ShellWord.of(root()) + "'; see " + directory.log(id));
     }
 
     private List<String> arguments(NodeId id, List<String> more) {
