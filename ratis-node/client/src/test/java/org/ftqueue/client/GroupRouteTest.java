@@ -75,13 +75,19 @@ class GroupRouteTest extends ClientFixture {
 
         CompletableFuture<Answer> toSilent = impatientPush(silent.address());
         CompletableFuture<Answer> toBusy = impatientPush(busy.address());
+        // An attempt that is in flight at the deadline has an unknown outcome. Attempts are 500 ms apart, so it spares
+        // one of the two.
+        CompletableFuture<Answer> toBusyLonger =
+                push(connect(ClientOptions.of(List.of(busy.address())).withDeadline(IMPATIENCE.plusMillis(250))), 1);
         CompletableFuture<Answer> toJoining = impatientPush(joining.address());
         CompletableFuture<Answer> toTwoGroups = impatientPush(one.address(), other.address());
         CompletableFuture<Answer> toNobody = impatientPush(nobody);
 
         assertThat(assertUnknown(toSilent).request()).isPresent();
         assertThat(silent.received()).extracting(Packet.Data::attempt).contains(0, 1, 2);
-        assertThat(assertRejected(toBusy).reason()).isEqualTo(Reason.BUSY);
+        assertThat(List.of(answer(toBusy).outcome(), answer(toBusyLonger).outcome()))
+                .allMatch(outcome -> outcome.toString().endsWith("BUSY: busy"))
+                .hasAtLeastOneElementOfType(Outcome.Rejected.class);
         assertThat(assertRejected(toJoining).reason()).isEqualTo(Reason.NO_LEADER);
         assertThat(assertRejected(toJoining).hint()).isEqualTo("the group waits for member 2 of 0..2");
         assertThat(joining.received()).isEmpty();
