@@ -62,7 +62,7 @@ class InteractiveShellIT {
         shell.type("local kill ");
         shell.awaitCursorAfter("local kill ");
         shell.type(TAB);
-        shell.awaitScreen("leader (the node that leads now)", "n1   ");
+        shell.awaitScreen("(the node that leads now)", "follower ", "last ", "n3");
         shell.type("le" + TAB);
         shell.awaitCursorAfter("local kill leader ");
     }
