@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.ftqueue.api.LocalView;
-import org.ftqueue.api.LogEnd;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeClocks;
 import org.ftqueue.api.NodeDisk;
@@ -13,6 +12,7 @@ import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.RaftTransport;
+import org.ftqueue.wire.LogEnd;
 import org.ftqueue.wire.NodeFrame;
 
 /** What the servers tell about their node. Any thread; answers at once. */

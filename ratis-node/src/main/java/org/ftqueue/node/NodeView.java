@@ -13,7 +13,6 @@ import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.Leadership;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.LocalView;
-import org.ftqueue.api.LogEnd;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeClocks;
@@ -37,6 +36,7 @@ import org.ftqueue.ordering.leader.MajorityClock;
 import org.ftqueue.ordering.raft.RaftEngine;
 import org.ftqueue.ordering.raft.RaftStatus;
 import org.ftqueue.statemachine.Replica;
+import org.ftqueue.wire.LogEnd;
 import org.ftqueue.wire.NodeFrame;
 
 /** What this node tells about itself, gathered from its parts. */

@@ -1,7 +1,5 @@
 package org.ftqueue.wire;
 
-import org.ftqueue.api.LogEnd;
-
 /** The reply to {@link ClientFrame.AskLogEnd}; {@code docs/reference/protocol.md} has its bytes. */
 public final class LogEndCodec {
     private LogEndCodec() {}

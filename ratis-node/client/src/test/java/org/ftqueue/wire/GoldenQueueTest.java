@@ -29,7 +29,6 @@ import org.ftqueue.api.LargestQueues;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Level;
-import org.ftqueue.api.LogEnd;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeClocks;

@@ -3,7 +3,7 @@ package org.ftqueue.ordering.raft;
 import java.util.Optional;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.SnapshotInfo;
-import org.ftqueue.api.LogEnd;
+import org.ftqueue.wire.LogEnd;
 
 /** Reads where the log of a division ends, as Ratis does for a vote. */
 final class LastEntry {

@@ -31,7 +31,6 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Leadership;
-import org.ftqueue.api.LogEnd;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeDisk;
 import org.ftqueue.api.NodeId;
@@ -67,6 +66,7 @@ import org.ftqueue.ordering.space.HeapBudget;
 import org.ftqueue.ordering.space.LogBudget;
 import org.ftqueue.ordering.space.MajoritySpace;
 import org.ftqueue.tls.Tls;
+import org.ftqueue.wire.LogEnd;
 
 /**
  * Orders envelopes by Raft: batches them into log entries, submits those in process while this node leads, and answers

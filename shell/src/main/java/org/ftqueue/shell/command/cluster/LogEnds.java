@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.Level;
-import org.ftqueue.api.LogEnd;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.NodeProbe;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.wire.LogEnd;
 
 /**
  * Where the log of each node ends.

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.ftqueue.api.Endpoints;
-import org.ftqueue.api.LogEnd;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.env.LinkFault;
@@ -23,6 +22,7 @@ import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.shell.render.Table;
 import org.ftqueue.text.Durations;
+import org.ftqueue.wire.LogEnd;
 
 /** The table of nodes that several commands print. A node that does not answer is a row like the others. */
 public final class NodeTable {

@@ -1,4 +1,4 @@
-package org.ftqueue.api;
+package org.ftqueue.wire;
 
 /**
  * The last entry of one node's Raft log, committed or not. Two logs with the same end are equal up to that end. If the
