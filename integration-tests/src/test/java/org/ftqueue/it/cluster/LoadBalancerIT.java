@@ -201,6 +201,9 @@ class LoadBalancerIT {
             Map.entry("echo", "prints text"),
             Map.entry("sleep", "only waits"),
             Map.entry("source", "runs other commands"),
+            Map.entry("expect", "runs other commands"),
+            Map.entry("test", "runs other commands"),
+            Map.entry("load", "needs one shell for its commands, and has the clients of 'bench queue'"),
             Map.entry("help", "prints text"));
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
