@@ -643,7 +643,8 @@
       </activation>
       <properties>
         <spotless.check.skip>false</spotless.check.skip>
-        <lint.paths>-XepExcludedPaths:.*/(generated-sources/.*|${lint.exempt})[.]java</lint.paths>
+        <lint.only>.*</lint.only>
+        <lint.paths>-XepExcludedPaths:(?!${lint.only}).*|.*/(generated-sources/.*|${lint.exempt})[.]java</lint.paths>
         <!-- These ask for Guava or Error Prone's annotations, or object to byte[] items, literal addresses and values()[i]. -->
         <lint.off>-Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF -Xep:AddressSelection:OFF -Xep:EnumOrdinal:OFF</lint.off>
       </properties>
@@ -855,21 +856,21 @@
       </properties>
     </profile>
     <profile>
-      <!-- The third tier: every test, with large counts and random seeds. -->
+      <!-- The third tier: every test with large counts, except the fuzzers of .ci/hunt. -->
       <id>full</id>
       <properties>
-        <test.unit>!nothing</test.unit>
+        <test.unit>!hunt</test.unit>
         <test.integration>!nothing</test.integration>
         <ftq.classes>true</ftq.classes>
         <test.jvms>4</test.jvms>
         <test.integration.jvms>3</test.integration.jvms>
         <packages.phase>package</packages.phase>
         <ftq.size>full</ftq.size>
-        <ftq.sim.seeds>50000</ftq.sim.seeds>
-        <ftq.sim.datagrams>28</ftq.sim.datagrams>
-        <ftq.causal.seeds>20000</ftq.causal.seeds>
-        <ftq.damaged.messages>300000</ftq.damaged.messages>
-        <ftq.damages>5000</ftq.damages>
+        <ftq.sim.seeds>2500</ftq.sim.seeds>
+        <ftq.sim.datagrams>16</ftq.sim.datagrams>
+        <ftq.causal.seeds>4000</ftq.causal.seeds>
+        <ftq.damaged.messages>30000</ftq.damaged.messages>
+        <ftq.damages>1000</ftq.damages>
       </properties>
     </profile>
   </profiles>

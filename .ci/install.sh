@@ -1,4 +1,4 @@
-# What the tests need besides JDK and Maven. .ci/run and .ci/release source this file, after they have set $tools to the directory
+# What the tests need besides JDK and Maven. The scripts beside it source this file, after they have set $tools to the directory
 # for Python environments.
 PATH=$PATH:/usr/sbin:/sbin
 
@@ -6,20 +6,29 @@ PATH=$PATH:/usr/sbin:/sbin
 installed=(-Dftq.python=/usr/bin/python3 -Dftq.celery="$tools/celery/bin/celery" -Dftq.django="$tools/django/bin/python")
 installed+=(-Dftq.fastapi="$tools/fastapi/bin/python" -Dftq.python.newest="$tools/newest-python/bin/python")
 
-# Installs Debian's packages for the first two tiers, and the packages $@.
+# Succeeds if one of the suites $@ is in the array $suites, or if there is no such array.
+chosen() {
+  local suite
+  for suite; do [[ " ${suites[*]-$suite} " != *" $suite "* ]] || return 0; done
+  return 1
+}
+
+# Installs Debian's packages for the first two tiers of the chosen suites, and the packages $@.
 packages() {
-  local needed missing=()
-  for needed in setsid:util-linux kill:procps git:git mount:mount mkfs.ext4:e2fsprogs ip:iproute2 adduser:adduser \
-    openssl:openssl curl:curl chromium:chromium haproxy:haproxy mmdebstrap:mmdebstrap node:nodejs npm:npm \
-    php:php-cli promtool:prometheus; do
-    # The program: a builtin of this shell is no use to others.
-    type -P "${needed%:*}" >/dev/null || missing+=("${needed#*:}")
-  done
-  for needed in python3-venv python3-pip python3-setuptools-whl python3-wheel-whl \
-    python3-gevent python3-eventlet python3-django python3-gunicorn python3-click python3-psycopg2 \
-    python3-boto3 awscli python3-celery python3-pycurl postgresql pgbouncer mariadb-server \
-    mkdocs mkdocs-material "$@"; do
-    [ "$(dpkg-query -W -f '${db:Status-Status}' "$needed" 2>/dev/null)" = installed ] || missing+=("$needed")
+  local needed missing=() wanted=(util-linux procps git mount e2fsprogs iproute2 adduser openssl curl python3-venv python3-pip "$@")
+  if chosen cluster queues workers; then wanted+=(haproxy); fi
+  if chosen queues workers source; then wanted+=(node:nodejs npm:npm); fi
+  if chosen queues packages; then wanted+=(promtool:prometheus); fi
+  if chosen queues; then wanted+=(chromium python3-boto3 awscli python3-celery python3-pycurl); fi
+  if chosen workers; then wanted+=(php:php-cli); fi
+  if chosen workers databases; then wanted+=(python3-{gevent,eventlet,django,gunicorn,click,psycopg2}); fi
+  if chosen databases; then wanted+=(postgresql pgbouncer mariadb-server); fi
+  if chosen packages; then wanted+=(mmdebstrap python3-setuptools-whl python3-wheel-whl); fi
+  if chosen source; then wanted+=(mkdocs mkdocs-material); fi
+  for needed in "${wanted[@]}"; do
+    # PROGRAM:PACKAGE is not needed if the program came from elsewhere.
+    if [[ $needed = *:* ]] && type -P "${needed%:*}" >/dev/null; then continue; fi
+    [ "$(dpkg-query -W -f '${db:Status-Status}' "${needed#*:}" 2>/dev/null)" = installed ] || missing+=("${needed#*:}")
   done
   if [ ${#missing[@]} != 0 ]; then
     echo "installing ${missing[*]}"
@@ -68,7 +77,9 @@ task-libraries() {
 }
 
 python-environments() {
-  current-celery
-  current-django
-  task-libraries
+  if chosen queues; then current-celery; fi
+  if chosen databases; then
+    current-django
+    task-libraries
+  fi
 }

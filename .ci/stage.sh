@@ -1,4 +1,4 @@
-# Runs and times the stages of .ci/run and .ci/release. These source this file, and set $work to the directory for logs.
+# Runs and times the stages of the scripts beside it. These source this file, and set $work to the directory for logs.
 durations=
 
 # Runs the function $1 with the arguments $2..., and keeps its output in a log. A test that was skipped proves nothing.

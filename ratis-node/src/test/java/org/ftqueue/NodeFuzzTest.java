@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Fuzzes the replica and the node's parsers in the third tier. The second only replays seeds and findings. */
+/** Fuzzes the replica and the node's parsers in a hunt. The second tier only replays seeds and findings. */
 @Slow
 class NodeFuzzTest {
     static Stream<FuzzTarget> targets() {
@@ -42,6 +42,7 @@ class NodeFuzzTest {
     }
 
     @Tag("full")
+    @Tag("hunt")
     @ParameterizedTest
     @MethodSource("targets")
     void nothingElseIsFound(FuzzTarget target) throws Exception {

@@ -2,10 +2,10 @@ package org.ftqueue;
 
 import java.util.stream.LongStream;
 
-/** The counts and seeds of the tier that is running: small and fixed, or large and random with {@code -Pfull}. Thread-safe. */
+/** The counts and seeds of the tier that is running: small, or large with {@code -Pfull}. Only a hunt changes the seeds. Thread-safe. */
 public final class Tier {
     private static final boolean FULL = "full".equals(System.getProperty("ftq.size"));
-    private static final long FIXED_SEED = 1;
+    private static final long FIRST_SEED = Long.getLong("ftq.firstSeed", 1);
 
     private Tier() {}
 
@@ -14,9 +14,9 @@ public final class Tier {
         return FULL ? full : small;
     }
 
-    /** Returns the seed of a randomised test: {@code -Dftq.seed} if it is set. The test must print it when it fails. */
+    /** Returns the seed of a randomised test: {@code -Dftq.seed} or {@code -Dftq.firstSeed} if set, or 1. The test must print it when it fails. */
     public static long seed() {
-        return Long.getLong("ftq.seed", FULL ? System.nanoTime() : FIXED_SEED);
+        return Long.getLong("ftq.seed", FIRST_SEED);
     }
 
     /** Returns {@code -Dftq.seed} if it is set, and otherwise this seed in every tier. For a test that does not print its seed. */

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Fuzzes the shell's parsers in the third tier. The second only replays seeds and findings. */
+/** Fuzzes the shell's parsers in a hunt. The second tier only replays seeds and findings. */
 @Slow
 class ShellFuzzTest {
     static Stream<FuzzTarget> targets() {
@@ -34,6 +34,7 @@ class ShellFuzzTest {
     }
 
     @Tag("full")
+    @Tag("hunt")
     @ParameterizedTest
     @MethodSource("targets")
     void nothingElseIsFound(FuzzTarget target) throws Exception {

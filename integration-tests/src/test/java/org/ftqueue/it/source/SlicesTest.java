@@ -3,11 +3,11 @@ package org.ftqueue.it.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.ftqueue.it.campaign.Faults;
 import org.ftqueue.it.fault.FaultKind;
 import org.ftqueue.it.fault.Victim;
@@ -15,99 +15,57 @@ import org.ftqueue.it.mutant.MemoryRun;
 import org.ftqueue.it.mutant.Mutant;
 import org.ftqueue.it.tier.SecondTier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each test, kind of fault and mutant is in {@code .ci/run} or in exactly one slice of {@code .ci/release}. */
+/** Each kind of fault and each mutant runs once: in {@code .ci/run}, in memory, or in a line of {@code .ci/slices}. */
 class SlicesTest {
-    private final Slices slices;
+    private final List<String> lines;
 
     SlicesTest() throws IOException {
-        slices = new Slices(Files.readString(Path.of("../.ci/slices")));
-    }
-
-    @Test
-    void eachTestOfTheThirdTierIsInOneSlice() throws IOException {
-        assertThat(slices.problemsOfTests(TiersTest.testSources())).isEmpty();
+        lines = Files.readString(Path.of("../.ci/slices"))
+                .replace("\\\n", "")
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
     }
 
     @Test
     void eachKindOfFaultAndEachVictimRunsOnce() {
-        assertThat(slices.problems("faults --kinds", List.of(FaultKind.values()), SecondTier.FAULTS))
-                .isEmpty();
-        assertThat(slices.problems("faults --victims", List.of(Victim.values()), List.of()))
-                .isEmpty();
+        assertThat(Stream.concat(listedAfter("faults --kinds "), SecondTier.FAULTS.stream()))
+                .containsExactlyInAnyOrderElementsOf(names(FaultKind.values()));
+        assertThat(listedAfter("faults --victims ")).containsExactlyInAnyOrderElementsOf(names(Victim.values()));
     }
 
     @Test
     void eachMutantRunsOnce() {
-        assertThat(slices.problems("mutants", List.of(Mutant.values()), MemoryRun.allMutants()))
-                .isEmpty();
+        assertThat(Stream.concat(
+                        listedAfter("test MutantsIT -Dftq.mutants="),
+                        MemoryRun.allMutants().stream().map(Mutant::toString)))
+                .containsExactlyInAnyOrderElementsOf(names(Mutant.values()));
     }
 
     @Test
-    void eachFaultRunHasValidOptions() {
-        assertThat(slices.after("faults"))
+    void eachLineHasANameOfItsOwnAndValidOptions() {
+        assertThat(lines).allMatch(line -> line.matches("[a-z][\\w-]* (faults --|test \\w+ -D).+"));
+        assertThat(lines).map(line -> line.split(" ")[0]).doesNotHaveDuplicates();
+        assertThat(after("faults "))
                 .isNotEmpty()
-                .allSatisfy(options -> Faults.commands()
-                        .parseArgs(("run --users 6 --brief --seed 1 --out run " + options).split(" +")));
+                .allSatisfy(options ->
+                        Faults.commands().parseArgs(("run --users 6 --brief --out run " + options).split(" ")));
     }
 
-    @Test
-    void theScriptListsTheSlicesWithConsecutiveNumbers() throws Exception {
-        assertThat(slices.lines()).allMatch(line -> line.matches("(slice|tests|mutants|faults) \\S.*"));
-        assertThat(slices.lines().get(0)).startsWith("slice ");
-        List<String> listed = release("--list", 0).lines().toList();
-
-        assertThat(listed).isEqualTo(slices.after("slice").toList());
-        for (int i = 0; i < listed.size(); i++) {
-            assertThat(listed.get(i)).startsWith((i + 1) + ": ");
-        }
+    private Stream<String> after(String start) {
+        return lines.stream()
+                .map(line -> line.split(" ", 2)[1])
+                .filter(rest -> rest.startsWith(start))
+                .map(rest -> rest.substring(start.length()));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"0", "99", "1,2", "--all", ""})
-    void theScriptRejectsOtherArguments(String argument) throws Exception {
-        assertThat(release(argument, 2)).startsWith("'" + argument + "' is no slice; give numbers from 1 to ");
+    /** Lines with further options are variants, and are left out. */
+    private Stream<String> listedAfter(String start) {
+        return after(start).filter(list -> !list.contains(" ")).flatMap(Pattern.compile(",")::splitAsStream);
     }
 
-    /** A tilde stands for the end of a line. */
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            tests AIT#b            | AIT    | ~ @Test @Tag("full") void a()~ @Test void b()  | slices: tests AIT#a
-            tests AIT#a            | AIT    | @Tag("full")~ @Test void a()~ @Test void b()   | slices: tests AIT#b
-            mutants a              | AIT    | ~ @Test void a() { Tier.sized(1, 2); }         | slices: tests AIT
-            tests AIT~tests AIT#a* | AIT    | ~ @Test void ab()                              | AIT#ab runs 2 times
-            tests AIT#b*           | AIT    | ~ @Test void a()~ @BeforeEach void b()         | AIT#b* does not exist
-            tests BIT              | AIT    | ~ @Test void a()                               | BIT does not exist
-            mutants a              | ACases | ~ @Test @Tag("full") void a()                  | ACases is no test class
-            """)
-    void itFindsEachProblemOfTests(String text, String type, String source, String problem) {
-        assertThat(new Slices(text.replace('~', '\n'))
-                        .problemsOfTests(Map.of(type + ".java", source.replace('~', '\n'))))
-                .singleElement()
-                .asString()
-                .contains(problem);
-    }
-
-    @Test
-    void itFindsMissingRepeatedAndUnknownNames() {
-        Slices wrong = new Slices("faults --kinds a,\\\n  b,z\nfaults --kinds c --tls\n# faults --kinds c");
-
-        assertThat(wrong.problems("faults --kinds", List.of("a", "b", "c"), List.of("b")))
-                .containsExactly(
-                        "b runs 2 times; keep one",
-                        "add to a slice in .ci/slices: faults --kinds c",
-                        "z does not exist; correct it in .ci/slices");
-    }
-
-    private static String release(String argument, int expectedCode) throws IOException, InterruptedException {
-        Process script = new ProcessBuilder("../.ci/release", argument)
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(script.waitFor()).as(output).isEqualTo(expectedCode);
-        return output;
+    private static List<String> names(Object[] constants) {
+        return Stream.of(constants).map(Object::toString).toList();
     }
 }

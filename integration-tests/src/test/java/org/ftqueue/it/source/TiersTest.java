@@ -44,7 +44,6 @@ class TiersTest {
             Map.entry("/SmallHeapIT.java", "/LogMemoryTest.java"),
             Map.entry("/SnapshotIT.java", "/BacklogIT.java"),
             Map.entry("/SpringBookingIT.java", "/DjangoBookingIT.java"),
-            Map.entry("/SpringExampleIT.java", "/OnPostgresTest.java"),
             Map.entry("/SpringImportIT.java", "/LongProgramsIT.java"),
             Map.entry("/TeamsPageIT.java", "/SharedByTeamsIT.java"),
             Map.entry("/TwoClustersThroughGrpcIT.java", "/TwoClustersIT.java"),
@@ -72,6 +71,7 @@ class TiersTest {
             integration-tests/AIT.java    | class AIT {~    @Tag("nightly")~    @Test | no tier has its tag
             integration-tests/AIT.java    | @Smoke~@NeedsRoot~class AIT {~    @Test   | needs root
             shell/ATest.java              | class ATest {~    @Test~    assumeTrue(a) | can be skipped
+            shell/ACases.java             | abstract class ACases {~    @Tag("full")  | no slice finds
             shell/Inputs.java             | ~    Random random = new Random();        | no fixed seed
             """)
     void itFindsEachProblem(String file, String source, String problem) {
@@ -87,6 +87,9 @@ class TiersTest {
             problems.add("it has no fixed seed; take one from Tier.seed()");
         }
         if (!has(source, TEST) || has(source, "^(public )?abstract class")) {
+            if (has(source, "^ *@Tag\\(\"full\"") && !file.matches(".*(Test|IT)\\.java")) {
+                problems.add("no slice finds its tests of the third tier; move them to a test class");
+            }
             return problems;
         }
         boolean integration = file.startsWith("integration-tests/") && file.endsWith("IT.java");
@@ -101,7 +104,7 @@ class TiersTest {
         if (onlyThird && THIRD_TIER.keySet().stream().noneMatch(file::endsWith)) {
             problems.add("only single methods may be left to -Pfull; give the class small counts with Tier.sized");
         }
-        if (has(source, "^ *@Tag\\((?!\"full\")")) {
+        if (has(source, "^ *@Tag\\((?!\"(full|hunt)\")")) {
             problems.add("no tier has its tag; use @Slow, @Smoke, @Alone or @NeedsRoot");
         }
         boolean smoke = has(source, "^ *@Smoke");
@@ -126,8 +129,8 @@ class TiersTest {
         return Pattern.compile(regex, Pattern.MULTILINE).matcher(source).find();
     }
 
-    /** Returns the text of each test source but the two that quote sources, by its path in the repository. */
-    static Map<String, String> testSources() throws IOException {
+    /** Returns the text of each test source but this one, which quotes sources, by its path in the repository. */
+    private static Map<String, String> testSources() throws IOException {
         Map<String, String> sources = new TreeMap<>();
         List<String> modules = MODULE.matcher(Files.readString(REPOSITORY.resolve("pom.xml")))
                 .results()
@@ -136,7 +139,7 @@ class TiersTest {
         for (String module : modules) {
             try (Stream<Path> tree = Files.walk(REPOSITORY.resolve(module).resolve("src/test/java"))) {
                 for (Path file : tree.filter(Files::isRegularFile).toList()) {
-                    if (!file.endsWith("TiersTest.java") && !file.endsWith("SlicesTest.java")) {
+                    if (!file.endsWith("TiersTest.java")) {
                         sources.put(REPOSITORY.relativize(file).toString(), Files.readString(file));
                     }
                 }

@@ -47,11 +47,11 @@ public final class FuzzChecks {
         assertThat(report.exitCode()).isEqualTo(FOUND);
     }
 
-    /** Fuzzes for so long, times {@code -Dftq.fuzz.factor}. Corpus, log and findings stay in {@code target/fuzz}. */
+    /** Fuzzes for so long in a hunt of 30 minutes, and in proportion in others. Corpus, log and findings stay in {@code target/fuzz}. */
     public static void findsNothing(FuzzTarget target, int seconds) throws Exception {
         Path directory = Path.of("target/fuzz", target.getClass().getSimpleName());
-        Fuzzer.Report report = Fuzzer.run(
-                target, directory, List.of(), "-max_total_time=" + seconds * Integer.getInteger("ftq.fuzz.factor", 1));
+        int share = seconds * Integer.getInteger("ftq.hunt.minutes", 30) / 30;
+        Fuzzer.Report report = Fuzzer.run(target, directory, List.of(), "-max_total_time=" + share);
         assertThat(report.exitCode())
                 .as("the exit code of Jazzer; see %s", directory.toAbsolutePath())
                 .isZero();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.ftqueue.Slow;
+import org.ftqueue.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
@@ -28,7 +29,7 @@ class SequencerSimulationTest {
             Seeds.trace(only, Build.SHIPPED).forEach(System.out::println);
         }
         Tally tally = new Tally();
-        (only == null ? LongStream.rangeClosed(1, SEEDS) : LongStream.of(only))
+        (only == null ? LongStream.of(Tier.seeds(SEEDS)) : LongStream.of(only))
                 .forEach(seed -> tally.add(Seeds.run(seed, Build.SHIPPED)));
         reporter.publishEntry(tally.toString());
         if (only == null) {

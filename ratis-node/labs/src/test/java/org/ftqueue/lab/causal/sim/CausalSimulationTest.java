@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.ftqueue.Slow;
+import org.ftqueue.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
@@ -26,7 +27,7 @@ class CausalSimulationTest {
     void everySeedKeepsEveryRule(TestReporter reporter) {
         Long only = Long.getLong("ftq.seed");
         Map<String, Long> tally = new TreeMap<>();
-        (only == null ? LongStream.rangeClosed(1, SEEDS) : LongStream.of(only))
+        (only == null ? LongStream.of(Tier.seeds(SEEDS)) : LongStream.of(only))
                 .forEach(seed ->
                         Seeds.run(seed, Build.SHIPPED).forEach((what, count) -> tally.merge(what, count, Long::sum)));
         reporter.publishEntry(tally.toString());
