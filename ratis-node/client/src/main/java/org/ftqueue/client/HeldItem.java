@@ -637,7 +637,8 @@ final class HeldItem {
     }
 
     private void pushCommitted(LastPushes.Job job) {
-        CompletableFuture<Void> sent = saves.pushCommitted(job);
+        CompletableFuture<Void> sent =
+                saves.pushCommitted(job).thenRun(item.run().ofHooks()::reportUnsent);
         if (!sent.isDone()) {
             loop.endAfter(sent);
         }

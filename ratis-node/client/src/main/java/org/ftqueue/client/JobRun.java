@@ -44,6 +44,7 @@ public final class JobRun {
     private final JobStates states;
     private final PendingOutput output = new PendingOutput();
     private final JobSteps steps;
+    private final HookPushes ofHooks;
     /** Held while a part is open. */
     private final ReentrantLock effects = new ReentrantLock(true);
 
@@ -91,6 +92,7 @@ public final class JobRun {
         this.item = item;
         this.states = new JobStates(client);
         this.steps = new JobSteps(item, output, delivered);
+        this.ofHooks = new HookPushes(item);
     }
 
     /** Returns the run that has this item. */
@@ -122,6 +124,10 @@ public final class JobRun {
 
     JobSteps steps() {
         return steps;
+    }
+
+    HookPushes ofHooks() {
+        return ofHooks;
     }
 
     /** Returns false below level 3, where a move changes the idempotency key, and in a sequencer group, where keys repeat. */
@@ -366,6 +372,9 @@ public final class JobRun {
         private boolean called;
         private boolean kept;
 
+        /** What this thread adds from this entry on, until the part is closed, comes from the hooks of its commit. */
+        private long firstOfHooks = Long.MAX_VALUE;
+
         private Part(Object identity, boolean gated, PendingOutput.@Nullable Scope keptIn, PendingOutput.Mark before) {
             this.identity = identity;
             this.gated = gated;
@@ -401,6 +410,7 @@ public final class JobRun {
          */
         public Split split(boolean owes, boolean shared) {
             called = true;
+            firstOfHooks = output.nextNumber();
             List<QueueCommand> recorded = MergedPushes.forCheckpoint(output.takeRecorded());
             List<QueueCommand> staying = recorded.isEmpty() ? List.of() : output.commandsBesideRecording();
             // Such a close must wait for members that only a run can send.
@@ -464,9 +474,18 @@ public final class JobRun {
         @Override
         public void close() {
             if (!kept) {
-                output.reset(before);
+                // The split has taken the effect's own commands, and the commit may have happened.
+                if (output.reset(before) && called) {
+                    ofHooks.reportLoss();
+                }
                 end();
-            } else if (!owed.isEmpty()) {
+                return;
+            }
+            // In the order in which keep takes the two monitors.
+            synchronized (JobRun.this) {
+                output.commitSince(firstOfHooks, () -> ofHooks.add(nextSerial()));
+            }
+            if (!owed.isEmpty()) {
                 steps.boundOwed(owed);
             }
         }

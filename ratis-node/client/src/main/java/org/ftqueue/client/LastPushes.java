@@ -83,6 +83,7 @@ final class LastPushes {
         return requests.sendAtMostOnce(request(first), cluster).thenCompose(outcome -> {
             if (outcome instanceof Outcome.Applied) {
                 addSerials(first, serials);
+                item.run().ofHooks().stored(first);
                 unsent.removeAll(first);
                 return send(rest, together);
             } else if (Answers.isRefused(outcome, Reason.LEASE_LOST)) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.QueueCommand;
@@ -319,9 +320,26 @@ final class PendingOutput {
         return mark.scope.equals(wholeRun) && !result.equals(mark.result) ? result : Optional.empty();
     }
 
-    synchronized void reset(Mark mark) {
-        takeRecorded();
+    /** Returns the number of the next entry. */
+    synchronized long nextNumber() {
+        return added;
+    }
+
+    /** Gives a serial to each plain entry that this thread has added from that number on, so that it counts as committed. */
+    synchronized void commitSince(long number, LongSupplier serials) {
+        if (added > number) {
+            Thread thread = Thread.currentThread();
+            entries.replaceAll(entry -> entry.number >= number && entry.author.equals(thread) && !entry.isCommitted()
+                    ? new Entry(entry.number, entry.commands, entry.owner, thread, serials.getAsLong())
+                    : entry);
+        }
+    }
+
+    /** Ends the recording, and drops its output. Returns whether it had commands. */
+    synchronized boolean reset(Mark mark) {
+        boolean hadCommands = !takeRecorded().isEmpty();
         result = resultSince(mark).isPresent() ? mark.result : result;
         recording = null;
+        return hadCommands;
     }
 }

@@ -15,6 +15,7 @@ final class AfterCommit implements TransactionSynchronization {
     private final Runnable effect;
     private final List<Object> laterSavepoints = new ArrayList<>();
     private boolean undone;
+    private boolean committed;
 
     private AfterCommit(String subject, Runnable effect) {
         this.subject = subject;
@@ -64,9 +65,15 @@ final class AfterCommit implements TransactionSynchronization {
         undone |= !laterSavepoints.contains(savepoint);
     }
 
+    /** A service that a listener calls joins the transaction that has ended. Spring calls this for it, and then reports no status. */
+    @Override
+    public void afterCommit() {
+        committed = true;
+    }
+
     @Override
     public void afterCompletion(int status) {
-        if (!undone && status == STATUS_COMMITTED) {
+        if (!undone && (status == STATUS_COMMITTED || (status == STATUS_UNKNOWN && committed))) {
             effect.run();
         } else if (!undone && status == STATUS_UNKNOWN) {
             LOG.error(subject + " is dropped: it is unknown whether its transaction has committed");

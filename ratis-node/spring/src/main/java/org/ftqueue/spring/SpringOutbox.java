@@ -136,33 +136,58 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
 
     private final class Commit implements TransactionSynchronization {
         private final Connection connection;
-        private boolean beforeCommit;
+        private boolean commitWasTried;
+        private boolean beforeCompletion;
+        private boolean afterCommit;
 
         Commit(Connection connection) {
             this.connection = connection;
         }
 
+        /** Hears of the commit before a callback of the application can throw. */
+        @Override
+        public int getOrder() {
+            return HIGHEST_PRECEDENCE;
+        }
+
+        @Override
+        public void beforeCommit(boolean readOnly) {
+            commitWasTried = true;
+        }
+
         @Override
         public void beforeCompletion() {
-            beforeCommit = true;
+            beforeCompletion = true;
+        }
+
+        @Override
+        public void afterCommit() {
+            afterCommit = true;
         }
 
         @Override
         public void afterCompletion(int status) {
-            if (status != STATUS_COMMITTED) {
+            // A service that a listener calls joins the transaction that has ended, and gets no status.
+            boolean joined = status == STATUS_UNKNOWN && afterCommit;
+            if (status != STATUS_COMMITTED && !joined) {
+                if (status == STATUS_UNKNOWN && !commitWasTried) {
+                    LOG.error(
+                            "a job may be lost: the transaction of its push has rolled back, perhaps before that push;"
+                                    + " give a service that a listener calls propagation = REQUIRES_NEW");
+                }
                 return;
             }
             try {
                 // With two databases, it may be the other one that has committed. Then this connection must be left
                 // alone.
                 boolean ended = !OpenTransactions.anyExcept(database);
-                if (!beforeCommit && !connection.getAutoCommit()) {
-                    // The push came from an afterCommit callback, and no other commit follows.
+                if ((joined || !beforeCompletion) && !connection.getAutoCommit()) {
+                    // The push came after the commit, and no other commit follows.
                     if (ended) {
                         connection.commit();
                     } else {
-                        LOG.warn(
-                                "a job that is pushed in afterCommit can be lost while two databases have a transaction; push it before the commit");
+                        LOG.error(
+                                "a job that is pushed after a commit can be lost while two databases have a transaction; push it before the commit");
                     }
                 }
                 if (inMemory && connection.isClosed()) {
