@@ -30,6 +30,7 @@ from tests import REPOSITORY
 from tests.django_tasks.settings import DATABASES, TASKS
 from tests.once.cases import BOOK, PORTS, Cases, PostgresCases, blocking
 from tests.once.links import MYSQL, OnMySql
+from tests.once.push_table import PushTable, cells
 
 directory = tempfile.TemporaryDirectory()
 addModuleCleanup(directory.cleanup)
@@ -112,6 +113,43 @@ def reads_first(alias):
         once("credit", lambda: sql(BOOK.format(100), alias), using=alias)
 
 
+def order(item, cell, end):
+    push = {
+        "item": partial(item.push, "next", item.text),
+        "enqueue": lambda: notify(item.text),
+        "outbox": lambda: receipt.using(backend="postgresql", queue_name="default").enqueue(item.text),
+    }[cell.call]
+
+    def failing():
+        raise ZeroDivisionError
+
+    if cell.place == "behind a failing hook":
+        transaction.on_commit(failing)
+    if cell.place in ("transaction", "behind a failing hook"):
+        push()
+    else:
+        transaction.on_commit(transaction.atomic(lambda: push()) if cell.place == "service in a hook" else push)
+    if cell.place == "before a failing hook":
+        transaction.on_commit(failing)
+    end()
+
+
+def transact(item, cell, end):
+    connection = connections["default"]
+    try:
+        connection.set_autocommit(cell.autocommit)
+        with suppress(ZeroDivisionError):
+            if cell.once:
+                once("order", partial(order, item, cell, end))
+            else:
+                transaction.atomic(order)(item, cell, end)
+        connection.commit()
+    finally:
+        # With the setting AUTOCOMMIT = False, a connection ends without a return to autocommit.
+        if not cell.autocommit:
+            connection.close()
+
+
 class Link:
     def __init__(self, alias):
         self.alias = alias
@@ -167,7 +205,7 @@ class InDjango(Cases):
         self.assertIn("transaction of its own", jobs[0].failure.reason)
 
 
-class PostgresTest(InDjango, PostgresCases, TestCase):
+class PostgresTest(InDjango, PostgresCases, PushTable, TestCase):
     alias, thorough = "default", True
 
     def work(self, job, *arguments):
@@ -178,6 +216,21 @@ class PostgresTest(InDjango, PostgresCases, TestCase):
         call_command("ftqueue_worker", "--queue", "default", "--count", "2", "--backoff", "1ms", verbosity=0)
         result.refresh()
         self.assertEqual((result.status, self.balance()), ("SUCCESSFUL", 5), result.errors)
+
+    def test_each_cell_has_its_jobs(self):
+        call_command("migrate", verbosity=0)
+        self.client.purge(self.client.create("urgent"))
+        calls = "item", "enqueue", "outbox"
+        table = cells(("transaction", "hook", "service in a hook", "behind a failing hook", "before a failing hook"), calls, True)
+        # Without autocommit, Django runs no hook.
+        table += [each for each in cells(["transaction"], calls, False) if not each.once]
+        self.run_cells(table, transact)
+        # After a hook has raised, once cannot tell whether it has committed. The sweep finds out.
+        Sweeper(_once.databases, self.client).round()
+        tasks = [each.body for each in self.client.items("urgent")]
+        tasks += [body for (body,) in sql("DELETE FROM ftq_outbox RETURNING body")]
+        self.assert_counts(table, [json.loads(each)["args"][0] for each in tasks])
+        self.assert_refused("transaction of its own", lambda item: transact(item, table[-1]._replace(once=True), self.fail))
 
     def test_a_task_that_the_function_enqueues_arrives_once(self):
         for job, *arguments in ((credit, "default"), (credit_async,)):
@@ -245,6 +298,7 @@ class PostgresTest(InDjango, PostgresCases, TestCase):
         other.enqueue.assert_called_once_with(False)
 
     def test_an_enqueue_that_a_crash_could_lose_is_logged(self):
+        _presence.warn_once.cache_clear()
         with self.assertLogs("ftqueue") as logged:
             testing.call(lambda _: once("a", lambda: transaction.on_commit(lambda: notify("late"))), "")
         self.assertIn("a task is enqueued after the commit", str(logged.output))

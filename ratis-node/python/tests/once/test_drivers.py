@@ -24,6 +24,7 @@ from tests.once.cases import BOOK, PORTS
 from tests.once.deployments import DeploymentCases
 from tests.once.links import MYSQL, POSTGRES, OnMySql, OnPostgres, OnSqlite
 from tests.once.sessions import SessionCases
+from tests.once.sqlalchemy_pushes import SqlAlchemyPushes
 
 
 def book(connection):
@@ -383,7 +384,7 @@ class MySqlConnectionTest(Alchemy, OnMySql, TestCase):
             testing.call(lambda item: item.once(self.engine(), "a", victim), "")
 
 
-class SqliteConnectionTest(Alchemy, OnSqlite, TestCase):
+class SqliteConnectionTest(Alchemy, SqlAlchemyPushes, OnSqlite, TestCase):
     url = property(lambda self: f"sqlite:///{self.file}?timeout=0&check_same_thread=false")
 
     def connect(self):

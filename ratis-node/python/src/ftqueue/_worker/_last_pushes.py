@@ -30,7 +30,16 @@ class Job(Enum):
 
 
 async def send(engine: Engine, run: Run, job: Job) -> None:
-    """Logs a refusal. After a lost lease, the rest stays in `run.unsent`."""
+    """Logs a refusal. After a lost lease, the rest stays in `run.unsent`, for a call with another `job`."""
+    of_hooks = [each.serial for each in run.unsent.values() if each.of_hook]
+    if await _send(engine, run, job) and (lost := [each for each in of_hooks if not _checkpoints.has_serial(run.saved, each)]):
+        log.error("%d pushes of item %s may be lost: a commit hook of once has made them, and no retry does", len(lost), str(run))
+        for serial in lost:
+            run.unsent.pop(serial, None)
+
+
+async def _send(engine: Engine, run: Run, job: Job) -> bool:
+    """Returns False if the lease turns out to be lost."""
     left, together = _sendable(run, job), True
     while left:
         first = left[: max(1, _serials.count_fitting([each.commands for each in left])) if together else 1]
@@ -44,16 +53,17 @@ async def send(engine: Engine, run: Run, job: Job) -> None:
             run.note_stored(save)
         except (FtqError, ValueError) as error:
             if is_lost(error):
-                return
+                return False
             if len(first) > 1 and isinstance(error, RejectedError):
                 together = False
                 continue
             run.unsent.clear()
             if job is not Job.CANCELLED or not serials:
                 log.warning("item %s has committed a once whose pushes wait in ftq_once: %s", str(run), error)
-                return
+                return True
             log.error("a once of the cancelled item %s has committed, but its pushes may be missing: %s", str(run), error)
         left = left[len(first) :]
+    return True
 
 
 def _sendable(run: Run, job: Job) -> list[Committed]:

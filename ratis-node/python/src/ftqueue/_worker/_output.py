@@ -15,6 +15,7 @@ from ..commands import Command
 #: The WorkItem of the handler that runs in this thread or task.
 handled: ContextVar[Any] = ContextVar("ftqueue item", default=None)
 _innermost: ContextVar["Scope | None"] = ContextVar("ftqueue scope", default=None)
+_noted: ContextVar["list[Entry] | None"] = ContextVar("ftqueue noted", default=None)
 #: Orders entries and savepoints.
 next_number = count().__next__
 
@@ -34,6 +35,8 @@ class Committed(NamedTuple):
 
     serial: int
     commands: Sequence[Command[Any]]
+    #: A hook has added them at the commit, so no row of the database has them.
+    of_hook: bool = False
 
     @property
     def is_owed(self) -> bool:
@@ -116,6 +119,17 @@ class PendingOutput:
     def add(self, command: Command[Any]) -> None:
         with self.lock:
             self.entries.append(Entry([command], self.current(), None, None if _has_context() else threading.current_thread()))
+            if (noted := _noted.get()) is not None:
+                noted.append(self.entries[-1])
+
+    @contextmanager
+    def noting(self, entries: list[Entry]) -> Iterator[None]:
+        """Appends to the list what this thread or task adds during the block."""
+        token = _noted.set(entries)
+        try:
+            yield
+        finally:
+            _noted.reset(token)
 
     def owes(self, serial: int) -> bool:
         return any(each.is_owed and each.committed and each.committed.serial == serial for each in self.entries)

@@ -3,9 +3,8 @@
 import datetime
 import logging
 import uuid
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import partial
 from typing import Any
 
 from django.apps import apps
@@ -26,6 +25,7 @@ from ..errors import Moved, PermanentFailureError, Reason, RejectedError
 from ..jobs import Job
 from ..records import Progress, QueuedItem
 from . import _once, _outbox, _registry, _results, _values
+from ._commits import after_commits, in_transaction
 from ._options import Options
 from ._push_options import push_options
 
@@ -86,7 +86,7 @@ class Backend(BaseTaskBackend):
             task_enqueued.send_robust(type(self), task_result=result)
 
         def push_after_commit() -> None:
-            """Django skips all hooks after one that raises. That is right only if each would wait for the cluster in vain."""
+            """Raises only if the later pushes would wait for the cluster in vain."""
             try:
                 push()
             except RejectedError as error:
@@ -97,14 +97,14 @@ class Backend(BaseTaskBackend):
                 enqueued()
 
         if _once.records(self.settings, queue, body, options):
-            _after_commits(enqueued)
+            after_commits(enqueued)
             return result
-        deferred = bool(_in_transaction()) and not (outbox and connections[outbox].in_atomic_block)
+        deferred = bool(in_transaction()) and not (outbox and connections[outbox].in_atomic_block)
         with _push_hooks.pushing(deferred, queue, body, **options) as with_attributes:
             options.update(with_attributes)
             if not deferred:
                 push()
-        _after_commits(push_after_commit if deferred else enqueued)
+        after_commits(push_after_commit if deferred else enqueued)
         return result
 
     def get_result(self, result_id: str) -> TaskResult:
@@ -180,23 +180,3 @@ class Backend(BaseTaskBackend):
         if self.supports_get_result and any(each.get("ATOMIC_REQUESTS") for each in connections.settings.values()):
             problem = "With ATOMIC_REQUESTS, the id that a view gets from enqueue is a placeholder, which get_result cannot find."
             yield checks.Warning(problem, f"Where a view needs the id, {_READ_LATER}.", id="ftqueue.W002")
-
-
-def _in_transaction() -> list[Any]:
-    """Returns the connections that have an open `atomic` block."""
-    return [each for each in connections.all(initialized_only=True) if each.in_atomic_block]
-
-
-def _after_commits(action: Callable[[], None]) -> None:
-    """Runs the action when the `atomic` blocks that are open now have committed, on every database."""
-    waiting = _in_transaction()
-
-    def committed(connection: object) -> None:
-        waiting.remove(connection)
-        if not waiting:
-            action()
-
-    if not waiting:
-        action()
-    for connection in waiting:
-        connection.on_commit(partial(committed, connection))

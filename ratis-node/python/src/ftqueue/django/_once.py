@@ -1,6 +1,5 @@
 """`once` on Django's connections, with the tasks that its function enqueues."""
 
-import logging
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager
 from contextvars import ContextVar
@@ -22,10 +21,9 @@ from .._worker._work_item import WorkItem, handled
 from ..client import Client
 from ..commands import Duration
 from ._commit_hooks import only_enqueues
+from ._commits import Hook, in_transaction
 from ._current_item import stand_in
 from ._options import Options
-
-log = logging.getLogger("ftqueue")
 
 
 def once(
@@ -70,7 +68,7 @@ def records(backend: Options, queue: str, body: bytes, options: Mapping[str, Any
     if not database:
         return False
     if database.has_run and database.item:
-        log.warning("a task is enqueued after the commit of once, so a crash can lose it; call enqueue without on_commit")
+        _presence.warn_once("a task is enqueued after the commit of once, so a crash can lose it; call enqueue without on_commit")
         return False
     if backend.outbox == database.connection.alias:
         return False
@@ -86,7 +84,7 @@ def records(backend: Options, queue: str, body: bytes, options: Mapping[str, Any
         if queue not in database.queues:
             backend.cluster._create_if_missing(queue)
             database.queues.add(queue)
-    hooks = [_Hook(each) for each in connections.all(initialized_only=True) if each.in_atomic_block]
+    hooks = [Hook(each) for each in in_transaction()]
     database.enqueued.append((partial(database.item.push, queue, body, **options), hooks, next_number()))
     return True
 
@@ -143,29 +141,16 @@ class _Alias(Source):
         return f"set FTQUEUE_ONCE_SCHEMAS = {[schema] if self._alias == DEFAULT_DB_ALIAS else {self._alias: [schema]}}"
 
 
-class _Hook:
-    """A commit hook that only tells whether its block has rolled back, since Django then drops it."""
-
-    def __init__(self, connection: Any) -> None:
-        self._committed = False
-        connection.on_commit(self)
-
-    def __call__(self) -> None:
-        self._committed = True
-
-    def is_dropped(self, waiting: set[int]) -> bool:
-        """`waiting` has the ids of the hooks that the connections still have."""
-        return not self._committed and id(self) not in waiting
-
-
 class _Django(Database):
+    hooks_follow_commit = True
+
     def __init__(self, connection: Any, item: WorkItem | None) -> None:
         super().__init__(connection, dialects.named(connection.vendor))
         self.item = item
         #: The function has returned, so only commit hooks can still enqueue.
         self.has_run = False
-        #: The push of each task that `records` has taken, with a hook in each block that was open, and its number.
-        self.enqueued: list[tuple[Callable[[], object], list[_Hook], int]] = []
+        #: The push of each task that `records` has taken, with its number and a hook in each open block, which a rollback drops.
+        self.enqueued: list[tuple[Callable[[], object], list[Hook], int]] = []
         #: The queues of these tasks, which exist.
         self.queues: set[str] = set()
         #: The other connections of this thread.
@@ -216,7 +201,7 @@ class _Django(Database):
         self.has_run = True
         waiting = {id(entry[1]) for each in connections.all(initialized_only=True) for entry in each.run_on_commit}
         for push, hooks, _ in self.enqueued:
-            if not any(hook.is_dropped(waiting) for hook in hooks):
+            if all(hook.has_run or id(hook) in waiting for hook in hooks):
                 push()
 
     async def _driver(self) -> Any:

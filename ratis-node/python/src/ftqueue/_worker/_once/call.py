@@ -7,6 +7,7 @@ import logging
 import time
 import uuid
 from collections.abc import Callable, Sequence
+from contextlib import ExitStack
 from datetime import timedelta
 from typing import Any
 from urllib.parse import quote_plus
@@ -25,6 +26,7 @@ from . import dialects, drivers, known, outcome, owed, replays
 from .cleanup import Cleanup
 from .database import Database, resolved
 from .guard import guarded
+from .hooks import HookPushes
 from .outcome import Outcome
 from .row import MissingTableError, Row, RowGoneError
 from .statements import following_savepoints
@@ -71,7 +73,7 @@ class _Call:
         if not callable(function):
             raise TypeError(f"once needs a function, not {type(function).__name__}; write 'lambda:' before the call")
         self.takes_connection = _needs_argument(function)
-        self._called = False
+        self._called, self._hooks = False, HookPushes()
         #: The function has returned outside the transaction in which it began.
         self._row_lost = False
 
@@ -91,8 +93,11 @@ class _Call:
             await effects.await_turn(self, drivers.is_async(source), run.require_going_on)
             return await self._run(run, source)
         finally:
-            effects.leave(self)
-            inside_once.reset(token)
+            try:
+                self._hooks.keep(run)
+            finally:
+                effects.leave(self)
+                inside_once.reset(token)
 
     async def _run(self, run: Run, source: Any) -> Any:
         effects, identity, scope = run.effects, (self._key or run.item.idempotency_key, self._name), run.output.current()
@@ -150,8 +155,13 @@ class _Call:
         waits = False
         while True:
             try:
-                async with database.transaction():
-                    return await (self._first_run(run, database, row) if await row.insert() else self._later_run(run, row))
+                with ExitStack() as until_committed:
+                    async with database.transaction():
+                        if not await row.insert():
+                            return await self._later_run(run, row)
+                        made = await self._first_run(run, database, row)
+                        until_committed.enter_context(self._hooks.at_commit(run, database))
+                        return made
             except Exception as error:
                 if self._row_lost:
                     await row.mark_incomplete()

@@ -28,6 +28,8 @@ class Database(ABC):
     schema = ""
     #: Set by a framework that knows its databases.
     source: Source | None = None
+    #: Its library calls the application's hooks only when the commit has succeeded.
+    hooks_follow_commit = False
 
     def __init__(self, connection: Any, dialect: Dialect, is_async: bool = False) -> None:
         self.connection, self.dialect, self.is_async = connection, dialect, is_async
