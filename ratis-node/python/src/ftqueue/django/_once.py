@@ -46,7 +46,8 @@ def once(
     if not job:
         _presence.report_unknown_job("once without a key")
     database = _Django(connections[alias], item)
-    database.source = _source(alias)
+    database.source = source = _source(alias)
+    source.is_for_once = True
     for other in connections.all(initialized_only=True):
         database.watch(other)
     token = _running.set(database)
@@ -90,8 +91,9 @@ def records(backend: Options, queue: str, body: bytes, options: Mapping[str, Any
 
 
 def adopt(run: Run) -> None:
+    """An alias that no job uses may not answer, so only the sweep visits it."""
     _aliases_at_the_start()
-    known.adopt(run, _aliases)
+    known.adopt(run, lambda: [each for each in _aliases() if each.is_for_once])
 
 
 def databases() -> list[Source]:
@@ -108,7 +110,7 @@ def named_schemas() -> dict[str, frozenset[str]]:
     return {alias: known.patterns_of("FTQUEUE_ONCE_SCHEMAS", names) for alias, names in by_alias.items()}
 
 
-def _aliases() -> list[Source]:
+def _aliases() -> list["_Alias"]:
     return [_source(alias) for alias in list(connections)]
 
 
@@ -123,6 +125,7 @@ class _Alias(Source):
         super().__init__(f"the database {alias!r}", connections.settings.get(alias, {}).get("NAME"))
         self._alias, self.schemas = alias, named_schemas().get(alias, frozenset())
         self.named = alias in _aliases_at_the_start()
+        self.is_for_once = alias == DEFAULT_DB_ALIAS or bool(self.schemas)
 
     @contextmanager
     def connect(self, for_sweep: bool) -> Iterator[Any]:

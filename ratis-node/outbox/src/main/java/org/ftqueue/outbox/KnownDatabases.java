@@ -42,6 +42,9 @@ final class KnownDatabases {
 
     /** One DataSource. It is compared by identity, since a proxy may have no hash code. */
     static final class Known {
+        /** It may not answer, so no run waits for it before a call has used its database. */
+        volatile boolean mayBeUnused;
+
         private final WeakReference<DataSource> reference;
         private final Set<String> patterns = ConcurrentHashMap.newKeySet();
         private volatile @Nullable DataSource held;
@@ -198,7 +201,10 @@ final class KnownDatabases {
             if (!KNOWN.isEmpty()
                     && run.hasReliableKey()
                     && run.mayBeRepeat(run.states().recentReport())) {
-                all().forEach(known -> adopt(item, known));
+                Sweeper sweeper = Sweeper.of(run.states());
+                all().stream()
+                        .filter(known -> !known.mayBeUnused || sweeper.hasUsedDatabaseOf(known.own))
+                        .forEach(known -> adopt(item, known));
             }
         });
     }

@@ -161,6 +161,15 @@ public final class Once {
                 Stream.of(schemas).map(each -> checked("schema", each)).toList());
     }
 
+    /**
+     * As {@link #addDatabase}, for a database that jobs may never use. Only the sweep visits it until one does. For FTQueue's own libraries,
+     * not for applications.
+     */
+    public static void addForSweep(DataSource database, String... schemas) {
+        addDatabase(database, schemas);
+        KnownDatabases.add(database).mayBeUnused = true;
+    }
+
     /** Undoes {@link #addDatabase}, as before its pool is closed. Does not block. */
     public static void removeDatabase(DataSource database) {
         KnownDatabases.remove(database);

@@ -12,10 +12,20 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.JobRun;
+import org.ftqueue.client.RunningWorkers;
+import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
+import org.ftqueue.client.WorkOptions;
+import org.ftqueue.client.Worker;
+import org.ftqueue.testing.FullNode;
 import org.ftqueue.testing.InMemoryFtq;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -138,6 +148,38 @@ class AdoptionTest {
             once(first, item, "b");
         });
         assertPushedAfterTwoRuns("a", "b");
+    }
+
+    @Test
+    void aRepeatedRunLooksIntoADatabaseOfTheSweepOnlyAfterACallHasUsedIt() throws Exception {
+        List<Boolean> looked = new CopyOnWriteArrayList<>();
+        AtomicBoolean connected = new AtomicBoolean();
+        second.beforeConnection = () -> connected.compareAndSet(false, RunningWorkers.isInHandler());
+        Once.addForSweep(second.source);
+        try (FullNode node = new FullNode("jobs", "next")) {
+            node.client()
+                    .push(QueueRef.of(Label.of("jobs")), List.of(Item.of("a")))
+                    .join();
+            WorkHandler handler = item -> {
+                looked.add(connected.get());
+                if (item.deliveries() == 2) {
+                    once(second, item, "a");
+                    Sweeper.of(JobRun.of(item).states()).round().join();
+                }
+                connected.set(false);
+                if (item.deliveries() < 3) {
+                    throw new IllegalStateException("on purpose");
+                }
+            };
+            Worker worker =
+                    node.client().work(WorkOptions.of("jobs").withDelays(Duration.ZERO, Duration.ZERO), handler);
+            try (worker) {
+                await().until(() -> looked.size() == 3);
+            }
+        } finally {
+            Once.removeDatabase(second.source);
+        }
+        assertThat(looked).containsExactly(false, false, true);
     }
 
     @Test

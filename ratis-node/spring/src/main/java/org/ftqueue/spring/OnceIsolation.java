@@ -69,7 +69,8 @@ final class OnceIsolation {
             problem = method + " asks for " + name
                     + ", but joins the stricter transaction of once, where a read after a lock can see old data";
         }
-        if (!declared && wanted > actual) {
+        // A stricter level for the sake of a read would make the writes of parallel jobs fail.
+        if (!declared && wanted > actual && !asked.isReadOnly()) {
             level.accumulateAndGet(wanted, Math::max);
             throw new IllegalStateException(
                     problem + "; nothing is committed, and later deliveries to this process use that level; "

@@ -68,9 +68,19 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
     /** Makes the databases known, since the first job after a crash may owe pushes and call no once. */
     @Override
     public void afterSingletonsInstantiated() {
-        beans.getBeanProvider(DataSource.class)
-                .ifUnique(database -> named.addAll(targetsOf(OpenTransactions.target(database))));
-        named.forEach(each -> Once.addDatabase(each, properties.once().schemas().toArray(String[]::new)));
+        String[] schemas = properties.once().schemas().toArray(String[]::new);
+        beans.getBeanProvider(DataSource.class).ifUnique(bean -> {
+            DataSource database = OpenTransactions.target(bean);
+            Object withoutTenant = Routing.targetOf(database).orElse(database);
+            for (DataSource target : targetsOf(database)) {
+                named.add(target);
+                if (target.equals(withoutTenant)) {
+                    Once.addDatabase(target, schemas);
+                } else {
+                    Once.addForSweep(target, schemas);
+                }
+            }
+        });
         if (!named.isEmpty() && properties.workers().enabled()) {
             try {
                 new UncoveredCalls(beans).warn();

@@ -67,6 +67,9 @@ class OnceLikeATransactionTest {
             credit(item);
         }
 
+        @Transactional(readOnly = true, isolation = Isolation.SERIALIZABLE)
+        void readStrictly() {}
+
         @Transactional
         void refuse() {
             throw new IllegalArgumentException("on purpose");
@@ -324,6 +327,12 @@ class OnceLikeATransactionTest {
             strict.executeWithoutResult(status -> ledger.credit(item));
         }
 
+        @FtqWorker(value = "reads", once = true)
+        void reads(WorkItem item) {
+            ledger.readStrictly();
+            ledger.credit(item);
+        }
+
         @FtqWorker(value = "elsewhere", once = true)
         void elsewhere(WorkItem item) {
             ledger.strictlyElsewhere(item);
@@ -480,8 +489,13 @@ class OnceLikeATransactionTest {
     }
 
     @Test
-    void aStricterServiceOfAnotherDatabaseFailsNothing() {
+    void aStricterServiceThatOnlyReadsOrHasAnotherDatabaseFailsNothing() {
         application(MethodInvocation::proceed).withBean(Keyed.class).run(context -> {
+            try (LogLines log = new LogLines()) {
+                afterOneRun(context, "reads");
+                assertThat(log.lines()).anyMatch(line -> line.matches("WARN .*readStrictly asks for .*SERIALIZABLE.*"));
+            }
+            assertThat(balance(context)).isOne();
             context.getBeanFactory()
                     .registerSingleton(
                             "other", new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
