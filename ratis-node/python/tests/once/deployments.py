@@ -15,7 +15,7 @@ from sqlalchemy import NullPool, create_engine, orm
 import ftqueue
 from ftqueue import testing
 from ftqueue._worker import _last_pushes, _presence
-from ftqueue._worker._once import call, drivers, known, owed, sweeper
+from ftqueue._worker._once import known, owed, sweeper
 from tests import LIMIT, eventually
 
 
@@ -216,15 +216,3 @@ class DeploymentCases:
             with self.assertLogs("ftqueue", "ERROR") as logged:
                 self.client.work(self.jobs, lambda item: None, count=1)
         self.assertIn(f"{self.schema}-skipped", logged.output[0])
-
-    def test_a_fresh_row_of_a_second_cluster_is_logged(self):
-        async def clean(connection):
-            async with drivers.opened(connection) as database:
-                await call.cleanup.run(database, self.client)
-
-        name = f"ftq.pushes {1:016x} {1:08x} {1:016x} {1:016x}"
-        values = f"'1-1@1', '{name}', '1-1@1 q', 0, {owed.UNCONFIRMED}"
-        self.sql(f"INSERT INTO ftq_once (job_key, name, jobs, keep_ms, check_at_ms) VALUES ({values})")
-        with self.tenant() as connection, self.assertLogs("ftqueue", "WARNING") as logged:
-            drivers.finish(None, clean(connection))
-        self.assertIn("another cluster", logged.output[0])

@@ -17,7 +17,7 @@ from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
 
 from ftqueue import WorkerFaultError, create_once_table, current_item, testing
 from ftqueue._worker import _presence
-from ftqueue._worker._once import known, row
+from ftqueue._worker._once import known
 from tests import LIMIT
 from tests.once.adoption import AdoptionCases
 from tests.once.cases import BOOK, PORTS
@@ -287,23 +287,6 @@ class PostgresDeploymentTest(DeploymentCases, TestCase):
         self.assertIn("has committed before", self.bill_without_the_row()[0][0])
         self.sql("UPDATE ftq_once SET ended = TRUE, check_at_ms = check_at_ms + keep_ms * 3 / 2")
         self.assertEqual(self.bill_without_the_row(), ([], 1))
-
-    def test_a_switch_in_an_inner_block_is_logged_only_if_it_changes_the_path(self):
-        def switch_in_block(path):
-            def function(connection):
-                with connection.begin_nested():
-                    connection.exec_driver_sql(f"SET LOCAL search_path = {path}")
-                connection.exec_driver_sql("SELECT 1")
-
-            self.client.push(self.jobs, "")
-            with self.engine.connect() as connection, mock.patch.object(row, "warn_once") as warn:
-                self.client.work(self.jobs, lambda item: item.once(connection, "bill", function), count=1)
-            return [call.args[0] for call in warn.call_args_list]
-
-        with self.engine.connect() as connection:
-            own = connection.exec_driver_sql("SHOW search_path").scalar()
-        self.assertEqual(switch_in_block(own), [])
-        self.assertIn("set it back after that block", switch_in_block(self.schema)[0])
 
     def test_a_local_role_does_not_vouch_for_an_unseen_switch(self):
         self.sql(f"CREATE FUNCTION choose() RETURNS void LANGUAGE sql AS 'SET search_path = {self.schema}'")

@@ -14,9 +14,6 @@ _SWITCH = re.compile(
     r"(?:(?:[^()']|'[^']*'|\((?:[^()']|'[^']*')*\))*?,\s*(?P<true>true|'t'|'true')\s*\))?",
     re.I,
 )
-_SAVEPOINT = re.compile(
-    r"\s*(?:(?P<begins>SAVEPOINT)|(?:(?P<released>RELEASE)|ROLLBACK\s+TO)(?:\s+SAVEPOINT)?)\s+\"?(?P<name>[^\s\";]+)", re.I
-)
 #: The rest of a long statement is data.
 _MOST_CHARACTERS = 2000
 
@@ -28,27 +25,11 @@ class Switches:
         self.paths: set[bool] = set()
         #: A role changes the meaning of "$user" in the path.
         self.roles: set[bool] = set()
-        #: A statement has run after the block that made a local switch. Without `once`, that block's commit would end the switch.
-        self.is_used_after_block = False
-        self._savepoints: list[str] = []
-        #: How many savepoints are still open around the last switch; None unless it was local and inside a savepoint.
-        self._depth: int | None = None
 
     def follow(self, sql: str) -> None:
         for found in _SWITCH.finditer(sql, 0, _MOST_CHARACTERS):
             is_local = bool(found["local"] or found["true"])
             (self.roles if found["role"] or found["role_text"] else self.paths).add(is_local)
-            self._depth = len(self._savepoints) if is_local and self._savepoints else None
-        if not (savepoint := _SAVEPOINT.match(sql, 0, _MOST_CHARACTERS)):
-            self.is_used_after_block |= self._depth == 0
-        elif savepoint["begins"]:
-            self._savepoints.append(savepoint["name"])
-        elif savepoint["name"] in self._savepoints:
-            # Django releases a savepoint after it has rolled back to it, and SQLAlchemy does not.
-            while self._savepoints.pop() != savepoint["name"]:
-                pass
-            if self._depth is not None and self._depth > len(self._savepoints):
-                self._depth = len(self._savepoints) if savepoint["released"] else None
 
     def are_local(self, path_has_changed: bool) -> bool:
         return (self.paths if path_has_changed else self.roles) == {True}

@@ -1,4 +1,4 @@
-"""Actions that wait for a commit. Django itself would skip them after a hook that raises, and after a commit without autocommit."""
+"""Actions that wait for a commit. Django would skip them after a hook that raises, and at a commit without autocommit."""
 
 from collections.abc import Callable
 from functools import partial

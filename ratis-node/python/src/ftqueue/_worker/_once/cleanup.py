@@ -13,11 +13,10 @@ from ... import commands
 from ..._connection._failures import describe
 from ...errors import Moved, Reason, RejectedError
 from ...records import QueuedItem
-from .._presence import warn_once
 from .._run import Cluster
-from .database import Database, text_of
+from .database import Database
 from .dialects import MYSQL
-from .owed import FIRST, blocking, read_report
+from .owed import blocking
 from .row import CHECKS_PER_KEEP, Change, change_rows, lines_of
 from .sweep import Sweep
 
@@ -29,11 +28,6 @@ _MOST_IN_FLIGHT = 32
 _ASKING_SECONDS = 2.0
 _WARNING_SECONDS = 3600
 
-#: Only the rows of pushes name their cluster, at the end of their names.
-_NEWEST_SET_IDS = (
-    f"SELECT DISTINCT substr(name, 55) FROM (SELECT name FROM ftq_once ORDER BY check_at_ms DESC LIMIT {_ROUND_ROWS}) newest"
-    " WHERE name LIKE ?"
-)
 _GONE = (Reason.ITEM_GONE, Reason.NO_SUCH_ITEM, Reason.NO_SUCH_QUEUE)
 _UNKNOWABLE = (Reason.ACCESS_DENIED, Reason.NOT_YET, Reason.MALFORMED)
 
@@ -66,9 +60,6 @@ class Cleanup:
         async with database.transaction():
             due = f"check_at_ms <= {clock} ORDER BY check_at_ms LIMIT {_ROUND_ROWS}"
             rows = (await database.execute(f"SELECT job_key, name, jobs, ended, {clock} FROM ftq_once WHERE {due}")).rows
-            set_ids = {text_of(each) for (each,) in (await database.execute(_NEWEST_SET_IDS, f"{FIRST}%")).rows}
-        if set_ids:
-            await blocking(database.is_async, _warn_of_second_cluster, cluster, set_ids)
         if not rows:
             return False
         jobs = dict.fromkeys(line for row in rows for line in lines_of(row[2]))
@@ -120,14 +111,6 @@ class Cleanup:
         if time.monotonic() > self._warned_at + _WARNING_SECONDS:
             self._warned_at = time.monotonic()
             log.warning("old rows stay in ftq_once for now: %s", cause)
-
-
-def _warn_of_second_cluster(cluster: Cluster, set_ids: set[str]) -> None:
-    if (report := read_report(cluster)) and set_ids != {f"{report.set_id:016x}"}:
-        warn_once(
-            "ftq_once has rows of another cluster; they are deleted as ended, so their effects can repeat."
-            " If that cluster still runs, give it its own schema"
-        )
 
 
 def _status(cluster: Cluster, job: str) -> Future[QueuedItem]:

@@ -29,10 +29,6 @@ _SWITCHED = (
     "the function of once has left its connection in another schema, where a retry would not find its row; nothing is"
     " committed. Choose the tenant before once, or "
 )
-_OUTLIVED = (
-    "the function of once has run SET LOCAL in an inner transaction block, but once makes all blocks one transaction,"
-    " so the setting also applies to the later statements; set it back after that block"
-)
 #: The cleanup may never see a tenant's table. So another job replaces a row that the cleanup would delete now, or a copy
 #: (no runs; in 0.7.0, no `keep_ms`) that is older than its `keep_ms`. Any other row may be all that protects a dead letter.
 _REPLACE_OLD_COPY = (
@@ -106,8 +102,6 @@ class Row:
                 path_has_changed = bool(rows) and rows[0][1] != self._search_path
                 if self.has_switched and not self.switches.are_local(path_has_changed):
                     await self._copy_to_current_table(outcome)
-                if self.switches.is_used_after_block and (path_has_changed or self.has_switched):
-                    warn_once(_OUTLIVED)
                 return bool(rows)
             if (await execute(sql, value, *self._key)).changed == 1:
                 return True

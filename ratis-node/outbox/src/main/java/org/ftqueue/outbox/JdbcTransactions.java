@@ -71,7 +71,6 @@ record JdbcTransactions(DataSource database) implements OnceTransactions {
                 JdbcTransactions.class.getClassLoader(),
                 new Class<?>[] {Connection.class},
                 (proxy, method, arguments) -> {
-                    steps.used();
                     boolean ends = switch (method.getName()) {
                         case "commit", "rollback" -> arguments == null;
                         case "setAutoCommit" -> (Boolean) arguments[0];

@@ -46,9 +46,6 @@ final class OnceCall implements OnceTransactions.Steps {
     /** The table of this call, which a tenant's connection decides; null until a transaction has told it. */
     private @Nullable TablePlace place;
 
-    /** The effect has called a method of its connection. */
-    private volatile boolean used;
-
     private Runnable atSwitch = () -> {};
     private boolean owes;
     private boolean postgres;
@@ -121,8 +118,8 @@ final class OnceCall implements OnceTransactions.Steps {
             }
         }
         KnownDatabases.hasAnswered(database);
-        if (claimed != null) {
-            warnOfGaps(sweeper, !used && !transactions.gatesResults(), claimed.hasSwitched());
+        if (claimed != null && claimed.hasSwitched()) {
+            warnOfSharedKey(sweeper);
         }
         if (ofEarlierRun) {
             adoption.catchUp(database, place(), forReading(transactions), false);
@@ -131,14 +128,8 @@ final class OnceCall implements OnceTransactions.Steps {
         return value;
     }
 
-    private void warnOfGaps(Sweeper ofClient, boolean unused, boolean switched) {
-        if (unused && !ofClient.warnedOfUnusedConnection.getAndSet(true)) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "the function of " + this + " has not used the connection that it got; if it writes on another"
-                            + " connection, a retry can repeat that write. This is logged once");
-        }
-        if (switched && !row.key().startsWith(item.idempotencyKey()) && !ofClient.warnedOfSharedKeys.getAndSet(true)) {
+    private void warnOfSharedKey(Sweeper ofClient) {
+        if (!row.key().startsWith(item.idempotencyKey()) && !ofClient.warnedOfSharedKeys.getAndSet(true)) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "the function of " + this
@@ -216,7 +207,6 @@ final class OnceCall implements OnceTransactions.Steps {
         postgres = table.dialect() == OnceDialect.POSTGRESQL;
         Optional<OnceTable.Stored> stored = claim(table);
         if (stored.isEmpty()) {
-            used = false;
             value = callEffect(connection);
             return;
         }
@@ -229,11 +219,6 @@ final class OnceCall implements OnceTransactions.Steps {
             boolean replays = ofEarlierRun ? !outcome.forOtherJobs() : pushes == Pushes.EACH_JOB;
             part.replay(replays ? output : new JobRun.Output(List.of(), output.result(), 0));
         }
-    }
-
-    @Override
-    public void used() {
-        used = true;
     }
 
     @Override

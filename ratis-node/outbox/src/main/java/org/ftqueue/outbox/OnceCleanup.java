@@ -13,7 +13,6 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.RejectionDetail;
-import org.ftqueue.api.SentReport;
 import org.ftqueue.client.JobStates;
 import org.ftqueue.wire.queue.JobOps;
 
@@ -37,7 +36,6 @@ record OnceCleanup(OnceDatabase database, JobStates states, Consumer<String> pro
 
     /** Checks some due rows. Returns whether more are due, and no other worker is checking the same ones. Blocks. */
     boolean round() throws SQLException {
-        warnOfSecondCluster();
         List<OnceTable.Due> due = database.autoCommitted(table -> table.due(ROUND_ROWS));
         Semaphore window = new Semaphore(MAX_IN_FLIGHT);
         List<CompletableFuture<State>> answers =
@@ -57,20 +55,6 @@ record OnceCleanup(OnceDatabase database, JobStates states, Consumer<String> pro
             changed += database.autoCommitted(table -> table.apply(change.getKey(), change.getValue()));
         }
         return due.size() == ROUND_ROWS && changed >= ROUND_ROWS / 2;
-    }
-
-    /** Only the rows of pushes name their cluster. */
-    private void warnOfSecondCluster() throws SQLException {
-        long setId = states.recentReport().map(SentReport::setId).orElse(0L);
-        if (setId != 0) {
-            database.autoCommitted(table -> new OwedRows(table).foreignJob(setId))
-                    .ifPresent(
-                            job -> Sweeper.of(states)
-                                    .secondCluster
-                                    .accept(
-                                            "ftq_once has rows of another cluster, such as of job " + job
-                                                    + "; they are deleted as ended, so their effects can repeat. If that cluster still runs, give it its own schema"));
-        }
     }
 
     private static Optional<OnceTable.Verdict> verdict(OnceTable.Due row, State state) {

@@ -20,7 +20,7 @@ public interface OnceTransactions {
         /** Runs first in the transaction. */
         void work(Connection connection) throws Exception;
 
-        /** The connection was used. Only transactions that do not {@link #gatesResults} tell this; any thread. */
+        /** Has no effect. It stays because the API of 0.8.0 has it. */
         default void used() {}
 
         /** The effect has set a savepoint. Returns what follows a rollback to it. */

@@ -86,14 +86,6 @@ record OwedRows(OnceTable table) {
                 after.name());
     }
 
-    /** Returns a job of another cluster than this one, if the newest rows have one. */
-    Optional<String> foreignJob(long setId) throws SQLException {
-        String sql = "SELECT job_key FROM (SELECT job_key, name FROM ftq_once ORDER BY check_at_ms DESC LIMIT "
-                + PAGE_ROWS + ") newest WHERE name LIKE ? AND name NOT LIKE ? LIMIT 1";
-        return table.query(sql, row -> table.text(row, 1), OwedName.FIRST + "%", OwedName.patternOf(setId)).stream()
-                .findFirst();
-    }
-
     /** Returns the commands of a row; empty if it is gone. They may be sent when this transaction has committed: see {@link OnceTable#touch}. */
     Optional<JobRun.Output> claim(Head head) throws SQLException {
         table.touch(head.row().id(), "TRUE");

@@ -39,10 +39,6 @@ final class Sweeper {
     private static final long BETWEEN_TABLES_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int MOST_USED = 20_000;
 
-    /** Warnings of this client that other classes log. */
-    final RareWarning secondCluster = new RareWarning(Duration.ofHours(1));
-
-    final AtomicBoolean warnedOfUnusedConnection = new AtomicBoolean();
     final AtomicBoolean warnedOfSharedKeys = new AtomicBoolean();
 
     private final JobStates cluster;
@@ -153,7 +149,8 @@ final class Sweeper {
 
     /** Returns whether a call has used any table in the database of this one; false for null. Does not block. */
     boolean hasUsedDatabaseOf(@Nullable TablePlace table) {
-        return table != null && used.keySet().stream().anyMatch(each -> each.url().equals(table.url()));
+        return table != null
+                && used.keySet().stream().anyMatch(each -> each.url().equals(table.url()));
     }
 
     /** Does a due round on the thread of a call, if only that thread gets connections to the table. Blocks then. */

@@ -18,7 +18,6 @@ import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.ftqueue.client.JobRun;
-import org.ftqueue.client.JobStates;
 import org.ftqueue.client.RunPolicy;
 import org.ftqueue.testing.InMemoryFtq;
 import org.h2.jdbcx.JdbcDataSource;
@@ -86,62 +85,6 @@ class OnceTest extends OnceCases {
         ftq.runDueJobs();
         assertThat(ftq.items("jobs").get(0).failure().orElseThrow().reason()).contains("from 'PUBLIC' to 'ACME'");
         assertThat(balance(database())).isZero();
-    }
-
-    private interface Action {
-        void run() throws SQLException;
-    }
-
-    private static List<String> warningsOf(Action action) throws SQLException {
-        List<String> lines = new CopyOnWriteArrayList<>();
-        Logger logger = Logger.getLogger(Once.class.getName());
-        Thread own = Thread.currentThread();
-        logger.setFilter(line -> own.equals(Thread.currentThread()) && lines.add(line.getMessage()));
-        try {
-            action.run();
-        } finally {
-            logger.setFilter(null);
-        }
-        return lines;
-    }
-
-    @Test
-    void aFunctionThatUsesOnlyAnotherConnectionIsLogged() throws SQLException {
-        ftq.client()
-                .work(
-                        "jobs",
-                        item -> Once.run(database(), item, "book", connection -> {
-                            try (Connection other = database().getConnection()) {
-                                return book(item.text().equals("own") ? connection : other, 5);
-                            }
-                        }));
-        ftq.push("jobs", "own");
-        assertThat(warningsOf(ftq::runDueJobs)).isEmpty();
-        ftq.push("jobs", "other", "other");
-        assertThat(warningsOf(ftq::runDueJobs)).singleElement().asString().contains("another connection");
-    }
-
-    @Test
-    void freshPushesOfASecondClusterAreLogged() throws SQLException {
-        List<JobStates> cluster = new CopyOnWriteArrayList<>();
-        ftq.create("next");
-        ftq.push("jobs", "a");
-        ftq.client()
-                .work(
-                        "jobs",
-                        item -> Once.run(database(), item, "book", connection -> {
-                            cluster.add(JobRun.of(item).states());
-                            item.push("next", "receipt");
-                            return book(connection, 5);
-                        }));
-        ftq.runDueJobs();
-        Action cleanup = () -> OnceScenario.age(database(), cluster.get(0), 0);
-        assertThat(warningsOf(cleanup)).isEmpty();
-        Sql.run(
-                database(),
-                "UPDATE ftq_once SET name = ? WHERE name LIKE 'ftq.%'",
-                new OwedName(1, 1, 1, 1).toString());
-        assertThat(warningsOf(cleanup)).singleElement().asString().contains("another cluster");
     }
 
     @Test
@@ -221,7 +164,7 @@ class OnceTest extends OnceCases {
         assertThat(balance(database())).isEqualTo(570);
     }
 
-    /** The steps of {@code docs/reference/once.md}. */
+    /** The steps of {@code docs/operating/upgrading.md}. */
     @Test
     void aChangeOverFromStoredIdsNeitherRepeatsNorSkips() throws SQLException {
         Instant changeOver = Instant.parse("2027-02-01T00:00:00Z");

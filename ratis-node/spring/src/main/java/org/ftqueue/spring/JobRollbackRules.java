@@ -109,10 +109,7 @@ final class JobRollbackRules implements BeanPostProcessor, PriorityOrdered, Bean
             } else if (declared.rollbackOn(thrown)) {
                 return true;
             }
-            if (isExempt(thrown)) {
-                return false;
-            } else if (!beganTheTransaction()) {
-                once.ifPresent(attempts -> attempts.hasFailed(method));
+            if (isExempt(thrown) || !beganTheTransaction()) {
                 return false;
             }
             RunningJob.onThisThread().ifPresent(job -> job.rollsBack(method, thrown));

@@ -2,8 +2,6 @@ package org.ftqueue.spring;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -17,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.PointcutAdvisor;
 import org.springframework.aop.ProxyMethodInvocation;
-import org.springframework.aop.aspectj.AspectJPrecedenceInformation;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
@@ -77,12 +74,12 @@ final class OnceAdvice implements MethodInterceptor {
         this.name = name;
     }
 
-    /** Adds the advice to the bean's proxy if it is needed there, and warns of the aspects that once does not cover. */
+    /** Adds the advice to the bean's proxy if it is needed there. */
     static OnceAdvice of(WorkerMethod worker, String name, Object bean, int transactionOrder, boolean declared) {
         OnceAdvice advice = new OnceAdvice(worker, name, declared ? null : monitorOf(worker.method(), bean));
         int unproxied = Modifier.PRIVATE | Modifier.STATIC | (AopUtils.isCglibProxy(bean) ? Modifier.FINAL : 0);
         if (bean instanceof Advised proxy && (worker.method().getModifiers() & unproxied) == 0) {
-            advice.join(proxy, AopProxyUtils.ultimateTargetClass(bean), transactionOrder, new ArrayList<>());
+            advice.join(proxy, AopProxyUtils.ultimateTargetClass(bean), transactionOrder, false);
         }
         return advice;
     }
@@ -98,7 +95,8 @@ final class OnceAdvice implements MethodInterceptor {
         return Modifier.isStatic(method.getModifiers()) ? method.getDeclaringClass() : bean;
     }
 
-    private void join(Advised proxy, Class<?> type, int transactionOrder, List<String> outer) {
+    private void join(Advised proxy, Class<?> type, int transactionOrder, boolean outerProxyHasAspect) {
+        boolean hasAspect = outerProxyHasAspect;
         Advisor[] chain = proxy.getAdvisors();
         int place = 0;
         int end = chain.length;
@@ -115,32 +113,20 @@ final class OnceAdvice implements MethodInterceptor {
                 if (each.getAdvice() instanceof TransactionInterceptor || each instanceof RetriesInOnce.EachAttempt) {
                     break;
                 } else if (!(each.getAdvice() instanceof ExposeInvocationInterceptor || each instanceof OnMethod)) {
-                    outer.add(nameOf(each));
+                    hasAspect = true;
                 }
             }
         }
         if (place == chain.length && AopProxyUtils.getSingletonTarget(proxy) instanceof Advised inner) {
-            join(inner, type, transactionOrder, outer);
-        } else if ((place == chain.length && !proxy.getTargetSource().isStatic())
-                || (proxy.isFrozen() && !outer.isEmpty())) {
+            join(inner, type, transactionOrder, hasAspect);
+        } else if ((place == chain.length && !proxy.getTargetSource().isStatic()) || (proxy.isFrozen() && hasAspect)) {
             warn(
                     "has a scoped or frozen proxy, so once begins before any aspect can lock or choose a tenant; with such an aspect, call FtqTemplate.once in the method");
-        } else if (!outer.isEmpty()) {
+        } else if (hasAspect) {
             proxy.addAdvisor(place, new OnMethod(this));
             proxy.addAdvisor(0, new OnMethod(this::attachDelivery));
             inProxy = true;
-            outer.stream()
-                    .filter(aspect -> !WorkerMethod.isOfSpring(aspect))
-                    .forEach(aspect -> warn("runs its once inside the aspect " + aspect
-                            + ", whose SQL, database locks and pushes are outside the transaction; a retry, or a job with the"
-                            + " same onceKey, can repeat or skip them; make those in the method"));
         }
-    }
-
-    static String nameOf(Advisor advisor) {
-        return advisor instanceof AspectJPrecedenceInformation aspect
-                ? aspect.getAspectName()
-                : advisor.getAdvice().getClass().getName();
     }
 
     /** Makes the worker's call of the method, through its proxy. */

@@ -1,11 +1,8 @@
 package org.ftqueue.spring;
 
 import java.sql.Connection;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInvocation;
@@ -41,11 +38,6 @@ final class OnceAttempts implements TransactionSynchronization {
 
     /** From which a routing DataSource has taken the connection. */
     private final Optional<Object> route;
-
-    /** The methods that would have begun a transaction without once. */
-    private final Set<String> outermost = new LinkedHashSet<>();
-    /** The transactional methods whose checked exception has left their writes in the transaction. */
-    private final Set<String> failedMethods = new HashSet<>();
 
     private @Nullable IllegalStateException failure;
     private @Nullable IllegalStateException refusal;
@@ -94,7 +86,6 @@ final class OnceAttempts implements TransactionSynchronization {
                 attempt.getMethod(), AopUtils.getTargetClass(Objects.requireNonNullElse(attempt.getThis(), attempt)));
         Begun begunBefore = lastBegun;
         Begun own = begunBefore != null && begunBefore.method().equals(method) ? begunBefore : null;
-        Set<String> failedBefore = Set.copyOf(failedMethods);
         TransactionUse use = new TransactionUse();
         try {
             Object value = attempt.proceed();
@@ -108,7 +99,6 @@ final class OnceAttempts implements TransactionSynchronization {
             }
             if (savepoint != null && listeners == listeners() && rollsBackTo(savepoint)) {
                 undone = new Undone(method, thrown);
-                failedMethods.retainAll(failedBefore);
             } else if (own == null
                     && !use.hasOccurred()
                     && Objects.equals(begunBefore, lastBegun)
@@ -134,29 +124,13 @@ final class OnceAttempts implements TransactionSynchronization {
         return new Undone(method, thrown).equals(undone);
     }
 
-    /** Notes a transactional method that has joined this transaction and thrown a checked exception. */
-    void hasFailed(String method) {
-        failedMethods.add(method);
-    }
-
-    /** Notes a transactional call. Only warns of a retry that no annotation declares, since a loop may catch exceptions on purpose. */
+    /** Notes a call of a transactional method. */
     void begins(String method, Predicate<Throwable> keepsWritesAt) {
         lastBegun = new Begun(method, keepsWritesAt);
-        if (failedMethods.remove(method) && failure == null) {
-            LOG.warn("job " + item.id() + " calls " + method
-                    + " again after its checked exception, and once commits the writes of both calls;"
-                    + " if that is a retry, use @Retryable, or rollbackFor");
-        }
     }
 
     /** Throws, and fails the whole transaction, if this method needs a stricter isolation level or another tenant. */
     void joins(String method, TransactionDefinition asked) {
-        if (OnceIsolation.joins(asked)
-                && !isInTransactionalMethod()
-                && outermost.add(method)
-                && outermost.size() == 2) {
-            isolation.checkMerged(outermost, !plainJdbc, connection);
-        }
         try {
             isolation.check(method, asked, connection);
             checkRoute(method, asked);

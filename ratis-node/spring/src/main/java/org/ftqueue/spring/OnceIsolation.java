@@ -80,18 +80,6 @@ final class OnceIsolation {
         }
     }
 
-    /** Warns once if these methods, which would each have had a transaction, share a snapshot or entities in that of once. Blocks. */
-    void checkMerged(Set<String> methods, boolean sharesEntities, Connection connection) {
-        if (implied && logged.add("") && (sharesEntities || keepsSnapshot(levelOf(connection)))) {
-            LOG.warn("once runs " + String.join(" and ", methods) + " in one transaction, so the later one "
-                    + (sharesEntities
-                            ? "can see old data, and unsaved changes to loaded entities commit"
-                            : "can see old data")
-                    + "; if that is right, add @Transactional to the worker's method, and otherwise call"
-                    + " FtqTemplate.once around each part. This is logged once");
-        }
-    }
-
     /** Returns whether the user has declared this transaction, so that services would join it without once too. */
     boolean isDeclared() {
         return declared;

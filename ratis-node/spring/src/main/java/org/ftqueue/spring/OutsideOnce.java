@@ -55,7 +55,9 @@ final class OutsideOnce {
         }
         Method afterCommit = ReflectionUtils.findMethod(callback.getClass(), "afterCommit");
         return afterCommit != null
-                && !(callback instanceof OnceCommit)
+                && !(callback instanceof OnceCommit
+                        || callback instanceof AfterCommit
+                        || callback instanceof SpringOutbox.Commit)
                 && !afterCommit.getDeclaringClass().getName().startsWith("org.springframework.");
     }
 

@@ -81,13 +81,6 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
                 }
             }
         });
-        if (!named.isEmpty() && properties.workers().enabled()) {
-            try {
-                new UncoveredCalls(beans).warn();
-            } catch (RuntimeException | LinkageError e) {
-                LogFactory.getLog(FtqWorker.class).warn("cannot check the code around once: " + e);
-            }
-        }
     }
 
     @Override

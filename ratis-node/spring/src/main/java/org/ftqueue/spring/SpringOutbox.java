@@ -4,6 +4,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -11,13 +13,10 @@ import org.ftqueue.api.Label;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.OutboxRelay;
-import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.UncategorizedSQLException;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -33,8 +32,14 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
     private final boolean inMemory;
     private final Duration timeout;
 
+    /** Where a routing DataSource leads a thread without a tenant, such as the relay's. */
+    private final Optional<Object> relayed;
+
+    private final AtomicBoolean warnedOfRoute = new AtomicBoolean();
+
     SpringOutbox(DataSource database, FtqClient client, FtqProperties properties) {
         this.database = OpenTransactions.target(database);
+        this.relayed = Routing.targetOf(this.database);
         this.client = client;
         this.inMemory = properties.inMemory();
         this.timeout = inMemory ? Duration.ZERO : properties.timeout();
@@ -49,16 +54,6 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
             throw new IllegalStateException(
                     "cannot create the tables of the outbox: " + e.getMessage() + "; fix that, or " + OFF, e);
         }
-        if (routes(database)) {
-            LOG.warn("the DataSource routes to several databases, and only the outbox of its default one is relayed;"
-                    + " if jobs are pushed in the others, start an OutboxRelay for each");
-        }
-    }
-
-    private static boolean routes(@Nullable DataSource database) {
-        return database instanceof DelegatingDataSource proxy
-                ? routes(proxy.getTargetDataSource())
-                : database instanceof AbstractRoutingDataSource;
     }
 
     @Override
@@ -78,6 +73,11 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
             TransactionSynchronizationManager.registerSynchronization(new Commit(connection));
         } catch (SQLException e) {
             throw translated(e);
+        }
+        if (!relayed.equals(Routing.targetOf(database)) && !warnedOfRoute.getAndSet(true)) {
+            LOG.warn(
+                    "the DataSource has routed a push to another database than its default one, which alone is relayed;"
+                            + " start an OutboxRelay for each. This is logged once");
         }
     }
 
@@ -134,7 +134,8 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
         return known == null ? new UncategorizedSQLException(task, null, e) : known;
     }
 
-    private final class Commit implements TransactionSynchronization {
+    /** Follows the transaction of one row. */
+    final class Commit implements TransactionSynchronization {
         private final Connection connection;
         private boolean commitWasTried;
         private boolean beforeCompletion;

@@ -137,10 +137,6 @@ class OnceLikeATransactionTest {
     }
 
     static ApplicationContextRunner application(MethodInterceptor aspect) {
-        return withAspect(aspect).withBean(Ledger.class).withBean(Workers.class);
-    }
-
-    static ApplicationContextRunner withAspect(MethodInterceptor aspect) {
         NameMatchMethodPointcutAdvisor advisor = new NameMatchMethodPointcutAdvisor(aspect);
         advisor.setMappedName("advised*");
         advisor.setOrder(0);
@@ -148,7 +144,9 @@ class OnceLikeATransactionTest {
                 .withBean(
                         NameMatchMethodPointcutAdvisor.class,
                         () -> advisor,
-                        bean -> bean.setRole(BeanDefinition.ROLE_INFRASTRUCTURE));
+                        bean -> bean.setRole(BeanDefinition.ROLE_INFRASTRUCTURE))
+                .withBean(Ledger.class)
+                .withBean(Workers.class);
     }
 
     /** Returns the balance and the number of receipts after the credits, of which the queue's method gets four at a time. */
@@ -270,22 +268,17 @@ class OnceLikeATransactionTest {
     }
 
     @Test
-    void aRepeatedDeliverySkipsTheAspectThatTheStartHasNamed() {
+    void aRepeatedDeliverySkipsTheAspect() {
         AtomicInteger calls = new AtomicInteger();
-        try (LogLines log = new LogLines()) {
-            application(call -> {
-                        calls.incrementAndGet();
-                        call.proceed();
-                        throw new IllegalStateException("after the commit");
-                    })
-                    .run(context -> {
-                        assertThat(log.lines())
-                                .anyMatch(line ->
-                                        line.contains("the aspect " + OnceLikeATransactionTest.class.getName()));
-                        assertOneCreditAfterARetry(context, afterOneRun(context, "advised-once"));
-                        assertThat(calls).hasValue(1);
-                    });
-        }
+        application(call -> {
+                    calls.incrementAndGet();
+                    call.proceed();
+                    throw new IllegalStateException("after the commit");
+                })
+                .run(context -> {
+                    assertOneCreditAfterARetry(context, afterOneRun(context, "advised-once"));
+                    assertThat(calls).hasValue(1);
+                });
     }
 
     @Test
@@ -388,41 +381,33 @@ class OnceLikeATransactionTest {
         };
         routing.setTargetDataSources(Map.of("acme", new DriverManagerDataSource("jdbc:h2:mem:acme")));
         routing.setDefaultTargetDataSource(new DriverManagerDataSource("jdbc:h2:mem:no-tenant;DB_CLOSE_DELAY=-1"));
-        try (LogLines log = new LogLines()) {
-            application(MethodInvocation::proceed)
-                    .withBean(Merging.class)
-                    .withBean(DataSource.class, () -> routing)
-                    .run(context -> {
-                        assertThat(log.lines())
-                                .anyMatch(
-                                        line -> line.contains("'late-tenant' gets the connection of its once before"));
-                        assertThat(log.lines()).noneMatch(line -> line.contains("'catches' gets the connection"));
-                        InMemoryFtq ftq = afterOneRun(context, "late-tenant");
-                        assertThat(balance(context)).isZero();
-                        assertThat(ftq.items("late-tenant")
-                                        .get(0)
-                                        .failure()
-                                        .orElseThrow()
-                                        .reason())
-                                .contains("is routed to another database");
-                        ftq.push("late-tenant", "b");
-                        ftq.runDueJobs();
-                        assertThat(balance(context)).isOne();
-                    });
-        }
+        application(MethodInvocation::proceed)
+                .withBean(Merging.class)
+                .withBean(DataSource.class, () -> routing)
+                .run(context -> {
+                    InMemoryFtq ftq = afterOneRun(context, "late-tenant");
+                    assertThat(balance(context)).isZero();
+                    assertThat(ftq.items("late-tenant")
+                                    .get(0)
+                                    .failure()
+                                    .orElseThrow()
+                                    .reason())
+                            .contains("is routed to another database");
+                    ftq.push("late-tenant", "b");
+                    ftq.runDueJobs();
+                    assertThat(balance(context)).isOne();
+                });
     }
 
     @Test
-    void servicesThatBecomeOneTransactionAreNamed() {
+    void whatGoesWrongBetweenServicesInOneTransactionIsNamed() {
         application(MethodInvocation::proceed).withBean(Merging.class).run(context -> {
             try (LogLines log = new LogLines()) {
                 InMemoryFtq ftq = afterOneRun(context, "two");
                 ftq.advance(Duration.ofHours(1));
                 ftq.runDueJobs();
                 assertThat(balance(context)).isEqualTo(2);
-                assertThat(log.lines())
-                        .anyMatch(line -> line.matches("WARN once runs .*strictly and .*weakly in one transaction.*"))
-                        .anyMatch(line -> line.contains("weakly asks for Isolation.READ_COMMITTED"));
+                assertThat(log.lines()).anyMatch(line -> line.contains("weakly asks for Isolation.READ_COMMITTED"));
             }
             InMemoryFtq ftq = afterOneRun(context, "caught");
             assertThat(balance(context)).isZero();

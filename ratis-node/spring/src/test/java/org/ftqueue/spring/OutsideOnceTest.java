@@ -3,15 +3,18 @@ package org.ftqueue.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.spring.TransactionsTest.application;
 
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
+import org.ftqueue.outbox.Outbox;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.annotation.Propagation;
@@ -20,9 +23,12 @@ import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Work that neither once nor the outbox covers gets one warning. */
 class OutsideOnceTest {
+    private static final ThreadLocal<String> TENANT = ThreadLocal.withInitial(() -> "");
+
     record Early() {}
 
     record Late() {}
@@ -66,6 +72,10 @@ class OutsideOnceTest {
             events.publishEvent(new Early());
         }
 
+        @Transactional(noRollbackFor = IllegalStateException.class)
+        @FtqWorker(value = "keeps", once = true)
+        void keeps() {}
+
         @FtqWorker("plain")
         void plain() {
             service.audit();
@@ -92,7 +102,10 @@ class OutsideOnceTest {
 
     @Test
     void aSeparateTransactionAndALateListenerAreNamed() {
+        LogLines start = new LogLines();
         application(true).withBean(Service.class).withBean(Workers.class).run(context -> {
+            start.close();
+            assertThat(start.lines()).anyMatch(line -> line.contains("'keeps' has noRollbackFor"));
             InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
 
             assertThat(warningsOfTwoJobs(ftq, "covered")).isEmpty();
@@ -113,20 +126,26 @@ class OutsideOnceTest {
     }
 
     @Test
-    void aDataSourceThatRoutesNeedsFurtherRelays() {
-        application(false).run(outer -> {
-            AbstractRoutingDataSource routing = new AbstractRoutingDataSource() {
-                @Override
-                protected Object determineCurrentLookupKey() {
-                    return "acme";
-                }
-            };
-            routing.setTargetDataSources(Map.of("acme", outer.getBean(DataSource.class)));
+    void aPushThatIsRoutedToATenantNeedsAFurtherRelay() throws SQLException {
+        DataSource tenant = new DriverManagerDataSource("jdbc:h2:mem:unrelayed;DB_CLOSE_DELAY=-1");
+        Outbox.createTables(tenant);
+        AbstractRoutingDataSource routing = new AbstractRoutingDataSource() {
+            @Override
+            protected Object determineCurrentLookupKey() {
+                return TENANT.get();
+            }
+        };
+        routing.setTargetDataSources(
+                Map.of("", new DriverManagerDataSource("jdbc:h2:mem:relayed;DB_CLOSE_DELAY=-1"), "acme", tenant));
+        application(true).withBean(DataSource.class, () -> routing).run(context -> {
+            TENANT.set("acme");
             try (LogLines log = new LogLines()) {
-                application(true)
-                        .withBean(DataSource.class, () -> routing)
-                        .run(context ->
-                                assertThat(log.lines()).anyMatch(line -> line.contains("an OutboxRelay for each")));
+                context.getBean(TransactionTemplate.class)
+                        .executeWithoutResult(
+                                status -> context.getBean(FtqTemplate.class).push("jobs", "a"));
+                assertThat(log.lines()).anyMatch(line -> line.contains("an OutboxRelay for each"));
+            } finally {
+                TENANT.remove();
             }
         });
     }
