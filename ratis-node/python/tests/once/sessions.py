@@ -16,8 +16,11 @@ class Line(orm.declarative_base()):
     balance: orm.Mapped[int] = orm.mapped_column(primary_key=True, autoincrement=False)
 
 
-class SessionCases:
-    """For a subclass of `Cases` with `engine`. The lines 1 to 10 are each wanted once."""
+class CheckpointCases:
+    """They follow SQLAlchemy's events, so one database is enough. For a subclass of `Cases` with `engine`.
+
+    The lines 1 to 10 are each wanted once.
+    """
 
     def run_with_a_stop(self, handler, fails=False):
         """Returns the number of runs. The handler calls its second argument for each line."""
@@ -106,6 +109,10 @@ class SessionCases:
                     session.commit()
 
         self.assertEqual((self.run_with_a_stop(handler), calls), (2, list(range(1, 11))))
+
+
+class SessionCases:
+    """For a subclass of `Cases` with `engine`."""
 
     def test_once_refuses_a_session_that_drops_its_changes(self):
         def write(connection):

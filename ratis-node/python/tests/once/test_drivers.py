@@ -23,7 +23,7 @@ from tests.once.adoption import AdoptionCases
 from tests.once.cases import BOOK, PORTS
 from tests.once.deployments import DeploymentCases
 from tests.once.links import MYSQL, POSTGRES, OnMySql, OnPostgres, OnSqlite
-from tests.once.sessions import SessionCases
+from tests.once.sessions import CheckpointCases, SessionCases
 from tests.once.sqlalchemy_pushes import SqlAlchemyPushes
 
 
@@ -311,7 +311,7 @@ class MySqlDeploymentTest(DeploymentCases, TestCase):
     url, switch = f"mysql+pymysql://root@127.0.0.1:{MYSQL['port']}/{MYSQL['database']}", "USE {}"
 
 
-class SessionTest(Alchemy, OnPostgres, TestCase):
+class SessionTest(Alchemy, CheckpointCases, OnPostgres, TestCase):
     url = POSTGRES.replace(":", "+psycopg2:", 1)
 
     def connect(self):

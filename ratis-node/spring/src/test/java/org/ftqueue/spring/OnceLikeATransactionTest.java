@@ -39,7 +39,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Each program runs with a plain transaction and with once, and must leave the same rows and jobs. */
 class OnceLikeATransactionTest {
     private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
-    private static final int CREDITS = 100;
+    private static final int CREDITS = 30;
 
     static class Ledger {
         @Autowired
