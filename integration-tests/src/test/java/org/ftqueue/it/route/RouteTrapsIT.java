@@ -39,6 +39,8 @@ class RouteTrapsIT extends RouteFixture {
     /** On a busy machine a 502 can be slow, and its job then waits for the deadline. */
     private static final WorkOptions SHORT_LIMIT = OPTIONS.withLimit(Duration.ofSeconds(5));
 
+    private static final Duration PACE = Duration.ofMillis(200);
+
     private PostingWorker worker;
     private CompletableFuture<Void> ended;
 
@@ -52,7 +54,10 @@ class RouteTrapsIT extends RouteFixture {
     }
 
     private WorkerClock startInVirtualTime(WorkOptions options) {
-        WorkerClock clock = new WorkerClock();
+        return startInVirtualTime(options, new WorkerClock());
+    }
+
+    private WorkerClock startInVirtualTime(WorkOptions options, WorkerClock clock) {
         start(options, closedAfter(clock.connect(ClientOptions.of(cluster.addresses()))));
         return clock;
     }
@@ -134,12 +139,13 @@ class RouteTrapsIT extends RouteFixture {
 
     @ParameterizedTest
     @ValueSource(ints = {429, 503})
-    void aBusyAnswerPausesOnlyItsQueue(int code) throws IOException {
+    void aFirstRefusalDelaysTheNextRequestOfItsQueueOnly(int code) throws IOException {
         serve(job ->
                 job.field("queue").equals("out") ? TestRoute.DONE : new Reply(code, "", Map.of("Retry-After", "1800")));
         ItemId first = push("a");
         ItemId second = push("b");
-        WorkerClock clock = startInVirtualTime(WorkOptions.of("jobs", "out").withUntilEmpty());
+        WorkerClock clock =
+                startInVirtualTime(WorkOptions.of("jobs", "out").withUntilEmpty(), new WorkerClock().alsoHolding(PACE));
 
         awaitTold("failed: HTTP " + code);
         client.push(QueueRef.of(Label.of("out")), List.of(Item.of("c"))).join();
@@ -149,27 +155,28 @@ class RouteTrapsIT extends RouteFixture {
         assertThat(status(first).dueAt().orElseThrow()).isAfter(Instant.now().plus(Duration.ofMinutes(20)));
         assertThat(status(second).state()).isEqualTo(ItemState.READY);
         assertThat(ended).isNotDone();
-        clock.pass(Duration.ofMinutes(1));
+        clock.pass(PACE);
         await().until(() -> route.jobs().size() == 3);
     }
 
-    /** It is due when the pause ends, and has kept its place at the front. */
+    /** The job is first in its queue, and the clock stands still after its first refusal. A 503 would count, since another job has succeeded. */
     @Test
-    void aJobThatIsAlwaysRefusedLetsOthersPass() throws IOException {
-        allowDeliveries(1_000);
+    void aRepeated429PausesNothingAndUsesUpNoAttempt() throws IOException {
         AtomicInteger refusals = new AtomicInteger();
         serve(job -> job.field("item").equals("good")
                 ? TestRoute.DONE
                 : new Reply(429, "", Map.of("Retry-After", refusals.incrementAndGet() == 1 ? "1" : "1800")));
         ItemId bad = push("bad");
-        WorkerClock clock = startInVirtualTime(OPTIONS);
-        await().until(() -> status(bad).failure().isPresent() && status(bad).state() == ItemState.READY);
-        ItemId good = push("good");
+        ItemId earlier = push("good");
+        WorkerClock clock = startInVirtualTime(OPTIONS, new WorkerClock().alsoHolding(PACE));
+        awaitTold("failed: HTTP 429");
+        clock.pass(PACE);
+        assertEndsAs(earlier, ItemState.DONE);
 
-        clock.pass(Duration.ofSeconds(1));
-        await().until(() -> refusals.get() == 2 && status(bad).state() == ItemState.DELAYED);
+        await().until(() -> refusals.get() == 2 && status(bad).state() != ItemState.LEASED);
 
-        assertEndsAs(good, ItemState.DONE);
+        assertEndsAs(push("good"), ItemState.DONE);
+        assertThat(status(bad).deliveries()).isZero();
         assertThat(status(bad).dueAt().orElseThrow()).isAfter(Instant.now().plus(Duration.ofMinutes(20)));
     }
 
@@ -278,16 +285,22 @@ class RouteTrapsIT extends RouteFixture {
     }
 
     @Test
-    void aRateLimitOnProbesDoesNotMakeTheApplicationAway() throws IOException {
+    void aRefusedProbeAfterA429StopsTheWorkerUntilAProbeIsAnswered() throws IOException {
         serve(job -> {
+            if (job.field("item").equals("good")) {
+                return TestRoute.DONE;
+            }
             route.intercept(new Reply(429, ""));
-            return new Reply(429, "");
+            return new Reply(429, "", Map.of("Retry-After", "1800"));
         });
         push("a");
         start(OPTIONS, client);
 
-        awaitTold("failed: HTTP 429");
-        assertThat(worker.told()).doesNotContain("taking no jobs");
+        awaitTold("taking no jobs");
+        route.intercept(null);
+
+        assertEndsAs(push("good"), ItemState.DONE);
+        assertThat(worker.told()).containsSubsequence("failed: HTTP 429", "taking no jobs", "is ready");
     }
 
     @Test

@@ -21,7 +21,7 @@ public final class RemoteWork {
         /** It counts only after ten uncounted deliveries. */
         APPLICATION,
 
-        /** The job has not reached the application, so this never uses up a delivery. */
+        /** The application has not begun the job, so this never uses up a delivery. */
         NOBODY
     }
 

@@ -1,6 +1,5 @@
 package org.ftqueue.client;
 
-import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /**
@@ -8,6 +7,8 @@ import java.util.concurrent.Executor;
  * For FTQueue's own libraries, not for applications. Thread-safe; no method blocks.
  */
 public final class RemoteWorker {
+    private static final long PACE_MILLIS = 200;
+
     private static final RunPolicy POLICY = new RunPolicy() {
         @Override
         public boolean isInterruptible() {
@@ -43,8 +44,13 @@ public final class RemoteWorker {
         thread.execute(() -> loop.throttle().setLimit(slots));
     }
 
-    /** Takes nothing from the queue of this item for at least so long. */
-    public void pauseQueueOf(WorkItem item, Duration pause) {
-        thread.execute(() -> loop.throttle().pause(loop.waiting().sourceOf(item), pause.toMillis()));
+    /**
+     * Takes nothing from the queue of this refused item for 200 ms, unless the item has gone back uncounted before. An item keeps its place in
+     * the queue, so if each of its refusals began a pause, a few items could stop all others.
+     */
+    public void paceAfterRefusal(WorkItem item) {
+        if (item.uncountedDeliveries() == 0) {
+            thread.execute(() -> loop.throttle().pause(loop.waiting().sourceOf(item), PACE_MILLIS));
+        }
     }
 }

@@ -20,6 +20,14 @@ public final class WorkerClock {
     /** Confined to {@link #real}. */
     private final VirtualThread timers = new VirtualThread(clock);
 
+    private volatile long heldMillis = SHORTEST_TIMEOUT_MILLIS;
+
+    /** Makes the pauses of exactly this length wait for {@link #pass} too. */
+    public WorkerClock alsoHolding(Duration pause) {
+        heldMillis = pause.toMillis();
+        return this;
+    }
+
     /** Returns a client in this time. Only its connections keep the machine's. */
     public FtqClient connect(ClientOptions options) {
         return new FtqClient(new Dispatcher(
@@ -44,7 +52,7 @@ public final class WorkerClock {
 
         @Override
         public Timer schedule(long delayMillis, Runnable task) {
-            if (delayMillis < SHORTEST_TIMEOUT_MILLIS) {
+            if (delayMillis < SHORTEST_TIMEOUT_MILLIS && delayMillis != heldMillis) {
                 return real.schedule(Math.min(delayMillis, LONGEST_PAUSE_MILLIS), task);
             }
             CompletableFuture<Timer> timer =

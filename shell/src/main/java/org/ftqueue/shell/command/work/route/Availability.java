@@ -21,7 +21,7 @@ final class Availability implements AutoCloseable {
     private final Consumer<String> remarks;
     private final Thread thread = DaemonThreads.unstarted("route-probes", this::run);
     private final CompletableFuture<Void> firstReady = new CompletableFuture<>();
-    private final Pauses pauses = new Pauses();
+    private final ProbeTimes times = new ProbeTimes(System::nanoTime);
 
     private Consumer<Boolean> setPaused = pause -> {};
     private boolean away = true;
@@ -64,6 +64,12 @@ final class Availability implements AutoCloseable {
         }
     }
 
+    /** Notes a 429. A probe follows, for which nobody waits. */
+    synchronized void rateLimited() {
+        times.rateLimited();
+        notifyAll();
+    }
+
     /** Blocks until a new probe has ended, unless the application is known to be away. */
     synchronized void check() throws InterruptedException {
         doubt();
@@ -79,8 +85,8 @@ final class Availability implements AutoCloseable {
     }
 
     /** Notes that a job has got an outcome. */
-    void answered() {
-        pauses.reset();
+    synchronized void answered() {
+        times.jobAnswered();
     }
 
     private void run() {
@@ -95,24 +101,21 @@ final class Availability implements AutoCloseable {
 
     /** Blocks until a probe is due, and returns whether the application is away. */
     private synchronized boolean awaitNeed() throws InterruptedException {
-        while (wanted <= begun && !hasPausedEnough()) {
-            TimeUnit.NANOSECONDS.timedWait(this, away ? pauses.leftNanos() : Long.MAX_VALUE);
+        while (wanted <= begun && times.nanosUntilDue(away) > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, times.nanosUntilDue(away));
         }
         begun++;
+        times.probeBegins(away);
         return away;
-    }
-
-    private boolean hasPausedEnough() {
-        return away && pauses.leftNanos() <= 0;
     }
 
     /** An application that returns may be a new version, so it must prove again that it checks the secret. */
     private void probe(boolean wasAway) throws InterruptedException {
         Exchange probe = client.probe(true);
-        if (!wasAway && probe.kind() == Exchange.Kind.BUSY) {
-            // A rate limit refuses probes too.
-            foundReady();
-        } else if (!probe.isDone()) {
+        if (probe.kind() == Exchange.Kind.BUSY) {
+            rateLimited();
+        }
+        if (!probe.isDone()) {
             foundAway(probe.describe(), probe.retryAfter());
         } else if (wasAway && client.probe(false).isDone()) {
             String problem =
@@ -130,7 +133,7 @@ final class Availability implements AutoCloseable {
     private synchronized void foundAway(String problem, Optional<Duration> retryAfter) {
         ended++;
         away = true;
-        pauses.begin(retryAfter);
+        times.probeFailed(retryAfter);
         setPaused.accept(true);
         notifyAll();
         String kind = problem.split(": ", 2)[0];

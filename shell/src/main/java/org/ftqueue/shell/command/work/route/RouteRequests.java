@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Future;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.ftqueue.api.Label;
 import org.ftqueue.client.RemoteWork;
 import org.ftqueue.client.RemoteWork.AttemptFailure;
@@ -34,8 +34,7 @@ final class RouteRequests implements AutoCloseable {
     private final RequestTurns turns = new RequestTurns();
     private final Capacity capacity;
     private final Thread capacityProbes;
-    private final BusyQueues busyQueues = new BusyQueues();
-    private volatile BiConsumer<WorkItem, Duration> pauseQueue = (item, pause) -> {};
+    private volatile Consumer<WorkItem> pace = item -> {};
 
     RouteRequests(
             RouteClient client, RouteAddress address, Availability availability, RouteHost host, WorkOptions options) {
@@ -48,9 +47,9 @@ final class RouteRequests implements AutoCloseable {
         this.capacityProbes = DaemonThreads.unstarted("route-capacity", () -> capacity.watch(client));
     }
 
-    /** Sets the slots of this worker and pauses its queues from now on. Call it once, before the worker starts. */
+    /** Sets the slots of this worker and paces its queues from now on. Call it once, before the worker starts. */
     void control(RemoteWorker worker) {
-        pauseQueue = worker::pauseQueueOf;
+        pace = worker::paceAfterRefusal;
         capacity.control(worker::setSlots);
         capacityProbes.start();
     }
@@ -94,7 +93,6 @@ final class RouteRequests implements AutoCloseable {
             throw failure(item, exchange, startNanos, alone);
         }
         turns.clear(item);
-        busyQueues.answered(item.queue(), item.id());
         availability.answered();
         return exchange.answer().get();
     }
@@ -127,19 +125,20 @@ final class RouteRequests implements AutoCloseable {
 
     private AttemptFailure failure(WorkItem item, Exchange exchange, long startNanos, boolean alone) {
         Exchange.Kind kind = exchange.kind();
-        boolean away = isAway(item, startNanos);
-        if (!away
-                && (kind == Exchange.Kind.BUSY || kind == Exchange.Kind.UNAVAILABLE || kind == Exchange.Kind.UNSENT)) {
-            busyQueues
-                    .refused(item.queue(), item.id(), exchange.retryAfter())
-                    .ifPresent(pause -> pauseQueue.accept(item, pause));
+        if (kind == Exchange.Kind.BUSY || kind == Exchange.Kind.UNAVAILABLE || kind == Exchange.Kind.UNSENT) {
+            pace.accept(item);
         }
+        if (kind == Exchange.Kind.BUSY) {
+            availability.rateLimited();
+        }
+        // No probe can change what becomes of a job after a 429.
+        boolean away = kind != Exchange.Kind.BUSY && isAway(item, startNanos);
         if (away && (kind == Exchange.Kind.BAD_GATEWAY || exchange.keeps() != Keeps.NOTHING)) {
             turns.suspect(item);
         }
         Blame blame = switch (kind) {
-            case UNSENT -> Blame.NOBODY;
-            case BUSY, UNAVAILABLE -> away ? Blame.APPLICATION : Blame.UNCLEAR;
+            case UNSENT, BUSY -> Blame.NOBODY;
+            case UNAVAILABLE -> away ? Blame.APPLICATION : Blame.UNCLEAR;
             case BROKEN, BAD_GATEWAY, TIMEOUT -> !away ? Blame.JOB : alone ? Blame.UNCLEAR : Blame.APPLICATION;
             case OTHER, OUTCOME -> away ? Blame.APPLICATION : Blame.JOB;
         };
