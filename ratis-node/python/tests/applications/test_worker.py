@@ -163,6 +163,11 @@ class WorkerTest(WithProject):
             for item, reason in zip(ended, ("Exit: 3", "CancelledError", "Exit: 3", "KeyError: 7", "^never"), strict=True):
                 self.assertRegex(item.failure.reason, reason)
 
+    def test_a_worker_whose_only_job_went_back_for_a_missing_module_exits_with_code_7(self):
+        self.write("shop.py", START, "@task()\ndef resize():\n    import pillow_heif")
+        self.push("shop.resize")
+        self.assertRegex(self.work("--until-empty", code=7), "error: .*finished no job.*No module named 'pillow_heif'\n$")
+
     def test_an_import_is_outside_the_timeout_and_a_coroutine_that_blocks_is_killed(self):
         self.write("shop.py", START, LIMITS, "time.sleep(1.2)")
         self.push("shop.patient", "a" * 1_000_000)

@@ -156,6 +156,24 @@ class JobEndsTest(WithEndlessQueue):
         self.fake.reply_to = long_job_comes_back
         self.assertEqual(self.work("threads", handler, parallel=2, count=5), [ACK] * 3 + [UNCOUNTED] * 2)
 
+    def test_a_worker_that_has_finished_no_job_logs_its_faults_as_one_error(self):
+        def errors(*ends):
+            left = list(ends)
+
+            def handler(item):
+                if end := left.pop(0):
+                    raise end("no pillow")
+
+            with self.assertLogs("ftqueue") as logged, suppress(WorkerFaultError):
+                self.work("threads", handler, count=len(ends))
+            return [each.getMessage() for each in logged.records if each.levelname == "ERROR"]
+
+        (line,) = errors(*[ImportError] * 7)
+        self.assertRegex(line, "finished no job.* 3 times.*ImportError: no pillow")
+        (line,) = errors(*[WorkerFaultError] * 4)
+        self.assertIn("the worker has ended", line)
+        self.assertEqual(errors(ImportError, ImportError, KeyError, KeyError) + errors(None, *[ImportError] * 4), [])
+
     def test_a_returned_text_is_reported_once(self):
         for mode, returned in zip(MODES, ("4", b"4", "4"), strict=True):
             with self.assertLogs("ftqueue") as logged:

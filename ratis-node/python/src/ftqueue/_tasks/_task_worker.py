@@ -5,6 +5,7 @@ import logging
 import os
 import socket
 import stat
+import sys
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import nullcontext, suppress
 from contextvars import copy_context
@@ -27,6 +28,9 @@ from ..errors import RejectedError
 from ._hooks import Hooks
 from ._periodic import Periodic, Schedules
 from ._task_queues import TaskQueues
+
+#: The exit code that `ftq` has for a wrong configuration.
+_BROKEN_DEPLOYMENT = 7
 
 log = logging.getLogger("ftqueue")
 
@@ -52,7 +56,10 @@ class TaskWorker:
     each_minute: Callable[[], None] = lambda: None
 
     def work(self, queues: Sequence[str], given: Mapping[str, Any], launch: Launch | None = None, preload: bool = False) -> None:
-        """Works like `Client.work` with the `given` options. Handler processes are forks with `preload`, or without `launch`."""
+        """Works like `Client.work` with the `given` options. Handler processes are forks with `preload`, or without `launch`.
+
+        With `launch` the process is our command's, and exits with code 7 if its jobs only went back for faults of the worker.
+        """
         # A job can go to another queue than that of its task.
         holds_takes = all(each.limits.max_deliveries != 1 for each in self.tasks)
         application = Application(
@@ -79,6 +86,9 @@ class TaskWorker:
             with schedules.maintained(), nullcontext() if options.in_processes else self.hooks.around_process():
                 log.info("the worker takes jobs from %s", ", ".join(queues))
                 self.cluster.client.work(queues, handler, **given)
+        if launch and (report := application.faults.report()):
+            print(f"error: {report}", file=sys.stderr)
+            sys.exit(_BROKEN_DEPLOYMENT)
 
     def _handle(self, inherits: bool, item: WorkItem) -> None:
         context = copy_context() if inherits else run_of(item).span_context.copy()

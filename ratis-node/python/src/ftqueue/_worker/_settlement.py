@@ -43,6 +43,7 @@ log = logging.getLogger("ftqueue")
 class Owner(Protocol):
     """The part of a Worker that its settlement uses."""
 
+    _failure: Exception | None
     _last_take: int
     _waiting: WaitingResults
 
@@ -153,6 +154,7 @@ class Settlement:
         """Notes the reply to an acknowledgement."""
         self._note_result(run, kept)
         self._excuses.succeeded(run.item, run.take)
+        self._options.application.faults.job_finished()
         self._full.succeeded(run.item.group)
 
     def _note_result(self, run: Run, kept: bool | None, why: str = "its queue has no keep_done, or space is short") -> None:
@@ -273,6 +275,9 @@ class Settlement:
             log.warning("item %s goes back uncounted, to read whether its checkpoint is stored: %s", str(run), why)
         elif not at_checkpoint:
             log.warning("item %s goes back uncounted: %s", str(run), self._reason(run, why))
+        # A worker that ends for its faults has an error of its own.
+        if cause is Cause.WORKER_FAULT and not stops and not self._worker._failure:
+            self._options.application.faults.job_returned(why)
         if not ((stops or at_checkpoint) and run.has_saved and not seconds and await self._hand_over(run)):
             # A stop is no failure of the job.
             reason = "" if cause in (Cause.INTERRUPTED, Cause.FAILED) else with_frames(describe(why), why)

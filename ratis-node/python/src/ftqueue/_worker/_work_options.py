@@ -4,12 +4,13 @@ import math
 import random
 from collections.abc import Callable
 from contextlib import AbstractContextManager, nullcontext
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Protocol
 
 from .. import commands
 from ..commands import Duration, Queues
 from ._deaths import Reporter, log_death
+from ._deployment import DeploymentFaults
 from ._limits import backoff_seconds, timeout_seconds
 from ._once.known import Listing, given
 from ._relaunch import Launch
@@ -42,6 +43,8 @@ class Application:
     holds_takes: bool = True
     #: Runs on the thread of that sweep.
     each_minute: Callable[[], None] = lambda: None
+    #: The worker notes its faults here, and a command chooses its exit code by them.
+    faults: DeploymentFaults = field(default_factory=DeploymentFaults)
 
 
 def _limit(what: str, most: int | None) -> float:

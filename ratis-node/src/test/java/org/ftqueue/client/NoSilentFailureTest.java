@@ -21,6 +21,8 @@ import org.ftqueue.api.UserName;
 import org.ftqueue.env.Randomness;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whatever a client or worker drops or gives up reaches its caller, or else the log. */
 @SuppressWarnings("FutureReturnValueIgnored") // That is the subject.
@@ -43,6 +45,26 @@ class NoSilentFailureTest extends WorkerFixture {
         }
         client.close();
         cluster.pass(MINUTE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"class, 1", "queue, 1", "class after a success, 0", "failure, 0", "reported fault, 0"})
+    void aWorkerThatGoesOnWithoutFinishingAJobLogsItsFaultsOnce(String how, int errors) {
+        push(how.endsWith("success") ? "good" : "a", "b", "c", "d");
+        work(JOBS, 0, item -> {
+            switch (item.text().equals("good") ? "" : how) {
+                case "class", "class after a success" -> throw new NoClassDefFoundError("Converter");
+                case "queue" -> item.push("missing", "result");
+                case "failure" -> throw new IllegalStateException("on purpose");
+                case "reported fault" -> throw new WorkerFaultException("no converter");
+                default -> note(item);
+            }
+        });
+        cluster.pass(5 * SECOND);
+        assertThat(heard).hasSizeGreaterThanOrEqualTo(3);
+        assertThat(log.lines)
+                .filteredOn(line -> line.contains("has finished no job"))
+                .hasSize(errors);
     }
 
     @Test

@@ -543,6 +543,9 @@ final class HeldItem {
         } else {
             back.accept(true);
         }
+        if (cause == Cause.WORKER_FAULT && event.blame() == RemoteWork.Blame.UNCLEAR) {
+            loop.returnedForFault(why);
+        }
     }
 
     /** Waits a moment for a handler that still runs, so that the next delivery does not run beside it. */

@@ -63,6 +63,11 @@ final class LoggedWork implements WorkListener {
     }
 
     @Override
+    public void deploymentBroken(String why, Throwable fault) {
+        LOG.log(Level.ERROR, why, fault);
+    }
+
+    @Override
     public void stopped(WorkItem item) {
         LOG.log(Level.INFO, name(item) + " has stopped with its worker, and goes on from its checkpoints");
     }

@@ -93,6 +93,17 @@ public interface WorkListener {
         new LoggedWork().leftInQueue(why);
     }
 
+    /**
+     * The worker has finished no job, and has given jobs back three times for a fault of its own, such as a missing class. It goes on.
+     * Called at most once. By default this logs an error.
+     *
+     * @param why the cause and the remedy, in one line
+     * @param fault the last of these faults
+     */
+    default void deploymentBroken(String why, Throwable fault) {
+        new LoggedWork().deploymentBroken(why, fault);
+    }
+
     /** The worker stops, and has given the item back at a checkpoint or step. That uses up no delivery, and is no failure. */
     default void stopped(WorkItem item) {
         new LoggedWork().stopped(item);

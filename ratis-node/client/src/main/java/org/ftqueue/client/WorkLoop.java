@@ -52,6 +52,7 @@ final class WorkLoop {
     private final WaitingResults waiting;
     private final WorkThrottle throttle;
     private final Excuses excuses = new Excuses();
+    private final DeploymentFaults deployment = new DeploymentFaults();
     private final FullGroups fullGroups = new FullGroups();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -414,6 +415,7 @@ final class WorkLoop {
     /** The cluster has accepted the acknowledgement of an item from the take with this number. */
     void succeeded(WorkItem item, long take) {
         excuses.succeeded(item, take);
+        deployment.jobFinished();
         fullGroups.succeeded(item.group());
         worked();
     }
@@ -429,6 +431,13 @@ final class WorkLoop {
             fail(fault);
         } else {
             thread.execute(this::next);
+        }
+    }
+
+    /** Notes that an item goes back uncounted for a fault of the worker. A worker that ends for its faults has an error of its own. */
+    void returnedForFault(Throwable why) {
+        if (!isStopped() && deployment.jobReturned()) {
+            tell(hearing -> hearing.deploymentBroken(DeploymentFaults.REPORT, why));
         }
     }
 

@@ -224,6 +224,11 @@ final class WorkReport implements WorkListener, AutoCloseable {
     }
 
     @Override
+    public void deploymentBroken(String why, Throwable fault) {
+        remark(why + ": " + reason(fault));
+    }
+
+    @Override
     public void resultNotKept(WorkItem item, String why) {
         remark(name(item) + " is done, but its " + (posts ? "result" : "output") + " is not kept: " + why);
     }
