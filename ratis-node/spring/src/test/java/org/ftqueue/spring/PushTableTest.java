@@ -8,15 +8,20 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.testing.InMemoryFtq;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -171,6 +176,13 @@ class PushTableTest {
             order(cell, item);
         }
 
+        @FtqWorker("fails")
+        void fails(String target, WorkItem item) throws Exception {
+            Placed order = new Placed(Place.AFTER_COMMIT_LISTENER, () -> jobs.pushResult(item, target, "receipt"));
+            jobs.once(item, "order", () -> events.publishEvent(order));
+            throw new OnPurpose();
+        }
+
         void order(int number, @Nullable WorkItem item) {
             Cell cell = CELLS.get(number);
             FirstRun run = item != null && item.deliveries() == 1 ? cell.firstRun() : FirstRun.SUCCEEDS;
@@ -223,17 +235,42 @@ class PushTableTest {
         "true,true,true", "true,false,true", "true,true,false", "true,false,false"
     })
     void eachCellHasItsJobs(boolean jpa, boolean autoCommit, boolean outbox) {
-        TransactionsTest.application(outbox)
+        shop(outbox)
                 .withConfiguration(
                         jpa ? AutoConfigurations.of(HibernateJpaAutoConfiguration.class) : AutoConfigurations.of())
                 .withPropertyValues("spring.datasource.hikari.auto-commit=" + autoCommit)
-                .withBean(Services.class)
-                .withBean(Listeners.class)
-                .withBean(Shop.class)
                 .run(context -> {
                     assertThat(wrongCells(context)).isEmpty();
                     assertThatAPushAfterARollbackArrivesOrIsAnError(context);
                 });
+    }
+
+    @Test
+    void thePushOfAListenerThatAFailedRunCannotSendIsAnError() {
+        List<String> errors = new CopyOnWriteArrayList<>();
+        Logger log = Logger.getLogger("org.ftqueue.client.Worker");
+        log.setFilter(line -> line.getLevel().equals(Level.SEVERE) && !errors.add(line.getMessage()));
+        try {
+            shop(false).run(context -> {
+                InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
+                ftq.push("fails", "jobs");
+                ftq.runDueJobs();
+                assertThat(ftq.texts("jobs")).containsExactly("receipt");
+                assertThat(errors).isEmpty();
+                ftq.push("fails", "missing");
+                ftq.runDueJobs();
+                assertThat(errors).singleElement().asString().contains("a commit hook of once");
+            });
+        } finally {
+            log.setFilter(null);
+        }
+    }
+
+    private static ApplicationContextRunner shop(boolean outbox) {
+        return TransactionsTest.application(outbox)
+                .withBean(Services.class)
+                .withBean(Listeners.class)
+                .withBean(Shop.class);
     }
 
     private static List<String> wrongCells(BeanFactory beans) {
