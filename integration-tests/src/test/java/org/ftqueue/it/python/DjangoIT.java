@@ -19,7 +19,6 @@ import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.ShellSession;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -52,18 +51,16 @@ class DjangoIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
-    private TestCluster cluster;
-
-    @BeforeEach
-    void takeTheCluster() {
-        SharedCluster.PROCESSES.destroyQueues();
-        cluster = SharedCluster.PROCESSES.take();
+    private static TestCluster emptied(SharedCluster shared) {
+        shared.destroyQueues();
+        return shared.take();
     }
 
     @Test
     void theTestsOfTheBackendPass() throws Exception {
         Postgres postgres = SharedDatabases.postgres();
         MySql mySql = SharedDatabases.mariaDb();
+        TestCluster cluster = emptied(SharedCluster.ONE_NODE);
         try (ShellSession shell = new ShellSession(directory, cluster.addresses())) {
             shell.set("POSTGRES_URL", postgres.url());
             shell.set("MYSQL_URL", mySql.url() + "&allowPublicKeyRetrieval=true");
@@ -103,6 +100,7 @@ class DjangoIT {
     }
 
     private void runTheShop(DatabaseServer database, String query) throws Exception {
+        TestCluster cluster = emptied(SharedCluster.PROCESSES);
         try (ShellSession shell = new ShellSession(directory, cluster.addresses())) {
             String site = "127.0.0.1:" + FreePorts.take(1).remove();
             shell.set(
