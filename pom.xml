@@ -44,7 +44,6 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jline.version>3.30.16</jline.version>
     <progressbar.version>0.10.2</progressbar.version>
-    <ascii-table.version>1.12.1</ascii-table.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <pcollections.version>4.0.2</pcollections.version>
     <re2j.version>1.8</re2j.version>
@@ -288,11 +287,6 @@
         <groupId>org.jline</groupId>
         <artifactId>jline</artifactId>
         <version>${jline.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.freva</groupId>
-        <artifactId>ascii-table</artifactId>
-        <version>${ascii-table.version}</version>
       </dependency>
       <dependency>
         <groupId>de.siegmar</groupId>

@@ -18,7 +18,7 @@ public final class Fitting {
     /**
      * A column before it is fitted.
      *
-     * @param width     of its widest cell or its header, in characters
+     * @param width     of its widest cell or its header, in columns of the terminal
      * @param rank      the highest is left out first, and of equal ones the last; 0 stays
      * @param shortened whether its cells may be cut
      */

@@ -45,7 +45,7 @@ public final class StatusLine implements AutoCloseable {
         if (!text.equals(drawn)) {
             String line = Visible.line(text);
             int room = columns.get().orElse(USUAL_COLUMNS) - 1;
-            terminal.print(CLEAR + line.substring(0, Math.min(line.length(), room)));
+            terminal.print(CLEAR + DisplayWidth.cut(line, room));
             terminal.flush();
             drawn = text;
         }

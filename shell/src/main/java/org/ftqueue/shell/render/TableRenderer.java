@@ -1,9 +1,7 @@
 package org.ftqueue.shell.render;
 
-import com.github.freva.asciitable.AsciiTable;
-import com.github.freva.asciitable.Column;
-import com.github.freva.asciitable.HorizontalAlign;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -11,8 +9,6 @@ import java.util.stream.IntStream;
 /** Tables for people. A single value stands alone: a box around one number helps nobody. */
 final class TableRenderer {
     private static final int HASH_DIGITS = 16;
-    /** Longer ones are broken into lines where nothing else limits them. */
-    private static final int LONGEST_TEXT = 200;
     /** A bar between two blanks. */
     private static final int BETWEEN = 3;
 
@@ -30,20 +26,20 @@ final class TableRenderer {
             return;
         }
         List<Fitting.Fit> fits = fits(result, shown, columns);
-        Column[] drawn = fits.stream()
-                .map(fit -> new Column()
-                        .header(Fitting.cut(result.columns().get(fit.index()).header(), fit.width()))
-                        .headerAlign(align(result.rows(), fit.index()))
-                        .dataAlign(align(result.rows(), fit.index()))
-                        .maxWidth(LONGEST_TEXT))
-                .toArray(Column[]::new);
-        String[][] data = result.rows().stream()
-                .map(row -> fits.stream()
-                        .map(fit -> Fitting.cut(shownText(row.get(fit.index())), fit.width()))
-                        .toArray(String[]::new))
-                .toArray(String[][]::new);
-        Character[] border = AsciiTable.BASIC_ASCII_NO_DATA_SEPARATORS_NO_OUTSIDE_BORDER;
-        AsciiTable.getTable(border, drawn, data).lines().forEach(line -> out.print(trimmed(line, columns) + "\n"));
+        boolean[] leftAligned = new boolean[fits.size()];
+        for (int i = 0; i < leftAligned.length; i++) {
+            leftAligned[i] = isText(result.rows(), fits.get(i).index());
+        }
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(fits.stream()
+                .map(fit -> DisplayWidth.cut(result.columns().get(fit.index()).header(), fit.width()))
+                .toList());
+        for (List<Cell> row : result.rows()) {
+            rows.add(fits.stream()
+                    .map(fit -> DisplayWidth.cut(shownText(row.get(fit.index())), fit.width()))
+                    .toList());
+        }
+        TableLines.of(leftAligned, rows).forEach(line -> out.print(trimmed(line, columns) + "\n"));
     }
 
     /** The rule below the header is one character longer than the rows, and must not reach the terminal's last column. */
@@ -66,10 +62,10 @@ final class TableRenderer {
 
     private static int width(Result result, int column) {
         int cells = result.rows().stream()
-                .mapToInt(row -> shownText(row.get(column)).length())
+                .mapToInt(row -> DisplayWidth.of(shownText(row.get(column))))
                 .max()
                 .orElse(0);
-        return Math.max(cells, result.columns().get(column).header().length());
+        return Math.max(cells, DisplayWidth.of(result.columns().get(column).header()));
     }
 
     private static String shownText(Cell cell) {
@@ -83,10 +79,6 @@ final class TableRenderer {
             return millis.withUnit();
         }
         return cell instanceof Cell.Absent ? "-" : Cell.visible(cell.display());
-    }
-
-    private static HorizontalAlign align(List<List<Cell>> rows, int column) {
-        return isText(rows, column) ? HorizontalAlign.LEFT : HorizontalAlign.RIGHT;
     }
 
     /** An address without its end is of no use; it is left out instead. Labels and items are what the table is about. */

@@ -88,6 +88,22 @@ class RendererTest {
     }
 
     @Test
+    void tablesCountTheColumnsOfTheTerminal() {
+        Result labels = new Table<String>()
+                .column(Column.everywhere("label"), label -> label)
+                .column(Column.everywhere("n"), label -> 1)
+                .of("queues", List.of("日本語のキュー", "mail📧", "cafe\u0301"));
+        assertThat(printed(Format.TABLE, labels).lines())
+                .containsExactly(
+                        " label          | n",
+                        "----------------+---",
+                        " 日本語のキュー | 1",
+                        " mail📧         | 1",
+                        " cafe\u0301           | 1");
+        assertThat(printed(Format.TABLE, OptionalInt.of(16), labels)).contains(" 日本語の… | 1\n");
+    }
+
+    @Test
     void tablesShowControlCharactersRatherThanObeyThem() {
         assertThat(printed(Format.TABLE, ITEMS))
                 .contains("a,\"b\"\\n\\u001b[31m")

@@ -14,7 +14,7 @@ import org.ftqueue.shell.environment.ClusterView.Availability;
 import org.ftqueue.shell.environment.FullScreen.Emphasis;
 import org.ftqueue.shell.environment.FullScreen.Line;
 import org.ftqueue.shell.render.Cell;
-import org.ftqueue.shell.render.Fitting;
+import org.ftqueue.shell.render.DisplayWidth;
 
 /**
  * The picture of a sample: the cluster, its nodes, its queues, and what keys do. A pure function of what is to be seen
@@ -121,7 +121,7 @@ final class Drawing {
     List<Line> lines() {
         if (columns < FEWEST_COLUMNS || rows < FEWEST_ROWS) {
             String line = "needs " + FEWEST_COLUMNS + "x" + FEWEST_ROWS + ", this is " + columns + "x" + rows;
-            return List.of(new Line(Fitting.cut(line, columns), Emphasis.WARNING));
+            return List.of(new Line(DisplayWidth.cut(line, columns), Emphasis.WARNING));
         }
         List<Line> lines = body();
         while (lines.size() < rows - FOOTER) {
@@ -212,7 +212,7 @@ final class Drawing {
             lines.add(new Line(texts.get(i + 1), well ? Emphasis.NONE : Emphasis.WARNING));
         }
         if (cut) {
-            lines.add(Line.of(Fitting.cut("… and " + (all.size() - shown.size()) + " more nodes", columns)));
+            lines.add(Line.of(DisplayWidth.cut("… and " + (all.size() - shown.size()) + " more nodes", columns)));
         }
         return lines;
     }
@@ -279,7 +279,7 @@ final class Drawing {
 
     private Line footer() {
         if (view.help()) {
-            return new Line(Fitting.cut(KEYS, columns), Emphasis.TITLE);
+            return new Line(DisplayWidth.cut(KEYS, columns), Emphasis.TITLE);
         }
         int from = offset() + 1;
         int to = Math.min(offset() + queueRoom(), overview.rows().size());

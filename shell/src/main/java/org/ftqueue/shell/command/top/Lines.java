@@ -3,6 +3,7 @@ package org.ftqueue.shell.command.top;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.ftqueue.shell.render.DisplayWidth;
 import org.ftqueue.shell.render.Fitting;
 
 /** Rows of text under titles, as wide as they may be. */
@@ -42,23 +43,19 @@ final class Lines {
 
     private static int widest(Title title, List<List<String>> rows, int column) {
         return rows.stream()
-                .mapToInt(row -> length(row.get(column)))
+                .mapToInt(row -> DisplayWidth.of(row.get(column)))
                 .reduce(title.name().length(), Math::max);
     }
 
     private static String line(List<String> cells, List<Title> titles, List<Fitting.Fit> fits, int width) {
         StringBuilder line = new StringBuilder();
         for (Fitting.Fit fit : fits) {
-            String cell = Fitting.cut(cells.get(fit.index()), fit.width());
-            String blanks = " ".repeat(fit.width() - length(cell));
+            String cell = DisplayWidth.cut(cells.get(fit.index()), fit.width());
             line.append(line.length() == 0 ? "" : " ".repeat(BETWEEN));
-            line.append(titles.get(fit.index()).text() ? cell + blanks : blanks + cell);
+            line.append(
+                    DisplayWidth.pad(cell, fit.width(), titles.get(fit.index()).text()));
         }
-        return Fitting.cut(line.toString().stripTrailing(), width);
-    }
-
-    private static int length(String text) {
-        return text.codePointCount(0, text.length());
+        return DisplayWidth.cut(line.toString().stripTrailing(), width);
     }
 
     /** As many of these as fit in one line, the first ones first. */
@@ -66,10 +63,10 @@ final class Lines {
         StringBuilder line = new StringBuilder();
         for (String part : parts) {
             String more = (line.length() == 0 ? "" : "   ") + part;
-            if (length(line + more) <= width) {
+            if (DisplayWidth.of(line + more) <= width) {
                 line.append(more);
             }
         }
-        return line.length() == 0 ? Fitting.cut(parts.get(0), width) : line.toString();
+        return line.length() == 0 ? DisplayWidth.cut(parts.get(0), width) : line.toString();
     }
 }

@@ -14,6 +14,7 @@ import org.ftqueue.lab.causal.Dependency;
 import org.ftqueue.lab.causal.Version;
 import org.ftqueue.lab.causal.record.Recorded;
 import org.ftqueue.shell.render.Cell;
+import org.ftqueue.shell.render.DisplayWidth;
 
 /** What happens in data centres as lines with a column for each of them. Lines are asked for in the order of time. */
 final class StoryColumns {
@@ -116,9 +117,8 @@ final class StoryColumns {
     private static String line(String time, List<String> cells) {
         StringBuilder line = new StringBuilder(time);
         for (String cell : cells) {
-            String text = Cell.visible(cell);
-            String cut = text.length() > WIDTH - 1 ? text.substring(0, WIDTH - 2) + "…" : text;
-            line.append(" | ").append(cut).append(" ".repeat(WIDTH - 1 - cut.length()));
+            String cut = DisplayWidth.cut(Cell.visible(cell), WIDTH - 1);
+            line.append(" | ").append(DisplayWidth.pad(cut, WIDTH - 1, true));
         }
         return line.toString().stripTrailing();
     }
