@@ -73,11 +73,13 @@ public final class PromptLoop {
     }
 
     private boolean runLine(String line) {
+        TypedLines typed = new TypedLines(line);
         List<Statement> statements;
         try {
-            statements = LineParser.parse(LineSource.requireText(line));
+            LineSource.requireText(line);
+            statements = typed.parse();
         } catch (LineSyntaxException | Failure e) {
-            errors.failure(e.getMessage());
+            refuse(e.getMessage(), typed);
             return true;
         }
         Optional<String> mistake = statements.stream()
@@ -85,19 +87,32 @@ public final class PromptLoop {
                 .findFirst()
                 .or(() -> textAfterSemicolon(statements));
         if (mistake.isPresent()) {
-            errors.failure("the line was not run: " + mistake.get());
+            refuse("the line was not run: " + mistake.get(), typed);
             return true;
         }
-        for (Statement statement : statements) {
+        for (int i = 0; i < statements.size(); i++) {
+            Statement statement = statements.get(i);
             if (statement.leaves()) {
                 return false;
             }
             int code = runner.run(statement.words());
             // Who presses Ctrl-C means all that is left of the line.
             if (code == ExitCode.INTERRUPTED.code() || code != 0 && !statement.ignoreFailure()) {
+                int skipped = typed.skippedAfter(i);
+                if (skipped > 0) {
+                    errors.failure(
+                            "skipped the last " + (skipped == 1 ? "line" : skipped + " lines") + " of the paste");
+                }
                 break;
             }
         }
         return true;
+    }
+
+    private void refuse(String why, TypedLines typed) {
+        errors.failure(why);
+        if (typed.count() > 1) {
+            errors.failure("skipped all " + typed.count() + " lines");
+        }
     }
 }

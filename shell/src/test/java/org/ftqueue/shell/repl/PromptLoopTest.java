@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.text.TextLines;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PromptLoopTest {
     private final List<String> run = new ArrayList<>();
@@ -23,7 +25,7 @@ class PromptLoopTest {
     private PromptLoop loop(LineSource source) {
         LineRunner runner = words -> {
             run.add(String.join(" ", words));
-            return 0;
+            return words.contains("fails") ? 1 : 0;
         };
         return new PromptLoop(runner, List.of("a", "b", "push"), source, new PrintStream(err, true, UTF_8));
     }
@@ -61,5 +63,22 @@ class PromptLoopTest {
         loop(() -> Optional.ofNullable(lines.poll())).run();
         assertThat(run).containsExactly("b");
         assertThat(err.toString(UTF_8)).startsWith("ftq: the terminal sent something that is not UTF-8 text");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+    a⏎b fails; a⏎push 'two⏎lines'⏎b⏎⏎ | 2 | ftq: skipped the last 3 lines of the paste
+    a 'x⏎y' fails⏎b                   | 1 | ftq: skipped the last line of the paste
+    a⏎push {"a":1}⏎b⏎                 | 0 | ftq: skipped all 3 lines
+    a⏎b fails⏎# the end               | 2 | ""
+    -a fails⏎b                        | 2 | ""
+    a fails; b                        | 1 | ""
+    """)
+    void aPasteThatFailsCountsItsSkippedLines(String paste, int commands, String lastLine) throws IOException {
+        Deque<String> lines = new ArrayDeque<>(List.of(paste.replace('⏎', '\n')));
+        loop(() -> Optional.ofNullable(lines.poll())).run();
+        assertThat(run).hasSize(commands);
+        assertThat(err.toString(UTF_8).lines().reduce("", (first, second) -> second))
+                .isEqualTo(lastLine);
     }
 }
