@@ -36,7 +36,8 @@ final class HelpCommand extends ShellCommand {
             return ExitCode.APPLIED;
         }
         if (words.isEmpty() && shell.inputUse() == Invocation.InputUse.PROMPT) {
-            shell.output().tell(ShortHelp.SCREEN);
+            shell.output()
+                    .tell(HelpWidth.fit(ShortHelp.SCREEN, shell.environment().screen()));
             return ExitCode.APPLIED;
         }
         CommandLine command = own.root().commandLine();
