@@ -61,10 +61,6 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The tree of commands, ready to parse: value types, messages and help as this shell wants them. */
 final class CommandTree {
-    private static final int HELP_COLUMNS = 100;
-    /** The library cannot do with less. */
-    private static final int NARROWEST_HELP = 55;
-
     /**
      * A command below the root. The library finds names by reflection; they stand here because looking at all commands
      * takes as long as running most of them.
@@ -171,9 +167,10 @@ final class CommandTree {
         tree.setOut(new PrintWriter(environment.out(), true, StandardCharsets.UTF_8));
         tree.setErr(new PrintWriter(environment.err(), true, StandardCharsets.UTF_8));
         tree.setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF));
-        int columns = environment.screen().columns().orElse(HELP_COLUMNS);
-        tree.setUsageHelpWidth(Math.max(NARROWEST_HELP, Math.min(HELP_COLUMNS, columns)));
-        tree.setHelpSectionKeys(sections());
+        tree.setUsageHelpWidth(HelpWidth.USUAL_COLUMNS);
+        tree.setHelpSectionKeys(List.of(HelpWidth.SECTION));
+        HelpWidth fitted = new HelpWidth(sections(), environment.screen());
+        forEach(tree, command -> command.getHelpSectionMap().put(HelpWidth.SECTION, fitted));
         forEach(tree, CommandTree::configure);
         tree.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, HelpGroups::of);
         return tree;

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.ftqueue.shell.environment.Screen;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class HelpTest {
@@ -56,6 +59,18 @@ class HelpTest {
             assertThat(command.getUsageMessage().lines())
                     .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(100));
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {40, 80})
+    void helpFitsANarrowTerminalAndLosesNothing(int columns) {
+        HelpWidth usual = (HelpWidth) TREE.getHelpSectionMap().get(HelpWidth.SECTION);
+        HelpWidth narrow = new HelpWidth(usual.sections(), Screen.ofWidth(OptionalInt.of(columns)));
+        for (CommandLine command : all(TREE)) {
+            String help = narrow.render(command.getHelp());
+            assertThat(help.lines()).allMatch(line -> line.length() <= columns);
+            assertThat(help).isEqualToIgnoringWhitespace(command.getUsageMessage());
+        }
     }
 
     /** The library would break them, and leave a word or two on a line of their own. */
