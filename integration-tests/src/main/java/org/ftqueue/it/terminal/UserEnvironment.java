@@ -41,6 +41,8 @@ public record UserEnvironment(Map<String, String> variables) {
                         || name.startsWith("JAVA_TOOL")
                         || name.startsWith("LC_")
                         || name.equals("NO_COLOR"));
+        // A pager would wait for a key.
+        process.put("FTQ_PAGER", "");
         process.putAll(ClassArchive.variables(Distribution.ofSystemProperty()));
         variables.forEach((name, value) -> {
             if (value.isEmpty()) {

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shell on a terminal in front of a real cluster: keys go in, and what counts is what is on the screen. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -123,19 +122,6 @@ class InteractiveShellIT {
     }
 
     @Test
-    void anOpenQuoteGoesOnInTheNextLine() {
-        TerminalSession shell = DESK.shell();
-        shell.awaitCursorAfter("> ");
-        shell.type("queue create poems; queue push poems 'roses are\r");
-        shell.awaitCursorAfter("  > ");
-        shell.type("red'\r");
-        shell.awaitScreen("pushed");
-        shell.awaitCursorAfter("> ");
-        shell.type("queue pop poems\r");
-        shell.awaitScreen("roses are\\nred");
-    }
-
-    @Test
     void linesAreRememberedInTheNextSessionButNoSecrets() throws Exception {
         try (TerminalSession first = DESK.shell()) {
             first.awaitCursorAfter("> ");
@@ -166,8 +152,8 @@ class InteractiveShellIT {
     }
 
     @Test
-    void topFillsTheScreenAndGivesItBack() {
-        TerminalSession shell = DESK.shell();
+    void topFillsTheScreenAndGivesItBackAlsoOnAnUnknownTerminal() {
+        TerminalSession shell = DESK.terminal(80, 24, "xterm-nonesuch", DESK.environment());
         shell.awaitCursorAfter("> ");
         shell.type("qId 12345\r");
         shell.await("the answer", screen -> screen.lines().contains("-1"));
@@ -179,14 +165,7 @@ class InteractiveShellIT {
         shell.type("q");
         shell.awaitScreen("> qId 12345", "> top");
         DESK.awaitPrompt(shell);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"exit\r", CONTROL_D})
-    void leaving(String keys) {
-        TerminalSession shell = DESK.shell();
-        shell.awaitCursorAfter("> ");
-        shell.type(keys);
+        shell.type(CONTROL_D);
         assertThat(shell.awaitEnd()).isZero();
     }
 
@@ -243,13 +222,17 @@ class InteractiveShellIT {
     }
 
     @Test
-    void aDumbTerminalGetsNoEscapeSequences() {
+    void aDumbTerminalGetsNoEscapeSequencesAndSurvivesControlC() {
         TerminalSession shell = DESK.terminal(80, 24, "dumb", DESK.environment());
         DESK.awaitPrompt(shell);
         shell.type("cluster status\r");
         shell.awaitScreen("follower");
         DESK.awaitPrompt(shell);
-        shell.type("quit\r");
+        shell.type("watch 1h version\r");
+        shell.await("the first run", screen -> screen.lines().contains("0.9.0"));
+        shell.type(CONTROL_C);
+        DESK.awaitPrompt(shell);
+        shell.type("exit\r");
         assertThat(shell.awaitEnd()).isZero();
         assertThat(shell.transcript()).doesNotContain("\u001b");
     }
@@ -273,6 +256,22 @@ class InteractiveShellIT {
                         .matcher(plain.transcript())
                         .find())
                 .isFalse();
+    }
+
+    @Test
+    void longOutputGoesToThePagerWhichGetsControlC() {
+        String pager = "trap '' INT; wc -l; read key </dev/tty; echo read $key";
+        TerminalSession shell =
+                DESK.terminal(80, 24, Desk.XTERM, DESK.environment().with("FTQ_PAGER", pager));
+        DESK.awaitPrompt(shell);
+        shell.type("help all; echo after\r");
+        shell.await("the count of lines", screen -> screen.lines().stream().anyMatch(line -> line.matches(" *\\d+")));
+        shell.type(CONTROL_C);
+        shell.awaitScreen("^C");
+        shell.type("q\r");
+        shell.awaitScreen("read q");
+        shell.await("the next command", screen -> screen.lines().contains("after"));
+        assertThat(shell.screen().lines()).contains("^Cq");
     }
 
     @Test

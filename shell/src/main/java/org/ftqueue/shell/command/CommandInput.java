@@ -4,16 +4,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import org.ftqueue.shell.command.test.ReadingCommands;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.interactive.PlainShell;
 import org.ftqueue.shell.interactive.TerminalShell;
 import org.ftqueue.shell.interactive.Terminals;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Invocation.InputUse;
 import org.ftqueue.shell.repl.LineRunner;
-import org.ftqueue.shell.repl.LineSource;
-import org.ftqueue.shell.repl.PromptLoop;
 import org.jline.terminal.Terminal;
 import picocli.CommandLine;
 
@@ -40,7 +40,7 @@ record CommandInput(FtqRoot root, List<String> expressions, Optional<Path> file,
             throw withoutScript();
         }
         if (environment.terminal().output()) {
-            shell.output().tell(ShortHelp.greeting());
+            shell.output().tell(HelpWidth.fit(ShortHelp.greeting(), environment.screen()));
         }
         prompt(shell);
         return 0;
@@ -54,24 +54,16 @@ record CommandInput(FtqRoot root, List<String> expressions, Optional<Path> file,
     /** Reads from a person until they leave. */
     static void prompt(Invocation shell) throws IOException {
         Environment environment = shell.environment();
+        Function<Environment, LineRunner> lines = world -> FtqRoot.lines(shell.in(world), InputUse.PROMPT);
         Optional<Terminal> terminal = Terminals.open(environment);
         if (terminal.isEmpty()) {
-            plainPrompt(shell);
+            new PlainShell(environment, () -> Prompt.look(shell).prompt(), lines).run(CommandTree.names());
             return;
         }
         try (Terminal opened = terminal.get()) {
             CommandLine tree = FtqRoot.tree(environment);
             new TerminalShell(opened, environment, tree, shell::cluster, Prompt.look(shell))
-                    .run(world -> FtqRoot.lines(shell.in(world), InputUse.PROMPT));
+                    .run(lines, words -> ReadingCommands.includes(tree, words));
         }
-    }
-
-    private static void plainPrompt(Invocation shell) throws IOException {
-        Environment environment = shell.environment();
-        Supplier<String> prompt =
-                environment.terminal().output() ? () -> Prompt.look(shell).prompt() : () -> "";
-        LineRunner runner = FtqRoot.lines(shell, InputUse.PROMPT);
-        LineSource source = PromptLoop.plain(prompt, environment.lines(), environment.out());
-        new PromptLoop(runner, CommandTree.names(), source, environment.err()).run();
     }
 }

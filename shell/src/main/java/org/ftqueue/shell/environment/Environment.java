@@ -87,6 +87,11 @@ public record Environment(
         return new Environment(in, lines, out, err, terminal, variables, home, other, screen, state);
     }
 
+    /** Returns the same world, with another reader of its lines. */
+    public Environment withLines(BufferedReader other) {
+        return new Environment(in, other, out, err, terminal, variables, home, questions, screen, state);
+    }
+
     /** Returns the same with these variables added or replaced. */
     public Environment withVariables(Map<String, String> more) {
         Map<String, String> all = new HashMap<>(variables);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.shell.environment.FullScreen;
 import org.ftqueue.shell.environment.ShutdownHook;
+import org.ftqueue.shell.render.DisplayWidth;
 import org.jline.keymap.BindingReader;
 import org.jline.keymap.KeyMap;
 import org.jline.reader.EndOfFileException;
@@ -25,7 +26,6 @@ import org.jline.utils.NonBlockingReader;
  * whatever happens: also when the process is told to end while it draws.
  */
 final class AlternateScreen implements FullScreen {
-    private static final Size WHERE_IT_DOES_NOT_SAY = new Size(80, 24);
     /** Stands for keys that mean nothing here. */
     private static final Key IGNORED = new Key.Character('\0');
 
@@ -64,16 +64,16 @@ final class AlternateScreen implements FullScreen {
         for (char character = ' '; character <= '~'; character++) {
             keys.bind(new Key.Character(character), String.valueOf(character));
         }
-        bind(Motion.UP, Capability.key_up, "\033[A");
-        bind(Motion.DOWN, Capability.key_down, "\033[B");
-        bind(Motion.PAGE_UP, Capability.key_ppage, "\033[5~");
-        bind(Motion.PAGE_DOWN, Capability.key_npage, "\033[6~");
-        bind(Motion.HOME, Capability.key_home, "\033[H");
-        bind(Motion.END, Capability.key_end, "\033[F");
+        bind(Motion.UP, Capability.key_up, UsualKeys.UP);
+        bind(Motion.DOWN, Capability.key_down, UsualKeys.DOWN);
+        bind(Motion.PAGE_UP, Capability.key_ppage, List.of("\033[5~"));
+        bind(Motion.PAGE_DOWN, Capability.key_npage, List.of("\033[6~"));
+        bind(Motion.HOME, Capability.key_home, UsualKeys.HOME);
+        bind(Motion.END, Capability.key_end, UsualKeys.END);
     }
 
     /** Terminals do not always send what their description says. */
-    private void bind(Motion motion, Capability described, String usual) {
+    private void bind(Motion motion, Capability described, List<String> usual) {
         Key key = new Key.Move(motion);
         String sequence = KeyMap.key(terminal, described);
         if (sequence != null) {
@@ -93,8 +93,7 @@ final class AlternateScreen implements FullScreen {
     }
 
     private Size sizeNow() {
-        Size now = terminal.getSize();
-        return now.getColumns() > 0 && now.getRows() > 0 ? now : WHERE_IT_DOES_NOT_SAY;
+        return SizedTerminal.sizeOf(terminal);
     }
 
     @Override
@@ -121,10 +120,7 @@ final class AlternateScreen implements FullScreen {
     /** Titles are bars from edge to edge. */
     private String text(Line line) {
         boolean bar = line.emphasis() == Emphasis.TITLE;
-        return bar
-                ? line.text()
-                        + " ".repeat(Math.max(0, size.getColumns() - line.text().length()))
-                : line.text();
+        return bar ? DisplayWidth.pad(line.text(), size.getColumns(), true) : line.text();
     }
 
     private AttributedStyle style(Line line) {

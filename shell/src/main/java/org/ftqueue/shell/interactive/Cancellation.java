@@ -91,10 +91,10 @@ final class Cancellation implements LineRunner {
         return ExitCode.INTERRUPTED.code();
     }
 
-    /** Interrupts the command; nothing happens if none runs. Callable from any thread. */
-    synchronized void cancel() {
+    /** Interrupts the command; returns false if none runs. Callable from any thread. */
+    synchronized boolean cancel() {
         if (running == null) {
-            return;
+            return false;
         }
         if (running.cancelled().compareAndSet(false, true)) {
             told.cancelling();
@@ -102,5 +102,6 @@ final class Cancellation implements LineRunner {
         } else {
             running.second().complete(null);
         }
+        return true;
     }
 }

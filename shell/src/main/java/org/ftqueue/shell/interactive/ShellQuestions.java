@@ -5,7 +5,6 @@ import java.util.Optional;
 import org.ftqueue.shell.environment.Questions;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
-import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Terminal;
 
@@ -25,12 +24,10 @@ record ShellQuestions(Terminal terminal) implements Questions {
 
     private Optional<String> answer(String question, Character mask) throws InterruptedIOException {
         try {
-            return Optional.of(LineReaderBuilder.builder()
-                    .terminal(terminal)
-                    .variable(LineReader.DISABLE_HISTORY, true)
-                    .variable(LineReader.DISABLE_COMPLETION, true)
-                    .build()
-                    .readLine(question, mask));
+            LineOnTerminal reader = LineOnTerminal.of(terminal, false);
+            reader.setVariable(LineReader.DISABLE_HISTORY, true);
+            reader.setVariable(LineReader.DISABLE_COMPLETION, true);
+            return Optional.of(reader.readLine(question, mask));
         } catch (UserInterruptException e) {
             throw new InterruptedIOException();
         } catch (EndOfFileException noAnswer) {

@@ -12,7 +12,6 @@ import org.jline.reader.CompletingParsedLine;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReader.Option;
-import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.Reference;
 import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Attributes;
@@ -27,7 +26,7 @@ final class TerminalInputLine implements InputLine {
     private final Terminal terminal;
     private final boolean colour;
     private final Runnable afterwards;
-    private final LineReader reader;
+    private final LineOnTerminal reader;
     private final boolean echo;
 
     /**
@@ -40,20 +39,17 @@ final class TerminalInputLine implements InputLine {
         this.afterwards = afterwards;
         // What is typed before it is asked for would be shown twice.
         this.echo = terminal.echo(false);
-        this.reader = LineReaderBuilder.builder()
-                .terminal(terminal)
-                .appName("ftq")
-                // Quotes and backslashes are ordinary characters of what people write.
-                .parser((line, cursor, context) -> new WholeLine(line, cursor))
-                .completer((line, typed, candidates) -> beginnings.get().stream()
-                        .filter(beginning -> beginning.startsWith(typed.word()))
-                        .map(TerminalInputLine::candidate)
-                        .forEach(candidates::add))
-                .option(Option.DISABLE_EVENT_EXPANSION, true)
+        this.reader = LineOnTerminal.of(terminal, colour);
+        // Quotes and backslashes are ordinary characters of what people write.
+        reader.setParser((line, cursor, context) -> new WholeLine(line, cursor));
+        reader.setCompleter((line, typed, candidates) -> beginnings.get().stream()
+                .filter(beginning -> beginning.startsWith(typed.word()))
+                .map(TerminalInputLine::candidate)
+                .forEach(candidates::add));
+        reader.option(Option.DISABLE_EVENT_EXPANSION, true)
                 .option(Option.DISABLE_HIGHLIGHTER, true)
                 .option(Option.CASE_INSENSITIVE, true)
-                .variable(LineReader.ERRORS, 0)
-                .build();
+                .variable(LineReader.ERRORS, 0);
         reader.getWidgets().put(STOP, () -> {
             throw new UserInterruptException("");
         });

@@ -1,12 +1,11 @@
 package org.ftqueue.shell.interactive;
 
 import java.io.IOException;
-import java.io.PrintStream;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Environment;
@@ -34,17 +33,6 @@ import picocli.CommandLine;
  * prompt when it is not true any more. The terminal belongs to the caller.
  */
 public final class TerminalShell {
-    private static final List<String> COLOURS_OF_COMPLETION = List.of(
-            LineReader.COMPLETION_STYLE_STARTING,
-            LineReader.COMPLETION_STYLE_DESCRIPTION,
-            LineReader.COMPLETION_STYLE_GROUP,
-            LineReader.COMPLETION_STYLE_LIST_STARTING,
-            LineReader.COMPLETION_STYLE_LIST_DESCRIPTION,
-            LineReader.COMPLETION_STYLE_LIST_GROUP);
-
-    /** Longer than a command that was interrupted waits for its outcome. */
-    private static final Duration GRACE = Duration.ofSeconds(2);
-
     /** The widget of Ctrl-C. */
     private static final String CLEAR = "clear-what-was-typed";
 
@@ -78,7 +66,7 @@ public final class TerminalShell {
     }
 
     private LineReaderImpl reader() {
-        LineOnTerminal built = LineOnTerminal.of(terminal);
+        LineOnTerminal built = LineOnTerminal.of(terminal, colour);
         built.setParser(new LineSyntax());
         built.setCompleter((line, typed, candidates) -> complete(typed, candidates));
         built.setHistory(new KeptHistory());
@@ -90,9 +78,6 @@ public final class TerminalShell {
         built.setVariable(LineReader.SECONDARY_PROMPT_PATTERN, "  > ");
         // What does not begin as it was typed is no completion, only a guess.
         built.setVariable(LineReader.ERRORS, 0);
-        if (!colour) {
-            COLOURS_OF_COMPLETION.forEach(style -> built.setVariable(style, ""));
-        }
         KeptHistory.file(environment.state()).ifPresent(file -> built.setVariable(LineReader.HISTORY_FILE, file));
         built.getWidgets().put(CLEAR, () -> {
             // Without a new drawing, what Tab listed stays where the next prompt comes.
@@ -109,10 +94,18 @@ public final class TerminalShell {
      * Runs lines until the person leaves.
      *
      * @param lines makes what runs them, in a world whose questions are answered on this terminal
+     * @param mayPage accepts the words of a command whose output may go to the pager
      */
-    public void run(Function<Environment, LineRunner> lines) throws IOException {
-        Cancellation cancellation = new Cancellation(() -> lines(lines), GRACE, new Remarks(environment.err()));
-        Terminal.SignalHandler handler = terminal.handle(Terminal.Signal.INT, signal -> cancellation.cancel());
+    public void run(Function<Environment, LineRunner> lines, Predicate<List<String>> mayPage) throws IOException {
+        Pager pager = new Pager(terminal, environment);
+        Cancellation cancellation = PromptCommands.cancellable(
+                environment.withQuestions(new ShellQuestions(terminal)).withScreen(new ShellScreen(terminal, colour)),
+                world -> new PagedLines(world, pager, mayPage, lines));
+        Terminal.SignalHandler handler = terminal.handle(Terminal.Signal.INT, signal -> {
+            if (!pager.isShowing()) {
+                cancellation.cancel();
+            }
+        });
         LineSource source = this::nextLine;
         live.start();
         try {
@@ -130,19 +123,6 @@ public final class TerminalShell {
             live.close();
             terminal.handle(Terminal.Signal.INT, handler);
         }
-    }
-
-    private Cancellation.Lines lines(Function<Environment, LineRunner> lines) {
-        CancellableOutput out = new CancellableOutput(environment.out());
-        CancellableOutput err = new CancellableOutput(environment.err());
-        Environment world = environment
-                .withQuestions(new ShellQuestions(terminal))
-                .withScreen(new ShellScreen(terminal, colour))
-                .withOutput(out.stream(), err.stream());
-        return new Cancellation.Lines(lines.apply(world), () -> {
-            out.cut();
-            err.cut();
-        });
     }
 
     /**
@@ -205,7 +185,7 @@ public final class TerminalShell {
         List<String> before = typed.words().subList(0, typed.wordIndex());
         List<Suggestion> suggestions = completions.at(before, typed.word());
         // With notes each word takes a line, and JLine asks before it lists more than the screen holds.
-        boolean notesFit = suggestions.size() < terminal.getHeight() - 1;
+        boolean notesFit = suggestions.size() < SizedTerminal.sizeOf(terminal).getRows() - 1;
         for (Suggestion suggestion : suggestions) {
             String note = suggestion.note().isEmpty() || !notesFit ? null : Visible.line(suggestion.note());
             String word = suggestion.word();
@@ -217,24 +197,6 @@ public final class TerminalShell {
                     null,
                     null,
                     !word.endsWith("=") && !word.endsWith("/") && !word.endsWith(",")));
-        }
-    }
-
-    /** The terminal shows ^C in the middle of a line, but a prompt is drawn as if it started in the first column. */
-    private record Remarks(PrintStream err) implements Cancellation.Told {
-        @Override
-        public void cancelling() {
-            line("");
-        }
-
-        @Override
-        public void leftBehind(List<String> words) {
-            line("ftq: '" + words.get(0) + "' did not stop and was abandoned; it may still take effect");
-        }
-
-        private void line(String text) {
-            err.print(text + "\n");
-            err.flush();
         }
     }
 }

@@ -12,6 +12,7 @@ import org.ftqueue.shell.environment.InputLine;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
+import org.jline.utils.InfoCmp;
 
 /** The terminal of the process, if a line can be edited on it. */
 public final class Terminals {
@@ -28,6 +29,11 @@ public final class Terminals {
         String type = environment.variables().getOrDefault("TERM", "");
         if (!environment.terminal().interactive() || type.isEmpty() || type.equals(Terminal.TYPE_DUMB)) {
             return Optional.empty();
+        }
+        if (InfoCmp.getDefaultInfoCmp(type) == null) {
+            // For a type without terminfo, JLine would assume one that has no alternate screen and wraps lines
+            // differently.
+            InfoCmp.setDefaultInfoCmp(type, InfoCmp.getDefaultInfoCmp("xterm"));
         }
         return openSystem();
     }

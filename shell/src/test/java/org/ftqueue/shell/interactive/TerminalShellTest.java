@@ -70,7 +70,7 @@ class TerminalShellTest {
                 GLANCE);
         shell = new Thread(() -> {
             try {
-                tested.run(inside -> words -> run(inside, words));
+                tested.run(inside -> words -> run(inside, words), words -> false);
             } catch (IOException e) {
                 throw new AssertionError(e);
             }
@@ -172,6 +172,27 @@ class TerminalShellTest {
     void tabCompletesTheOnlyPossibility() throws Exception {
         type("queue lis\t\r");
         assertThat(ran.take()).containsExactly("queue", "list");
+    }
+
+    @Test
+    void eachUsualSequenceOfHomeEndAndDeleteWorks() throws Exception {
+        for (String homeAndEnd : List.of("[H [F", "OH OF", "[1~ [4~", "[7~ [8~")) {
+            String[] sequences = homeAndEnd.split(" ");
+            type("Xecho ab\033" + sequences[0] + "\033[3~\033" + sequences[1] + "c\033[D\033ODd\r");
+            assertThat(ran.take()).as(homeAndEnd).containsExactly("echo", "adbc");
+        }
+    }
+
+    @Test
+    void aTerminalWithoutASizeShowsTheLineAndItsCompletionsWithoutColours() throws Exception {
+        terminal.setSize(new Size(0, 0));
+        type("version\r");
+        ran.take();
+        type("queue pu\t\t\r\r");
+        assertThat(ran.take()).containsExactly("queue", "purge");
+        assertThat(screen.toString(StandardCharsets.UTF_8))
+                .contains("Add items at the tail")
+                .doesNotContainPattern("\033\\[([0-9;]*;)?(3|4|9|10)[0-8][0-9;]*m");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.ftqueue.shell.command.chat;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.Optional;
@@ -7,6 +8,7 @@ import org.ftqueue.api.UserName;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.InputLine;
+import org.ftqueue.shell.environment.InterruptibleLines;
 import org.ftqueue.shell.interactive.Terminals;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -48,8 +50,11 @@ final class ChatOpen extends ShellCommand {
         try (OpenChat user = new OpenChat(ChatUser.logIn(name, password, shell).untilClosed(), shell)) {
             Optional<InputLine> screen = screen(user, shell);
             if (screen.isEmpty()) {
-                StreamLines lines = new StreamLines(shell.environment().lines());
-                return converse(user, new DataView(shell.output()), talk -> talk.runAll(lines));
+                BufferedReader lines = InterruptibleLines.of(shell.environment().lines());
+                return converse(
+                        user,
+                        new DataView(shell.output()),
+                        talk -> talk.runAll(prompt -> Optional.ofNullable(lines.readLine())));
             }
             try (InputLine line = screen.get()) {
                 return converse(user, new PersonView(line, Clock.systemDefaultZone()), talk -> talk.run(line::read));

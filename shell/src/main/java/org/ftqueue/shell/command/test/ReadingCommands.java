@@ -6,9 +6,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
-/** The commands that change nothing and end by themselves, so that they can be repeated. A command that is not listed is not one. */
+/**
+ * The commands that change nothing and end by themselves. {@code expect} can repeat them, and the pager can drop their output. A command
+ * that is not listed is not one.
+ */
 public final class ReadingCommands {
     private static final Set<String> ALWAYS = Set.of(
             "access keys",
@@ -35,6 +39,7 @@ public final class ReadingCommands {
             "doctor",
             "echo",
             "group list",
+            "help",
             "local logs",
             "local status",
             "log dump",
@@ -75,6 +80,19 @@ public final class ReadingCommands {
         String name = name(command);
         return ALWAYS.contains(name)
                 || SOMETIMES.getOrDefault(name, parsed -> false).test(command);
+    }
+
+    /** Returns whether these words are such a command, or ask for help. Parses them with the whole tree, and runs nothing. */
+    public static boolean includes(CommandLine tree, List<String> words) {
+        try {
+            ParseResult parsed = tree.parseArgs(words.toArray(String[]::new));
+            while (parsed.hasSubcommand() && !parsed.isUsageHelpRequested()) {
+                parsed = parsed.subcommand();
+            }
+            return parsed.isUsageHelpRequested() || includes(parsed);
+        } catch (CommandLine.PicocliException mistake) {
+            return false;
+        }
     }
 
     /** Returns the words of a command without {@code ftq}, such as {@code queue size}. */

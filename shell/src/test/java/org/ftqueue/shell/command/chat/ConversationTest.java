@@ -22,6 +22,7 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.InterruptibleLines;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -131,7 +132,8 @@ class ConversationTest {
     @Test
     void theEndOfTheLoginEndsTheReading() throws IOException {
         try (PipedWriter silent = new PipedWriter()) {
-            StreamLines lines = new StreamLines(new BufferedReader(new PipedReader(silent)));
+            BufferedReader stream = InterruptibleLines.of(new BufferedReader(new PipedReader(silent)));
+            Conversation.Lines lines = prompt -> Optional.ofNullable(stream.readLine());
             CountDownLatch reading = new CountDownLatch(1);
             Thread elsewhere = new Thread(() -> {
                 try {
@@ -182,10 +184,9 @@ class ConversationTest {
 
     private Conversation.Lines typing(String... typed) {
         BufferedReader lines = new BufferedReader(new StringReader(String.join("\n", typed)));
-        StreamLines stream = new StreamLines(lines);
         return prompt -> {
             prompts.add(prompt);
-            return stream.next(prompt);
+            return Optional.ofNullable(lines.readLine());
         };
     }
 

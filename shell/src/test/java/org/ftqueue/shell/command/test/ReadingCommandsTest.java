@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,5 +49,19 @@ class ReadingCommandsTest {
             parsed = parsed.subcommand();
         }
         assertThat(ReadingCommands.includes(parsed)).isEqualTo(reads);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "queue items jobs, true",
+        "help all, true",
+        "queue pop --help, true",
+        "queue pop jobs, false",
+        "watch 1s queue list, false",
+        "source list.ftq, false",
+        "queue list --unknown, false"
+    })
+    void theTypedWordsDecideWhetherACommandMayPage(String line, boolean pages) {
+        assertThat(ReadingCommands.includes(TREE, List.of(line.split(" ")))).isEqualTo(pages);
     }
 }
