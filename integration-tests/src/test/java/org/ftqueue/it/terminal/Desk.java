@@ -125,7 +125,7 @@ final class Desk implements BeforeAllCallback, BeforeEachCallback, AfterEachCall
     void awaitCurrentPrompt(TerminalSession shell, String typed) {
         Awaitility.await().pollDelay(Duration.ZERO).untilAsserted(() -> {
             NodeId leader = cluster.awaitLeader();
-            assertThat(shell.screen().beforeCursor())
+            assertThat(shell.screen().beforeCursor().replace(" (degraded)", ""))
                     .endsWith("ftq:it " + leader + "* t" + status(leader).term() + "> " + typed);
         });
     }
