@@ -232,16 +232,20 @@ class PostgresTest(InDjango, PostgresCases, PushTable, TestCase):
         self.assert_counts(table, [json.loads(each)["args"][0] for each in tasks])
         self.assert_refused("transaction of its own", lambda item: transact(item, table[-1]._replace(once=True), self.fail))
 
-    def test_a_repeated_run_looks_only_into_the_aliases_that_once_has_used(self):
-        self.addCleanup(_once._source.cache_clear)
-        _once._source.cache_clear()
-        testing.call(lambda _: once("a", lambda: None, using="pooled"), "")
+    def test_a_repeated_run_looks_only_into_the_aliases_with_a_table(self):
+        sql("DROP TABLE IF EXISTS ftq_once", "sqlite")
         self.client.destroy(self.client.create("default"))
         credit.enqueue("default")
-        with mock.patch.object(_once._Alias, "connect", autospec=True, side_effect=_once._Alias.connect) as connect:
-            call_command("ftqueue_worker", "--queue", "default", "--count", "2", "--backoff", "1ms", verbosity=0)
-        by_runs = [source._alias for source, for_sweep in (each.args for each in connect.call_args_list) if not for_sweep]
-        self.assertEqual(by_runs, ["default", "pooled"])
+        call_command("ftqueue_worker", "--queue", "default", "--count", "2", "--backoff", "1ms", verbosity=0)
+        # As after a restart.
+        self.addCleanup(_once._source.cache_clear)
+        _once._source.cache_clear()
+        with mock.patch.object(_once.known, "adopt") as adopt:
+            _once.adopt(None)
+        looked_into = adopt.call_args.args[1]
+        self.assertEqual([each._alias for each in looked_into()], ["default"])
+        Sweeper(_once.databases, self.client).round()
+        self.assertEqual({each._alias for each in looked_into()} & {"pooled", "sqlite"}, {"pooled"})
 
     def test_a_task_that_the_function_enqueues_arrives_once(self):
         for job, *arguments in ((credit, "default"), (credit_async,)):

@@ -91,7 +91,7 @@ def records(backend: Options, queue: str, body: bytes, options: Mapping[str, Any
 
 
 def adopt(run: Run) -> None:
-    """An alias that no job uses may not answer, so only the sweep visits it."""
+    """An alias that no job uses may not answer, so a run skips it until the sweep has found `ftq_once` there."""
     _aliases_at_the_start()
     known.adopt(run, lambda: [each for each in _aliases() if each.is_for_once])
 

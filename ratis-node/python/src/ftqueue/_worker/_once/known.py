@@ -188,3 +188,4 @@ async def each_table(
                 with logging_failure(whose, f"the schema {schema!r}"):
                     await visit(schemas.within(database, schema))
             await visit(database)
+            source.is_for_once = True

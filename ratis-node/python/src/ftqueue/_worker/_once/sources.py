@@ -22,6 +22,8 @@ class Source(ABC):
     pid = 0
     #: The number of schemas that the log has last named.
     logged = -1
+    #: A call has used it, or the sweep has found its table.
+    is_for_once = False
 
     def __init__(self, label: str, configured: str | None = None) -> None:
         self.label, self.configured = label, configured

@@ -42,8 +42,8 @@ final class KnownDatabases {
 
     /** One DataSource. It is compared by identity, since a proxy may have no hash code. */
     static final class Known {
-        /** It may not answer, so no run waits for it before a call has used its database. */
-        volatile boolean mayBeUnused;
+        /** It may not answer, so no run waits for it before the sweep has found a table there. */
+        private volatile boolean mayBeUnused;
 
         private final WeakReference<DataSource> reference;
         private final Set<String> patterns = ConcurrentHashMap.newKeySet();
@@ -151,9 +151,10 @@ final class KnownDatabases {
         }
     }
 
-    /** Adds a database until it is removed. */
-    static void name(DataSource database, List<String> schemas) {
+    /** Adds a database until it is removed. If it is named both ways, runs look into it. */
+    static void name(DataSource database, List<String> schemas, boolean mayBeUnused) {
         Known known = add(database);
+        known.mayBeUnused = mayBeUnused && (known.held == null || known.mayBeUnused);
         known.patterns.addAll(schemas);
         known.held = database;
         known.named = true;
@@ -201,9 +202,8 @@ final class KnownDatabases {
             if (!KNOWN.isEmpty()
                     && run.hasReliableKey()
                     && run.mayBeRepeat(run.states().recentReport())) {
-                Sweeper sweeper = Sweeper.of(run.states());
                 all().stream()
-                        .filter(known -> !known.mayBeUnused || sweeper.hasUsedDatabaseOf(known.own))
+                        .filter(known -> !known.mayBeUnused || known.own != null)
                         .forEach(known -> adopt(item, known));
             }
         });

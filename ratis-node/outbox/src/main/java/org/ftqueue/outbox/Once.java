@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -156,18 +157,19 @@ public final class Once {
      * @param schemas further schemas with their own {@code ftq_once}, or databases of MySQL; {@code *} stands for any text
      */
     public static void addDatabase(DataSource database, String... schemas) {
-        KnownDatabases.name(
-                database,
-                Stream.of(schemas).map(each -> checked("schema", each)).toList());
+        KnownDatabases.name(database, checkedSchemas(schemas), false);
+    }
+
+    private static List<String> checkedSchemas(String... schemas) {
+        return Stream.of(schemas).map(each -> checked("schema", each)).toList();
     }
 
     /**
-     * As {@link #addDatabase}, for a database that jobs may never use. Only the sweep visits it until one does. For FTQueue's own libraries,
-     * not for applications.
+     * As {@link #addDatabase}, for a database that jobs may never use. Runs skip it until the sweep has found a table there. For
+     * FTQueue's own libraries, not for applications.
      */
     public static void addForSweep(DataSource database, String... schemas) {
-        addDatabase(database, schemas);
-        KnownDatabases.add(database).mayBeUnused = true;
+        KnownDatabases.name(database, checkedSchemas(schemas), true);
     }
 
     /** Undoes {@link #addDatabase}, as before its pool is closed. Does not block. */

@@ -21,7 +21,6 @@ import org.ftqueue.client.RunningWorkers;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.wire.OneLine;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the pushes that no run will send, for one client: when a worker starts, each minute, and when the last worker ends. It visits the
@@ -145,12 +144,6 @@ final class Sweeper {
         if (pushes && !table.hasPushes.getAndSet(true)) {
             thread.execute(() -> warnIfUnnamed(place));
         }
-    }
-
-    /** Returns whether a call has used any table in the database of this one; false for null. Does not block. */
-    boolean hasUsedDatabaseOf(@Nullable TablePlace table) {
-        return table != null
-                && used.keySet().stream().anyMatch(each -> each.url().equals(table.url()));
     }
 
     /** Does a due round on the thread of a call, if only that thread gets connections to the table. Blocks then. */

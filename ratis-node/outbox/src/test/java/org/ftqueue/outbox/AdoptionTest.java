@@ -12,7 +12,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pushes that a run finds in a database keep their place among its own. */
@@ -150,36 +151,40 @@ class AdoptionTest {
         assertPushedAfterTwoRuns("a", "b");
     }
 
-    @Test
-    void aRepeatedRunLooksIntoADatabaseOfTheSweepOnlyAfterACallHasUsedIt() throws Exception {
-        List<Boolean> looked = new CopyOnWriteArrayList<>();
+    @ParameterizedTest
+    @CsvSource({"false, false, false", "true, false, true", "false, true, true"})
+    void aRepeatedRunLooksIntoADatabaseOfTheSweepIfItHasTheTableOrIsNamed(
+            boolean hasTable, boolean named, boolean expected) throws Exception {
+        Database further = hasTable ? second : new Database("without-table");
         AtomicBoolean connected = new AtomicBoolean();
-        second.beforeConnection = () -> connected.compareAndSet(false, RunningWorkers.isInHandler());
-        Once.addForSweep(second.source);
+        further.beforeConnection = () -> connected.compareAndSet(false, RunningWorkers.isInHandler());
+        if (named) {
+            Once.addDatabase(further.source);
+        }
+        Once.addForSweep(further.source);
+        CompletableFuture<Boolean> looked = new CompletableFuture<>();
         try (FullNode node = new FullNode("jobs", "next")) {
             node.client()
                     .push(QueueRef.of(Label.of("jobs")), List.of(Item.of("a")))
                     .join();
             WorkHandler handler = item -> {
-                looked.add(connected.get());
-                if (item.deliveries() == 2) {
-                    once(second, item, "a");
+                if (item.deliveries() == 1) {
+                    once(first, item, "a");
                     Sweeper.of(JobRun.of(item).states()).round().join();
-                }
-                connected.set(false);
-                if (item.deliveries() < 3) {
+                    connected.set(false);
                     throw new IllegalStateException("on purpose");
                 }
+                looked.complete(connected.get());
             };
             Worker worker =
                     node.client().work(WorkOptions.of("jobs").withDelays(Duration.ZERO, Duration.ZERO), handler);
             try (worker) {
-                await().until(() -> looked.size() == 3);
+                await().until(looked::isDone);
             }
         } finally {
-            Once.removeDatabase(second.source);
+            Once.removeDatabase(further.source);
         }
-        assertThat(looked).containsExactly(false, false, true);
+        assertThat(looked).isCompletedWithValue(expected);
     }
 
     @Test
