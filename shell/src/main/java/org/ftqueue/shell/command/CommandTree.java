@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -59,7 +60,13 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.TypeConversionException;
 
-/** The tree of commands, ready to parse: value types, messages and help as this shell wants them. */
+/**
+ * The tree of commands, ready to parse: value types, messages and help as this shell wants them. It grows by the commands that each line
+ * names, because building all of them takes longer than running most. For one thread.
+ *
+ * <p>The root is built only once. The library takes the values that fields have at that time as their defaults, so a second root would
+ * give the options of one line to all later lines.
+ */
 final class CommandTree {
     /**
      * A command below the root. The library finds names by reflection; they stand here because looking at all commands
@@ -121,20 +128,52 @@ final class CommandTree {
     /** Who asks for one of these may see every command. */
     private static final Set<String> SHOWS_ALL = Set.of("-h", "--help", "help", "completion", "complete-words");
 
-    private CommandTree() {}
+    private final CommandLine tree;
+    private final Environment environment;
+    private boolean whole;
 
-    /** All commands. */
-    static CommandLine of(FtqRoot root, Environment environment) {
-        return with(TOP_LEVEL, List.of(), root, environment);
+    /** Creates a tree that has only the root. */
+    CommandTree(FtqRoot root, Environment environment) {
+        this.tree = new CommandLine(root);
+        this.environment = environment;
+        configureAll();
     }
 
-    /** Those that these arguments can mean. If they are understood, they mean the same to the whole tree. */
-    static CommandLine of(FtqRoot root, Environment environment, List<String> arguments) {
-        boolean all = arguments.stream().anyMatch(SHOWS_ALL::contains);
-        List<TopLevel> meant = TOP_LEVEL.stream()
-                .filter(command -> all || arguments.contains(command.name()))
-                .toList();
-        return with(meant, all ? List.of() : arguments, root, environment);
+    /** Returns the root, with the commands that were added so far. */
+    CommandLine root() {
+        return tree;
+    }
+
+    /** Adds the commands that these words can mean. If the words are then understood, they mean the same to the whole tree. */
+    void growFor(List<String> words) {
+        if (whole) {
+            return;
+        }
+        if (!Collections.disjoint(SHOWS_ALL, words)) {
+            growWhole();
+            return;
+        }
+        boolean grown = false;
+        for (TopLevel command : TOP_LEVEL) {
+            if (words.contains(command.name())) {
+                grown |= grow(tree, command.name(), command.type(), words);
+            }
+        }
+        if (grown) {
+            configureAll();
+        }
+    }
+
+    /** Adds all commands, in the order of the help. Returns false if the tree had them already. */
+    boolean growWhole() {
+        if (whole) {
+            return false;
+        }
+        List.copyOf(tree.getSubcommands().keySet()).forEach(tree.getCommandSpec()::removeSubcommand);
+        TOP_LEVEL.forEach(command -> grow(tree, command.name(), command.type(), List.of()));
+        configureAll();
+        whole = true;
+        return true;
     }
 
     /** The commands below the root, as they are declared here. */
@@ -142,16 +181,12 @@ final class CommandTree {
         return TOP_LEVEL.stream().map(TopLevel::name).toList();
     }
 
-    static boolean isWhole(CommandLine tree) {
-        return tree.getSubcommands().size() == TOP_LEVEL.size();
-    }
-
-    private static CommandLine with(
-            List<TopLevel> commands, List<String> arguments, FtqRoot root, Environment environment) {
-        CommandLine tree = new CommandLine(root);
-        commands.forEach(command -> tree.addSubcommand(command(command.type(), arguments)));
+    /** The library passes each setting on only to the commands that exist at that time. */
+    private void configureAll() {
         // What is typed is what is stored: '@notes.txt' is an item, not the words of that file.
         tree.setExpandAtFiles(false);
+        // No declaration has a ${…}, and the library would search each name and default of each line for one.
+        tree.setInterpolateVariables(false);
         convert(tree, Duration.class, Durations::parse);
         convert(tree, Long.class, CommandTree::wholeNumber);
         convert(tree, long.class, CommandTree::wholeNumber);
@@ -173,25 +208,33 @@ final class CommandTree {
         forEach(tree, command -> command.getHelpSectionMap().put(HelpWidth.SECTION, fitted));
         forEach(tree, CommandTree::configure);
         tree.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, HelpGroups::of);
-        return tree;
     }
 
-    /** With those of its subcommands that are named, or all if none is. */
-    private static CommandLine command(Class<?> type, List<String> arguments) {
-        CommandLine command = new CommandLine(type);
-        if (command.getCommandSpec().userObject() instanceof ShellCommand leaf) {
-            leaf.addOptions(command.getCommandSpec());
+    /** Adds a command with those of its subcommands that are named, or all if none is. Returns whether one of them was missing. */
+    private static boolean grow(CommandLine parent, String name, Class<?> type, List<String> words) {
+        CommandLine command = parent.getCommandSpec().subcommands().get(name);
+        boolean grown = command == null;
+        if (grown) {
+            command = new CommandLine(type);
+            if (command.getCommandSpec().userObject() instanceof ShellCommand leaf) {
+                leaf.addOptions(command.getCommandSpec());
+            }
+            parent.addSubcommand(command);
         }
         Subcommands group = type.getAnnotation(Subcommands.class);
         if (group != null) {
             List<Class<?>> named = Arrays.stream(group.value())
-                    .filter(subcommand -> arguments.contains(
-                            subcommand.getAnnotation(Command.class).name()))
+                    .filter(subcommand -> words.contains(name(subcommand)))
                     .toList();
-            (named.isEmpty() ? List.of(group.value()) : named)
-                    .forEach(subcommand -> command.addSubcommand(command(subcommand, arguments)));
+            for (Class<?> subcommand : named.isEmpty() ? List.of(group.value()) : named) {
+                grown |= grow(command, name(subcommand), subcommand, words);
+            }
         }
-        return command;
+        return grown;
+    }
+
+    private static String name(Class<?> command) {
+        return command.getAnnotation(Command.class).name();
     }
 
     private static void configure(CommandLine command) {

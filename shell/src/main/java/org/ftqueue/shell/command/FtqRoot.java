@@ -119,12 +119,9 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
     private final ShellState state;
     private final InputUse inputUse;
     private final Optional<GlobalOptions> outer;
-    private CommandLine tree;
+    private CommandTree tree;
     private FailureReport current;
     private boolean timing;
-    /** Whether it runs one command line, perhaps many times, and so needs only a part of the tree. */
-    private boolean single;
-
     private boolean readsOnly;
     private ScriptContext context = ScriptContext.NONE;
     private Map<String, String> variablesOfLine = Map.of();
@@ -136,7 +133,6 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
             InputUse inputUse,
             Optional<GlobalOptions> outer) {
         this.state = state;
-        this.single = outer.isEmpty();
         this.environment = environment;
         this.clients = clients;
         this.inputUse = inputUse;
@@ -201,15 +197,15 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
 
     /** The tree of commands itself, for those who describe it rather than run it. */
     public static CommandLine tree(Environment environment) {
-        return CommandTree.of(
-                new FtqRoot(
-                        environment, new Clients(), new ShellState(environment), InputUse.COMMAND, Optional.empty()),
-                environment);
+        FtqRoot root = new FtqRoot(
+                environment, new Clients(), new ShellState(environment), InputUse.COMMAND, Optional.empty());
+        CommandTree all = new CommandTree(root, environment);
+        all.growWhole();
+        return all.root();
     }
 
     /**
-     * What runs the lines that {@code reader} reads. One tree of commands serves them all: building it takes longer than
-     * most commands do.
+     * What runs the lines that {@code reader} reads. One tree of commands serves them all.
      *
      * @param use whether a person types the lines
      */
@@ -233,7 +229,6 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
     LineRunner nested(Invocation reader, InputUse use, boolean mustOnlyRead) {
         FtqRoot inner = inside(reader, use);
         inner.context = new ScriptContext(false, false, context.mode(), context.files());
-        inner.single = true;
         inner.readsOnly = mustOnlyRead;
         return inner::runLine;
     }
@@ -273,8 +268,9 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
         FailureReport report = new FailureReport(environment.err(), arguments);
         current = report;
         if (tree == null) {
-            tree = single ? CommandTree.of(this, environment, arguments) : CommandTree.of(this, environment);
+            tree = new CommandTree(this, environment);
         }
+        tree.growFor(arguments);
         boolean timed = timing;
         long startNanos = System.nanoTime();
         int code = parseAndRun(arguments, report);
@@ -287,7 +283,8 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
     }
 
     private int parseAndRun(List<String> arguments, FailureReport report) {
-        return tree.setExecutionExceptionHandler((thrown, command, parsed) -> failed(explained(thrown), report))
+        return tree.root()
+                .setExecutionExceptionHandler((thrown, command, parsed) -> failed(explained(thrown), report))
                 .setParameterExceptionHandler((thrown, words) -> notUnderstood(thrown, arguments, report))
                 .setExecutionStrategy(parsed -> unknownCommand(parsed)
                         .map(thrown -> notUnderstood(thrown, arguments, report))
@@ -298,9 +295,7 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
 
     private int run(ParseResult parsed, List<String> arguments, FailureReport report) {
         ParseResult last = last(parsed);
-        if (last.commandSpec().userObject() instanceof CommandGroup && !CommandTree.isWhole(tree)) {
-            // It lists its commands, and a value among the arguments may be called like one of them.
-            tree = CommandTree.of(this, environment);
+        if (listsCommands(parsed) && tree.growWhole()) {
             return parseAndRun(arguments, report);
         }
         try {
@@ -323,6 +318,14 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
             return ExitCode.APPLIED.code();
         }
         return new RunLast().execute(parsed);
+    }
+
+    /** A group does so when it stands alone, and a value among the arguments may be called like one of its commands. */
+    private static boolean listsCommands(ParseResult parsed) {
+        return parsed.isUsageHelpRequested()
+                || (parsed.hasSubcommand()
+                        ? listsCommands(parsed.subcommand())
+                        : parsed.commandSpec().userObject() instanceof CommandGroup);
     }
 
     private static ParseResult last(ParseResult parsed) {
@@ -352,11 +355,7 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
 
     /** Only the whole tree knows what may have been meant. */
     private int notUnderstood(ParameterException thrown, List<String> arguments, FailureReport report) {
-        if (CommandTree.isWhole(tree)) {
-            return report.ofParsing(thrown);
-        }
-        tree = CommandTree.of(this, environment);
-        return parseAndRun(arguments, report);
+        return tree.growWhole() ? parseAndRun(arguments, report) : report.ofParsing(thrown);
     }
 
     boolean timing() {

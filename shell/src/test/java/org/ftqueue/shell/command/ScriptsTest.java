@@ -142,6 +142,29 @@ class ScriptsTest {
         assertThat(world.out()).isEmpty();
     }
 
+    /** The lines after those with options add commands to the tree, while the fields still have those options. */
+    @Test
+    void theOptionsOfALineEndWithIt() {
+        String script = "version -o json; config example; version; version -o json; -ehco; version";
+        assertThat(world.run("--keep-going", "-e", script)).as(world.err()).isZero();
+        TestEnvironment single = new TestEnvironment(directory);
+        for (String line : script.split("; -?")) {
+            single.run(line.split(" "));
+        }
+        assertThat(world.out()).isEqualTo(single.out());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"help", "queue", "queue -yh", "queue --dir size", "queue sise jobs"})
+    void listsAndSuggestionsDoNotDependOnEarlierLines(String line) {
+        world.run("-e", "-queue top jobs; -qSize 1; " + line);
+        TestEnvironment first = new TestEnvironment(directory);
+        first.run("-e", line);
+        assertThat(world.out()).isEqualTo(first.out());
+        assertThat(world.err()).contains(first.err().replace("ftq: ", ""));
+        assertThat(first.out() + first.err()).containsAnyOf("support-dump", "destroy", "did you mean");
+    }
+
     @Test
     void theEchoOfAnOpCodeHasNoPassword() {
         assertThat(world.input("2|Ann|hunter2\n").run("--echo", "--check")).isZero();
