@@ -3,6 +3,7 @@ package org.ftqueue.it.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,15 +21,18 @@ class LocalTlsIT {
         ftq.done("local", "start", "--nodes", "1", "--dir", cluster);
         assertThat(ftq.run("local", "start", "--tls", "--dir", cluster).err())
                 .contains("run without TLS; first 'ftq local stop --dir");
-        ftq.done("queue", "create", "jobs");
-        ftq.done("queue", "push", "jobs", "hello");
-        ftq.done("local", "stop");
         try {
-            ftq.done("local", "start", "--tls", "--dir", cluster);
-            assertThat(ftq.done("queue", "pop", "jobs")).isEqualTo("hello\n");
-            assertThat(ftq.done("local", "add")).isEqualTo("n2\n");
-            ftq.done("cert", "renew", "--dir", cluster + "/certs");
-            ftq.done("local", "restart", "n2");
+            // One shell, whose choice of the cluster must follow each of these changes.
+            String script = """
+                    queue create jobs; queue push jobs hello again
+                    local stop; local start --tls --dir 'CLUSTER'
+                    expect hello -- queue pop jobs
+                    expect n2 -- local add
+                    cert renew --dir 'CLUSTER/certs'
+                    local restart n2
+                    expect again -- queue pop jobs
+                    """.replace("CLUSTER", cluster);
+            ftq.done(script.lines().flatMap(line -> Stream.of("-e", line)).toList());
             assertThat(ftq.done("doctor").lines().filter(line -> line.startsWith("certificate\t")))
                     .hasSize(3)
                     .allSatisfy(line -> assertThat(line).contains("\tok\t"));

@@ -81,6 +81,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "  7 configuration, 70 bug, 74 node halted by its log, 130 interrupted."
         })
 public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
+    private static final List<Integer> CONNECTION_FAILURES =
+            List.of(ExitCode.UNAVAILABLE.code(), ExitCode.AUTHENTICATION.code(), ExitCode.UNKNOWN.code());
+
     @Mixin
     private GlobalOptions options;
 
@@ -274,6 +277,9 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
         boolean timed = timing;
         long startNanos = System.nanoTime();
         int code = parseAndRun(arguments, report);
+        if (CONNECTION_FAILURES.contains(code)) {
+            clients.clusters().forget();
+        }
         if (timed && timing) {
             double millis = (System.nanoTime() - startNanos) / 1e6;
             environment.err().print(String.format(Locale.ROOT, "took %.1f ms\n", millis));

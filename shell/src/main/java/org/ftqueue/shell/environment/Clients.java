@@ -25,11 +25,12 @@ public final class Clients implements AutoCloseable {
     private static final int ATTEMPTS_AT_LEAST = 3;
     private static final Duration LONGEST_ATTEMPT = Duration.ofSeconds(2);
 
-    private record Key(List<NodeAddress> nodes, Duration deadline, boolean onlyThese) {}
+    /** By nodes and deadline, or by the only node and deadline. A record as the key would slow the start of each command. */
+    private final Map<List<Object>, FtqClient> clients = new HashMap<>();
 
-    private final Map<Key, FtqClient> clients = new HashMap<>();
     private final Set<FtqClient> usedSession = new HashSet<>();
     private final Logins logins = new Logins();
+    private final ChosenClusters clusters = new ChosenClusters();
     private final Function<ClientOptions, FtqClient> connect;
 
     public Clients() {
@@ -42,14 +43,14 @@ public final class Clients implements AutoCloseable {
     }
 
     public synchronized FtqClient client(List<NodeAddress> nodes, Duration deadline) {
-        return clients.computeIfAbsent(new Key(nodes, deadline, false), key -> connect.apply(options(nodes, deadline)));
+        return clients.computeIfAbsent(List.of(nodes, deadline), key -> connect.apply(options(nodes, deadline)));
     }
 
     /** One that asks no other node than this, and so has nothing to gain from leaving one that takes its time. */
     public synchronized FtqClient client(NodeAddress node, Duration deadline) {
         List<NodeAddress> alone = List.of(node);
         return clients.computeIfAbsent(
-                new Key(alone, deadline, true),
+                List.of(node, deadline),
                 key -> connect.apply(
                         options(alone, deadline).withAttemptTimeout(deadline).withOnlyThese()));
     }
@@ -63,6 +64,11 @@ public final class Clients implements AutoCloseable {
     private static Duration attemptTimeout(Duration deadline) {
         Duration part = deadline.dividedBy(ATTEMPTS_AT_LEAST);
         return part.compareTo(LONGEST_ATTEMPT) < 0 ? part : LONGEST_ATTEMPT;
+    }
+
+    /** Returns the clusters that commands have chosen so far. */
+    public ChosenClusters clusters() {
+        return clusters;
     }
 
     /** Who is logged in to chat. */

@@ -14,7 +14,9 @@ import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.GroupConfig;
 import org.ftqueue.config.GroupConfigFile;
 import org.ftqueue.config.HomePath;
+import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.TlsConfig;
+import org.ftqueue.node.NodeIdentity;
 import org.ftqueue.offline.StoredClusterId;
 import org.ftqueue.text.ShellWord;
 import org.ftqueue.tls.AccessKey;
@@ -94,25 +96,17 @@ public record ClusterChoice(
      * @param directory of a cluster that {@code ftq local start} made
      */
     public static ClusterChoice choose(Optional<String> connect, Optional<Path> directory, Environment environment) {
-        if (connect.isPresent()) {
-            return ofAddresses(Source.CONNECT_OPTION, "--connect", connect.get());
+        return of(ClusterReference.of(connect, directory, environment), environment, new FileVersions());
+    }
+
+    /** @param files gets each file of the cluster's directory on which the result depends */
+    static ClusterChoice of(ClusterReference reference, Environment environment, FileVersions files) {
+        if (reference.directory().isEmpty()) {
+            return ofAddresses(reference.source(), reference.sourceName(), reference.text());
         }
-        if (directory.isPresent()) {
-            return ofDirectory(Source.DIR_OPTION, directory.get(), "--dir").calledAsKnown(directory.get(), environment);
-        }
-        if (variableDecides(environment)) {
-            return ofAddresses(
-                    Source.CONNECT_VARIABLE, VARIABLE, environment.variables().get(VARIABLE));
-        }
-        ClusterPlace current = environment
-                .state()
-                .current()
-                .orElseThrow(() -> Failure.configuration(
-                        "no cluster is chosen: start one with 'ftq local start' or name one with --connect HOST:PORT"));
-        ClusterChoice choice = of(Source.CURRENT, current, "the current cluster");
-        return current.directory()
-                .map(path -> choice.calledAsKnown(path, environment))
-                .orElse(choice);
+        Path directory = reference.directory().get();
+        return ofDirectory(reference.source(), directory, reference.sourceName(), files)
+                .calledAsKnown(directory, environment);
     }
 
     /** Whether commands that name no cluster go to the one of {@code FTQ_CONNECT}. */
@@ -127,7 +121,7 @@ public record ClusterChoice(
     /** @param name of the place, as a failure has it */
     public static ClusterChoice of(Source source, ClusterPlace place, String name) {
         return place.directory()
-                .map(directory -> ofDirectory(source, directory, name))
+                .map(directory -> ofDirectory(source, directory, name, new FileVersions()))
                 .orElseGet(() -> ofAddresses(source, name, place.text()));
     }
 
@@ -139,18 +133,26 @@ public record ClusterChoice(
         }
     }
 
-    private static ClusterChoice ofDirectory(Source source, Path directory, String name) {
+    private static ClusterChoice ofDirectory(Source source, Path directory, String name, FileVersions files) {
         Path group = directory.resolve(GROUP_FILE);
+        files.add(group);
         if (Files.exists(group)) {
             GroupConfig config = GroupConfigFile.read(group);
             return ofGroup(source, config).called(title(config.name(), directory));
         }
         Path file = directory.resolve(FILE);
+        files.add(file);
         if (!Files.exists(file)) {
             throw Failure.configuration(name + ": there is no cluster in " + directory + " (no " + FILE
                     + "); 'ftq local start --dir " + ShellWord.of(directory) + "' makes one");
         }
         ClusterConfig config = ClusterConfigFile.read(file);
+        files.add(directory.resolve(FOUNDED_FILE));
+        // Which certificate is used depends on those that are in this directory.
+        config.tls().flatMap(tls -> tls.files().certificate().path()).ifPresent(files::add);
+        for (NodeConfig node : config.nodes()) {
+            files.add(config.dataOf(node.id()).resolve(NodeIdentity.FILE));
+        }
         return ofDirectory(source, directory, config).called(title(config.name(), directory));
     }
 

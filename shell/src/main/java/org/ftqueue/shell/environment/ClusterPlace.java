@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where to find a cluster again: the directory that describes it, or addresses of some of its nodes.
@@ -28,6 +29,17 @@ public record ClusterPlace(String text) {
         } catch (InvalidPathException addresses) {
             return Optional.empty();
         }
+    }
+
+    /** Written out, like {@link #hashCode}: the first call of the generated one slows the start of each command. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ClusterPlace that && text.equals(that.text);
+    }
+
+    @Override
+    public int hashCode() {
+        return text.hashCode();
     }
 
     @Override

@@ -11,6 +11,9 @@ public final class StateDirectory {
     /** Gives a program that {@code ftq work} runs the directory of its shell's temporary cluster. */
     public static final String TEMPORARY_VARIABLE = "FTQ_TEMPORARY_DIR";
 
+    private static final String CLUSTERS = "clusters";
+    private static final String CERTIFICATES = "certificates";
+
     private final Path path;
     private final KeptLine current;
     private final KeptLine currentRun;
@@ -23,8 +26,8 @@ public final class StateDirectory {
         this.path = path;
         this.current = new KeptLine(path.resolve("current"));
         this.currentRun = new KeptLine(path.resolve("current-causal"));
-        this.clusters = new KnownClusters(path.resolve("clusters"), current::stored);
-        this.certificates = new KnownCertificates(path.resolve("certificates"));
+        this.clusters = new KnownClusters(path.resolve(CLUSTERS), current::stored);
+        this.certificates = new KnownCertificates(path.resolve(CERTIFICATES));
     }
 
     static StateDirectory of(Map<String, String> variables) {
@@ -97,6 +100,11 @@ public final class StateDirectory {
     /** Commands that go to this cluster show this certificate or key, unless they are told of another. */
     public void remember(ClusterPlace place, Credentials credentials) {
         certificates.remember(place, credentials);
+    }
+
+    /** Returns the file that a choice of this cluster reads: for its name if it has a directory, and otherwise for credentials. */
+    Path fileAbout(ClusterReference cluster) {
+        return path.resolve(cluster.directory().isPresent() ? CLUSTERS : CERTIFICATES);
     }
 
     public Credentials credentialsFor(ClusterPlace place) {

@@ -126,8 +126,7 @@ public record Invocation(
     }
 
     public ClusterChoice cluster() {
-        return ClusterChoice.choose(options.connect(), options.directory(), environment)
-                .as(options.credentials(), environment);
+        return clients.clusters().choose(options.connect(), options.directory(), options.credentials(), environment);
     }
 
     /** {@code --dir}, or else the current cluster of this machine, or else the default one. */
@@ -214,9 +213,13 @@ public record Invocation(
     }
 
     public FtqClient client() {
+        return client(cluster());
+    }
+
+    FtqClient client(ClusterChoice cluster) {
         return options.only()
                 .map(node -> clients.client(address(node), deadline()))
-                .orElseGet(() -> clients.client(cluster().nodes(), deadline()));
+                .orElseGet(() -> clients.client(cluster.nodes(), deadline()));
     }
 
     private NodeAddress address(NodeName node) {

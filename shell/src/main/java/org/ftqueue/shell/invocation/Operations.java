@@ -22,6 +22,7 @@ import org.ftqueue.client.Answer;
 import org.ftqueue.client.Fallback;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.Replies;
+import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
@@ -42,6 +43,7 @@ public final class Operations {
 
     private final Invocation shell;
     private final FtqClient client;
+    private final boolean toGroup;
     private final NeededLevel neededLevel;
     private final Thread onInterrupt = new Thread(this::endBecauseOfInterrupt, "interrupted");
     private final boolean inPartialWork;
@@ -57,13 +59,20 @@ public final class Operations {
     Operations(Invocation shell, boolean inPartialWork) {
         this.inPartialWork = inPartialWork;
         this.shell = shell;
-        this.client = shell.client();
+        ClusterChoice cluster = shell.cluster();
+        this.client = shell.client(cluster);
+        this.toGroup = cluster.isGroup();
         this.neededLevel = new NeededLevel(query -> await(client.read(query)));
     }
 
     /** Returns what explains refusals for the cluster's level. The methods that take a command or a query use it by themselves. */
     public NeededLevel neededLevel() {
         return neededLevel;
+    }
+
+    /** Returns whether the requests go to a sequencer group. */
+    public boolean toGroup() {
+        return toGroup;
     }
 
     /** An applied operation; {@code request} is empty for reads. */
@@ -114,7 +123,7 @@ public final class Operations {
             return Fallback.send(newer, older, this::change);
         }
         // An earlier version would use up the number for a form that it does not know.
-        boolean known = !shell.cluster().isGroup()
+        boolean known = !toGroup
                 && level().filter(level -> level.isAtLeast(Level.SEVENTH)).isPresent();
         return Fallback.askAgain(newer, older, known, this::change);
     }

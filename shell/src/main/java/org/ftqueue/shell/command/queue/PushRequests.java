@@ -9,6 +9,7 @@ import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Format;
+import org.ftqueue.wire.queue.PushOps;
 import org.ftqueue.wire.queue.QueueOps;
 
 /** Sends the steps of one push. It asks for the ids of the items if they will be printed and the cluster has ids. For one thread. */
@@ -25,7 +26,7 @@ final class PushRequests {
     PushRequests(Invocation shell, Operations operations, boolean unique) {
         this.operations = operations;
         this.format = shell.output().format();
-        this.toGroup = shell.cluster().isGroup();
+        this.toGroup = operations.toGroup();
         this.asksAgain = shell.options().requestId().isPresent();
         this.withIds = unique || format == Format.JSON || format == Format.TABLE;
     }
@@ -37,7 +38,7 @@ final class PushRequests {
         withIds &= either.newer();
         if (either.newer()) {
             Pushed pushed =
-                    QueueOps.PUSH_FOR_IDS.decodeReply(either.result().applied().reply());
+                    PushOps.PUSH_FOR_IDS.decodeReply(either.result().applied().reply());
             ready = pushed.ready();
             ids.add(pushed.ids());
         } else {

@@ -185,7 +185,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
         try (ItemBatches batches = items.isEmpty() ? open(shell, steps) : ItemBatches.of(items)) {
             PartialWork work = items.size() == 1 ? null : new PartialWork(shell);
             Operations operations = work == null ? new Operations(shell) : work.operations();
-            limit(batches, queue, options, operations, shell);
+            limit(batches, queue, options, operations);
             SuspectLines suspects = new SuspectLines(source());
             if (items.isEmpty() && !raw) {
                 batches.observe(suspects::examine);
@@ -218,11 +218,10 @@ final class QueuePush extends ShellCommand implements DashedWords {
         return ExitCode.APPLIED;
     }
 
-    private void limit(
-            ItemBatches batches, QueueRef queue, PushOptions options, Operations operations, Invocation shell) {
+    private void limit(ItemBatches batches, QueueRef queue, PushOptions options, Operations operations) {
         // Each item stores the attributes, so they count for each.
         int attributeBytes = options.attributes().storedBytes();
-        if (shell.cluster().isGroup()) {
+        if (operations.toGroup()) {
             var longest = new QueueCommand.PushForIds(new QueueCommand.Push(queue, List.of(new byte[0]), options));
             batches.limit(
                     operations.maxCommandBytes() - QueueOps.encode(longest).length, Integer.BYTES + attributeBytes);
