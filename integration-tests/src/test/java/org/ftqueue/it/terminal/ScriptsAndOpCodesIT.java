@@ -50,6 +50,22 @@ class ScriptsAndOpCodesIT {
     }
 
     @Test
+    void aScriptLoadsNoOtherCommandsOrCodecsThanItsOwn() {
+        DESK.inProcess().done("queue", "create", "lean");
+        Ended push = DESK.ftq()
+                .with("FTQ_CLI_OPTS", "-Xlog:class+load")
+                .run("--dir", DESK.cluster().directory().toString(), "-e", "queue push lean x");
+        assertThat(push.code()).as(push.err()).isZero();
+        assertThat(push.out().lines().map(line -> line.replaceFirst(".*?] (\\S+) .*", "$1")))
+                .contains("org.ftqueue.wire.queue.PushOps")
+                .doesNotContain(
+                        "org.ftqueue.wire.queue.DeliveryOps",
+                        "org.ftqueue.shell.command.local.LocalStart",
+                        // The generated equals or hashCode of a record.
+                        "java.lang.runtime.ObjectMethods");
+    }
+
+    @Test
     void thePromptGreetsAndTakesOpCodes() {
         TerminalSession shell = DESK.terminal(80, 24, "xterm", DESK.environment());
         shell.awaitScreen("Type 'help'");

@@ -2,6 +2,7 @@ package org.ftqueue.api;
 
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The name of a Raft node: {@code n1}, {@code n2}, … A bare number {@code 1} is accepted on input and means {@code n1}.
@@ -31,6 +32,17 @@ public record NodeId(String value) implements Comparable<NodeId> {
     @Override
     public int compareTo(NodeId other) {
         return Integer.compare(number(), other.number());
+    }
+
+    /** Written out, like {@link #hashCode}: the first call of the generated one slows the start of each command. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof NodeId that && value.equals(that.value);
+    }
+
+    @Override
+    public int hashCode() {
+        return value.hashCode();
     }
 
     @Override

@@ -11,6 +11,7 @@ import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.text.AddressList;
 import org.ftqueue.tls.Tls;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Host and port of a node's binary port, {@code 127.0.0.1:7201}, or of a member of a sequencer group,
@@ -141,6 +142,23 @@ public record NodeAddress(
     /** Without the protocol. */
     public String hostAndPort() {
         return new HostAndPort(host, port).toString();
+    }
+
+    /** Written out, like {@link #hashCode}: the first call of the generated one slows the start of each command. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof NodeAddress that
+                && protocol == that.protocol
+                && host.equals(that.host)
+                && port == that.port
+                && tls.equals(that.tls)
+                && clusterId.equals(that.clusterId)
+                && relay.equals(that.relay);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(protocol, host, port, tls, clusterId, relay);
     }
 
     @Override

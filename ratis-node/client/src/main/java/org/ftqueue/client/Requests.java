@@ -7,7 +7,7 @@ import org.ftqueue.api.Machine;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.wire.ClientFrame;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.OpIndex;
 
 /**
  * Sends single requests. Workers and waits use it in place of the client, which depends on them. Thread-safe; its futures complete on the
@@ -16,22 +16,22 @@ import org.ftqueue.wire.queue.QueueOps;
 record Requests(Dispatcher dispatcher) {
     /** Executes a command as the next request of the session. */
     CompletableFuture<Answer> submit(QueueCommand command) {
-        return dispatcher.submit(Machine.QUEUE, QueueOps.encode(command));
+        return dispatcher.submit(Machine.QUEUE, OpIndex.encode(command));
     }
 
     /** Sends a command with a lease of this {@link Session#cluster}. In a later cluster, the lease is lost. */
     CompletableFuture<Answer> submit(QueueCommand command, int cluster) {
-        return dispatcher.submit(Machine.QUEUE, QueueOps.encode(command), cluster);
+        return dispatcher.submit(Machine.QUEUE, OpIndex.encode(command), cluster);
     }
 
     /** The same for an acknowledgement that may wait for the next log entry. */
     CompletableFuture<Answer> submitLazily(QueueCommand acknowledgement, int cluster) {
-        return dispatcher.submit(Machine.QUEUE, QueueOps.encode(acknowledgement), cluster, true);
+        return dispatcher.submit(Machine.QUEUE, OpIndex.encode(acknowledgement), cluster, true);
     }
 
     /** Makes a strict read. */
     CompletableFuture<Answer> read(QueueCommand.Query query) {
-        return read(Machine.QUEUE, QueueOps.encode(query));
+        return read(Machine.QUEUE, OpIndex.encode(query));
     }
 
     CompletableFuture<Answer> read(Machine machine, byte[] query) {
@@ -52,7 +52,7 @@ record Requests(Dispatcher dispatcher) {
 
     /** Asks for the outcome of a request of any session, and executes it if it was not executed yet. */
     CompletableFuture<Answer> ask(RequestId id, QueueCommand command) {
-        return ask(Machine.QUEUE, id, QueueOps.encode(command));
+        return ask(Machine.QUEUE, id, OpIndex.encode(command));
     }
 
     CompletableFuture<Answer> ask(Machine machine, RequestId id, byte[] command) {

@@ -209,7 +209,7 @@ public final class Tls {
 
     @Override
     public int hashCode() {
-        return files.hashCode();
+        return files.certificate().hashCode();
     }
 
     /** Without its secrets. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import org.ftqueue.client.NodeAddress.Protocol;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,5 +74,20 @@ class NodeAddressTest {
                 .hasMessageContaining("'" + text + "' is not an address")
                 .hasMessageContaining("127.0.0.1:7201")
                 .hasMessageContaining("udp://127.0.0.1:9000");
+    }
+
+    /** The method is written by hand. ChosenClustersTest of the shell varies the identity. */
+    @Test
+    void eachComponentCountsForEquality() {
+        NodeAddress address = new NodeAddress("a", 1);
+        assertThat(address).isEqualTo(NodeAddress.parse("a:1")).hasSameHashCodeAs(NodeAddress.parse("a:1"));
+        assertThat(address)
+                .isNotIn(
+                        NodeAddress.parse("udp://a:1"),
+                        new NodeAddress("b", 1),
+                        new NodeAddress("a", 2),
+                        address.inCluster(Optional.of(new UUID(0, 1))),
+                        address.through(address, Optional.empty()));
+        assertThat(NodeAddress.class.getRecordComponents()).hasSize(6);
     }
 }

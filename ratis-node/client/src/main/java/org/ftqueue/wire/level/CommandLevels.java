@@ -8,7 +8,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.queue.Op;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.OpIndex;
 
 /**
  * From which level on each command, query and kind of request may stand in the order of a cluster. Nodes that lead turn away
@@ -38,7 +38,7 @@ public final class CommandLevels {
         if (envelope.machine() == Machine.CHAT) {
             return ChatCodec.isKnown(command) ? 1 : UNKNOWN;
         }
-        Op<?, ?> op = QueueOps.findNewest(command);
+        Op<?, ?> op = OpIndex.findNewest(command);
         return op == null ? UNKNOWN : op.level().number();
     }
 
@@ -65,7 +65,7 @@ public final class CommandLevels {
         if (envelope.machine() == Machine.CHAT) {
             return "'" + ChatCodec.operationName(command) + "'";
         }
-        Op<?, ?> op = QueueOps.findNewest(command);
+        Op<?, ?> op = OpIndex.findNewest(command);
         return op == null ? "'malformed'" : op.title();
     }
 

@@ -1,17 +1,12 @@
 package org.ftqueue.wire.queue;
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Level;
-import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.Pushed;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Acknowledge;
@@ -43,7 +38,6 @@ import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.ScheduleInfo;
-import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
@@ -54,9 +48,7 @@ import org.jspecify.annotations.Nullable;
  * levels, admission, metrics and the log's text all come from them. Thread-safe.
  */
 public final class QueueOps {
-    private static final @Nullable Op<?, ?>[] BY_OPCODE = new Op<?, ?>[256];
-
-    private static final Map<Class<?>, Op<?, ?>> BY_TYPE = new HashMap<>();
+    private static final List<Op<?, ?>> ALL = OpIndex.all();
 
     // Released names of rows. A new row has its name only in the table of its subject.
 
@@ -105,42 +97,13 @@ public final class QueueOps {
 
     public static final Op<Transaction, List<byte[]>> TRANSACTION = TransactionOps.TRANSACTION;
 
-    static {
-        Stream.of(
-                        ManagementOps.ROWS.all(),
-                        PushOps.ROWS.all(),
-                        DeliveryOps.ROWS.all(),
-                        ItemOps.ROWS.all(),
-                        ScheduleOps.ROWS.all(),
-                        TransactionOps.ROWS.all(),
-                        JobOps.ALL,
-                        GroupOps.ROWS.all(),
-                        SqsOps.ALL)
-                .flatMap(List::stream)
-                .forEach(QueueOps::add);
-    }
-
     private QueueOps() {}
-
-    private static void add(Op<?, ?> op) {
-        if (BY_OPCODE[op.opcode()] != null || op.isQuery() != Query.class.isAssignableFrom(op.type())) {
-            throw new IllegalStateException("opcode " + op.opcode() + " is not free for " + op);
-        }
-        BY_OPCODE[op.opcode()] = op;
-        BY_TYPE.putIfAbsent(op.type(), op);
-    }
 
     // ---- finding a row
 
     /** Returns all rows, in the order of their opcodes. */
     public static List<Op<?, ?>> all() {
-        List<Op<?, ?>> all = new ArrayList<>();
-        for (Op<?, ?> op : BY_OPCODE) {
-            if (op != null) {
-                all.add(op);
-            }
-        }
-        return all;
+        return ALL;
     }
 
     /** Returns the row whose opcode these bytes begin with; null if there is none. */
@@ -149,48 +112,29 @@ public final class QueueOps {
     }
 
     static @Nullable Op<?, ?> find(byte opcode) {
-        return BY_OPCODE[opcode & 0xFF];
+        return OpIndex.find(opcode & 0xFF);
     }
 
     /** Returns the row that decides the level of these bytes: as {@link #find(byte[])}, or that of a later step of a transaction. */
     public static @Nullable Op<?, ?> findNewest(byte[] bytes) {
-        return TRANSACTION.begins(bytes) ? TransactionOps.newestOf(bytes) : find(bytes);
+        return OpIndex.findNewest(bytes);
     }
 
     /** Returns the row by which this command is sent. */
     public static Op<?, ?> of(QueueCommand command) {
-        if (command instanceof Push push && !PushOptions.NONE.equals(push.options())) {
-            return push.options().needsLevel3() ? PUSH_TAGGED : PUSH_WITH;
-        } else if (command instanceof SqsCommands.SqsSend send && SqsOps.hasLargeAttributes(send)) {
-            return SqsOps.SEND_LARGE;
-        } else if (command instanceof SqsCommands.SqsSetQueue set
-                && !set.targetArn().isEmpty()) {
-            return SqsOps.SET_QUEUE_WITH_ARN;
-        } else if (command instanceof QueueCommand.OpenBatch open
-                && open.batch().group().isPresent()) {
-            return JobOps.OPEN_BATCH_IN_GROUP;
-        }
-        return ofType(command);
-    }
-
-    private static Op<?, ?> ofType(Object operation) {
-        Op<?, ?> op = BY_TYPE.get(operation.getClass());
-        if (op == null) {
-            throw new IllegalStateException("QueueOps has no row for " + operation.getClass());
-        }
-        return op;
+        return OpIndex.of(command);
     }
 
     // ---- using it
 
     /** Returns the bytes of a command. */
     public static byte[] encode(QueueCommand command) {
-        return of(command).encode(command);
+        return OpIndex.encode(command);
     }
 
     /** Returns the bytes of a query. */
     public static byte[] encode(Query query) {
-        return ofType(query).encode(query);
+        return OpIndex.encode(query);
     }
 
     /**
@@ -236,7 +180,7 @@ public final class QueueOps {
 
     private static Object read(WireReader in, boolean query, Level level) {
         int opcode = in.u8("opcode");
-        Op<?, ?> op = BY_OPCODE[opcode];
+        Op<?, ?> op = OpIndex.find(opcode);
         if (op == null || op.isQuery() != query) {
             throw unknown(opcode, query);
         }

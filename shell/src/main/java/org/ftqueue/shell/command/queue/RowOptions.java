@@ -82,6 +82,9 @@ public final class RowOptions implements OptionRow.Values {
 
     /** Returns the values of rows of the {@link PushTable}. */
     public PushOptions pushOptions() {
+        if (!hasAny()) {
+            return PushOptions.NONE;
+        }
         PushOptions options = Invocation.checked(() -> PushTable.options(this));
         if (has("--ttl") && options.ttlMillis() == 0) {
             throw Failure.usage("--ttl 0 leaves no time to take an item; leave it out for no limit");
