@@ -1,7 +1,11 @@
 package org.ftqueue.shell.training;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -12,9 +16,13 @@ import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.command.FtqRoot;
 import org.ftqueue.shell.command.cert.LocalCertificates;
 import org.ftqueue.shell.environment.Environment;
+import org.ftqueue.shell.environment.Terminal;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalDirectory;
 import org.ftqueue.shell.local.NewCluster;
+import org.jline.terminal.Size;
+import org.jline.terminal.TerminalBuilder;
+import org.jline.terminal.impl.LineDisciplineTerminal;
 
 /**
  * Loads the classes that nodes and commands need, for {@code lib/make-class-archive}. The nodes run in this JVM, which has a time
@@ -35,6 +43,9 @@ final class ArchiveTraining {
             chat create ann; chat send ann hello --as ann; chat read --as ann; chat list
             """;
 
+    /** A tab completes the word. */
+    private static final String TYPED = "queue pus\tsingle x\nqueue list\nquit\n";
+
     private ArchiveTraining() {}
 
     /** Writes two clusters into the current directory. Exits with 0 if both have served, and otherwise with 1. */
@@ -45,6 +56,7 @@ final class ArchiveTraining {
         try {
             train(create("plain", 3), COMMANDS);
             pushInOwnProcess();
+            typeAtPrompt();
             LocalCluster secured = create("secured", 1).withTls();
             LocalCertificates.complete(secured);
             train(secured, "queue list");
@@ -73,11 +85,34 @@ final class ArchiveTraining {
 
     /** A command loads other classes than a node's JVM does: it has other options, and finds the current cluster. */
     private static void pushInOwnProcess() throws IOException, InterruptedException {
-        ftq("-e", "use ./plain; queue create single");
+        Path script = Files.write(Path.of("single.ftq"), List.of("use ./plain", "queue create single"));
+        ftq("-f", script.toString());
         String launcher = System.getProperty("ftq.home") + "/bin/ftq";
         ProcessBuilder push = ChildProcesses.builder(List.of(launcher, "queue", "push", "single", "x"));
         push.environment().put("FTQ_CDS", "off");
         push.inheritIO().start().waitFor();
+    }
+
+    /** Types at a terminal in memory, since this process has no other. */
+    @SuppressWarnings("deprecation") // JLine has no other way to replace the terminal of the process.
+    private static void typeAtPrompt() throws IOException {
+        Environment process = Environment.ofProcess();
+        Map<String, String> variables = new HashMap<>(process.variables());
+        variables.put("TERM", "xterm");
+        Environment person = new Environment(
+                process.in(),
+                process.lines(),
+                process.out(),
+                process.err(),
+                new Terminal(true, true, true),
+                variables,
+                process.home());
+        LineDisciplineTerminal terminal = new LineDisciplineTerminal(
+                "training", "xterm", OutputStream.nullOutputStream(), StandardCharsets.UTF_8);
+        terminal.setSize(new Size(80, 24));
+        terminal.processInputBytes(TYPED.getBytes(StandardCharsets.UTF_8));
+        TerminalBuilder.setTerminalOverride(terminal);
+        FtqRoot.run(person, List.of());
     }
 
     private static void runNode(String file, NodeId id) {
