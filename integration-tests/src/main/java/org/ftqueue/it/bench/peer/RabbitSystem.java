@@ -120,6 +120,15 @@ public final class RabbitSystem implements LinkedSystem {
         control(node, "await_startup");
     }
 
+    /** Returns the command that runs {@code rabbitmqctl} with these words against the first node. */
+    public List<String> controlCommand(String... words) throws IOException {
+        List<String> command = new ArrayList<>(List.of("env"));
+        variables(0).forEach((name, value) -> command.add(name + "=" + value));
+        command.addAll(List.of(program("rabbitmqctl"), "-q", "-n", name(0)));
+        command.addAll(List.of(words));
+        return command;
+    }
+
     private String control(int node, String... words) throws IOException {
         List<String> command = new ArrayList<>(List.of(program("rabbitmqctl"), "-q", "-n", name(node)));
         command.addAll(List.of(words));
