@@ -28,6 +28,7 @@ from .._wire import _task_bodies
 from ..commands import Command
 from ..errors import FtqError, JobInterrupted
 from ..items import Item
+from ..records import Progress
 from . import _clock
 from ._effects import Effects
 from ._limits import Limits
@@ -170,6 +171,8 @@ class Run:
     #: The refusal which has said that the lease is lost.
     lost: BaseException | None = None
     ending: BaseException | None = None
+    #: The last that the handler has reported.
+    progress: Progress | None = None
     #: What the rules have said of a refused acknowledgement or checkpoint.
     decided: tuple[Cause, Decision] | None = None
     #: Its newest checkpoint that the cluster has not answered. Each waits for the one before.

@@ -112,6 +112,7 @@ class Saves:
                     log.warning("progress is dropped: progress and %s. This is logged once", UPGRADE)
             self._engine.loop.call_later(sent_at + _PROGRESS_SECONDS - self._now(), reply, False)
 
+        run.progress = progress
         sent_at, command = self._now(), commands.progress(run.item, progress.done, progress.total, progress.text)
         if run.lost or run.drops_progress:
             self._engine.loop.call_later(_PROGRESS_SECONDS, reply, False)

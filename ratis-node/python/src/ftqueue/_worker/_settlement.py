@@ -1,6 +1,7 @@
 """Carries out what `_rules` decides for each run, on the engine's thread."""
 
 import asyncio
+import json
 import logging
 from collections.abc import Callable, Sequence
 from contextlib import suppress
@@ -11,9 +12,11 @@ from typing import Any, Protocol
 from .. import commands
 from .._connection._engine import Engine
 from .._connection._failures import DescribedError, describe, is_worker_fault, retry_delay, stack_of, with_frames
+from .._wire import _checkpoints
 from .._wire._task_bodies import NO_VALUE
 from ..commands import Command
 from ..errors import FtqError, JobInterrupted, OutcomeUnknownError, Reason, RejectedError, WorkerFaultError
+from ..records import Progress
 from . import _causes, _clock, _last_pushes, _rules
 from ._excuses import Excuses, uncounted_deliveries
 from ._full_groups import FullGroups
@@ -71,6 +74,8 @@ class _Attempts:
     waited_millis: float = 0
     #: The hint of each missing right that is logged; an empty text for a lack of space.
     reported: tuple[str, ...] = ()
+    #: The cluster has yet to hear why the finished job waits.
+    untold: bool = False
     pause: "asyncio.Future[None] | None" = None
 
 
@@ -204,6 +209,9 @@ class Settlement:
                     attempts.reported += (news,)
                     _report_wait(run, save if checkpoint else None, refusal, why)
                     waiting.has_waited_long(item)
+                    attempts.untold = not save
+                if attempts.untold:
+                    self._tell_wait(run, attempts, why)
                 if not checkpoint:
                     waiting.add(item, request, refusal, partial(self._restart_pauses, run))
                     self._worker._note_change()
@@ -212,6 +220,21 @@ class Settlement:
                 request.rejoin()
         finally:
             del self._attempts[run]
+
+    def _tell_wait(self, run: Run, attempts: _Attempts, why: Exception) -> None:
+        """Reports a refusal as the text of the progress. The cluster recognises the words of Java's `ResultWait`."""
+
+        def answered(answer: "asyncio.Future[None]") -> None:
+            error = None if answer.cancelled() else answer.exception()
+            if error and not (isinstance(error, RejectedError) and error.reason is not Reason.BUSY):
+                attempts.untold = True
+
+        attempts.untold = False
+        own = run.progress or Progress(*json.loads(run.saved.get(_checkpoints.PROGRESS, b'[0,null,""]')))
+        report = commands.progress(
+            run.item, own.done, own.total, f"run {run.item.lease.delivery} is done, but cannot push: {why}"
+        )
+        self._engine.execute(report, lease_from=run.lease_from).add_done_callback(answered)
 
     async def _pause(self, run: Run, attempts: _Attempts, millis: float) -> None:
         run.extend_at = min(run.extend_at, self._now() + _EXTENSION_WHILE_WAITING_SECONDS)

@@ -466,6 +466,9 @@ final class HeldItem {
                     handled
                             ? listener -> listener.blocked(item, why)
                             : listener -> listener.checkpointBlocked(item, name, why));
+            if (handled) {
+                saves.progress().reportWait(item.run().steps().stored().progress(), String.valueOf(why.getMessage()));
+            }
         }
         attempts.waitedMillis += millis;
         askForRepairs(attempts.request);

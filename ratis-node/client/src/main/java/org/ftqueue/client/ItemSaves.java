@@ -195,7 +195,9 @@ final class ItemSaves implements JobSteps.Holder {
             held.leaseLost(outcome);
         } else if (Fallback.isTooNew(outcome)) {
             progress.close();
-            loop.progressNotKept();
+            if (progress.hasOwn()) {
+                loop.progressNotKept();
+            }
         }
     }
 }

@@ -1,11 +1,13 @@
 package org.ftqueue.client;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Progress;
 import org.ftqueue.env.EventThread;
+import org.ftqueue.wire.ResultWait;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the newest progress of a run, at most once a second. {@link #report} is for any thread, all else for the client's. */
@@ -23,6 +25,9 @@ final class ProgressReports {
 
     private boolean closed;
 
+    /** The last that the handler has reported. */
+    private @Nullable Progress own;
+
     /** @param answered gets the outcome of each report, on the client's thread */
     ProgressReports(Requests client, Lease lease, int cluster, Consumer<Outcome> answered) {
         this.client = client;
@@ -32,6 +37,21 @@ final class ProgressReports {
     }
 
     synchronized void report(Progress progress) {
+        own = progress;
+        offer(progress);
+    }
+
+    /** Tells the cluster why the results of the finished run wait. Without a progress of this run, the numbers are {@code earlier}. */
+    synchronized void reportWait(Optional<Progress> earlier, String refusal) {
+        offer(ResultWait.progress(Optional.ofNullable(own).or(() -> earlier), lease.delivery(), refusal));
+    }
+
+    /** Returns whether the handler has reported any. */
+    synchronized boolean hasOwn() {
+        return own != null;
+    }
+
+    private void offer(Progress progress) {
         if (busy) {
             unsent = progress;
         } else if (!closed) {
