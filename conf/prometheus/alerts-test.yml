@@ -454,7 +454,7 @@ tests:
           - exp_labels: {job: 'ftqueue', queue: 'jobs', severity: 'warning'}
             exp_annotations:
               summary: 'An item of queue ''jobs'' has been ready for 1h 5m 0s'
-              description: 'Check whether its workers run, and start more if they do; ''ftq queue show'' tells what they have and how fast they are.'
+              description: 'Read the cause and the remedy with ''ftq queue show LABEL''.'
       - {eval_time: 25m, alertname: FtqueueItemsWaitLong, exp_alerts: []}
   - interval: 1m
     input_series:
@@ -486,7 +486,7 @@ tests:
           - exp_labels: {job: 'ftqueue', queue: 'fair', severity: 'warning'}
             exp_annotations:
               summary: 'An item of queue ''fair'' has been ready for 2h 0m 0s'
-              description: 'Check whether its workers run, and start more if they do; ''ftq queue show'' tells what they have and how fast they are.'
+              description: 'Read the cause and the remedy with ''ftq queue show LABEL''.'
   - interval: 1m
     input_series:
       - {series: 'ftqueue_queue_dead_items{job="ftqueue", instance="n1:7301", queue="jobs"}', values: '3x4 4x40'}
@@ -645,3 +645,29 @@ tests:
               description: "Read why with 'ftq doctor' or 'ftq batch list', and fix that; the cluster keeps trying."
       - {eval_time: 7m, alertname: FtqueueBatchesBlocked, exp_alerts: []}
       - {eval_time: 20m, alertname: FtqueueBatchesBlocked, exp_alerts: []}
+  # Four queues stand still from the start. The follower's series, the pause and the first run of unknown length raise no alert.
+  - interval: 1m
+    input_series:
+      - {series: 'ftqueue_raft_role{job="ftqueue", instance="n1:7301", role="leader"}', values: '1x70'}
+      - {series: 'ftqueue_raft_role{job="ftqueue", instance="n2:7301", role="leader"}', values: '0x70'}
+      - {series: 'ftqueue_queue_standstill_seconds{job="ftqueue", instance="n1:7301", queue="mail", cause="noWorker"}', values: '0+60x30 stale'}
+      - {series: 'ftqueue_queue_standstill_seconds{job="ftqueue", instance="n1:7301", queue="held", cause="paused"}', values: '0+60x70'}
+      - {series: 'ftqueue_queue_standstill_seconds{job="ftqueue", instance="n1:7301", queue="report", cause="running"}', values: '0+60x70'}
+      - {series: 'ftqueue_queue_standstill_seconds{job="ftqueue", instance="n2:7301", queue="other", cause="noWorker"}', values: '0+60x70'}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: FtqueueQueueStuck, exp_alerts: []}
+      - eval_time: 20m
+        alertname: FtqueueQueueStuck
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', queue: 'mail', severity: 'warning'}
+            exp_annotations:
+              summary: "The work of queue 'mail' has stood still for 20m 0s"
+              description: "Read the cause and the remedy with 'ftq doctor' or 'ftq queue show LABEL'."
+      - {eval_time: 50m, alertname: FtqueueQueueStuck, exp_alerts: []}
+      - eval_time: 65m
+        alertname: FtqueueQueueStuck
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', queue: 'report', severity: 'warning'}
+            exp_annotations:
+              summary: "The work of queue 'report' has stood still for 1h 5m 0s"
+              description: "Read the cause and the remedy with 'ftq doctor' or 'ftq queue show LABEL'."

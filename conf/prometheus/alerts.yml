@@ -260,6 +260,18 @@ groups:
 
   - name: ftqueue-queues
     rules:
+      # Only the leader sees all workers and refusals. A pause is on purpose. A run of unknown length gets the default timeout of workers.
+      - alert: FtqueueQueueStuck
+        expr: >-
+          max by (job, queue) (
+          (ftqueue_queue_standstill_seconds{cause!~"paused|groupPaused|running"} > 900
+          or ftqueue_queue_standstill_seconds{cause="running"} > 3600)
+          and on (job, instance) ftqueue_raft_role{role="leader"} == 1)
+        labels: {severity: warning}
+        annotations:
+          summary: The work of {{ with $labels.queue }}queue '{{ . }}'{{ else }}a queue{{ end }} has stood still for {{ $value | humanizeDuration }}
+          description: Read the cause and the remedy with 'ftq doctor' or 'ftq queue show LABEL'.
+
       # Items in dead-letter queues wait for a person; nodes before 0.4.0 do not mark these queues. A pause has the next alerts.
       # More workers do not help a tenant that its own limit holds back. Such a tenant is deliverable only for moments.
       - alert: FtqueueItemsWaitLong
@@ -272,7 +284,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: An item of queue '{{ $labels.queue }}' has been ready for {{ $value | humanizeDuration }}
-          description: Check whether its workers run, and start more if they do; 'ftq queue show' tells what they have and how fast they are.
+          description: Read the cause and the remedy with 'ftq queue show LABEL'.
 
       - alert: FtqueuePausedGroupWaits
         expr: max by (job, queue) (ftqueue_queue_oldest_paused_seconds) > 3600

@@ -1,19 +1,33 @@
 package org.ftqueue.api;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * All queues as one node has them, at a length that does not grow with their number.
  *
- * @param queues  those that fail, hold most, or have an item that has been ready for longest; in order of their ids
+ * @param queues  those that fail, are stuck, hold most, or have an item that has been ready for longest; in order of their ids
  * @param others  all others together
  * @param pushed  items pushed to all queues since the node was ready
  * @param popped  items popped, acknowledged or moved away since then
  * @param traffic of all queues together
+ * @param standstillsOfOthers by cause, the longest standstill in milliseconds among the others that are stuck
  */
 public record QueueOverview(
-        List<Ranked> queues, Others others, long pushed, long popped, QueueTraffic traffic, JobFigures jobs) {
+        List<Ranked> queues,
+        Others others,
+        long pushed,
+        long popped,
+        QueueTraffic traffic,
+        JobFigures jobs,
+        Map<String, Long> standstillsOfOthers) {
+
+    /** An overview in which none of the other queues is stuck. */
+    public QueueOverview(
+            List<Ranked> queues, Others others, long pushed, long popped, QueueTraffic traffic, JobFigures jobs) {
+        this(queues, others, pushed, popped, traffic, jobs, Map.of());
+    }
 
     /**
      * A queue that has figures of its own.

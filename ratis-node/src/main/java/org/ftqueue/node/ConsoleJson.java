@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeSpace;
@@ -37,9 +38,13 @@ final class ConsoleJson {
     /** As in the alert {@code FtqueueJobsFail}. */
     private static final double FAILING_RATIO = 0.25;
 
-    /** Most important first: what fails; what has waited for long, by age; what holds much, by its magnitude; then as they were made. */
-    private static final Comparator<Ranked> ORDER = Comparator.comparing(
-                    (Ranked queue) -> queue.recent().failureRatio() > FAILING_RATIO)
+    /** Most important first: what is stuck; what fails; what has waited for long, by age; what holds much, by its magnitude; then as they were made. */
+    private static final Comparator<Ranked> ORDER = Comparator.comparing((Ranked queue) -> queue.details()
+                    .traffic()
+                    .diagnosis()
+                    .filter(Diagnosis::isStuck)
+                    .isPresent())
+            .thenComparing(queue -> queue.recent().failureRatio() > FAILING_RATIO)
             .thenComparingLong(
                     queue -> queue.forDeadLetters() || queue.details().oldestReadyMillis() < LONG_MILLIS
                             ? 0

@@ -10,6 +10,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueOverview.Others;
@@ -20,6 +21,7 @@ import org.ftqueue.api.QueueOverview.Others;
  */
 final class QueueMetrics implements MultiCollector {
     static final String QUEUE = "queue";
+    private static final String CAUSE = "cause";
     private static final String STATE = "state";
     static final String NO_NAME = "";
     private static final double MILLIS_PER_SECOND = 1000;
@@ -51,6 +53,8 @@ final class QueueMetrics implements MultiCollector {
         private final GaugeSnapshot.Builder fullestGroup = gauge(
                 "ftqueue_queue_fullest_group_ratio",
                 "Items of the largest group of a fair queue, divided by the limit for each group");
+        private final GaugeSnapshot.Builder standstill = gauge(
+                "ftqueue_queue_standstill_seconds", "For how long the work of a stuck queue has stood still, by cause");
         private final CounterSnapshot.Builder pushed =
                 counter("ftqueue_queue_pushed_items", "Items pushed since the queue was created");
         private final CounterSnapshot.Builder popped = counter(
@@ -80,6 +84,10 @@ final class QueueMetrics implements MultiCollector {
                 add(oldestPaused, waits.pausedMillis() / MILLIS_PER_SECOND, QUEUE, label);
                 add(fullestGroup, waits.fullestRatio(), QUEUE, label);
             });
+            queue.traffic()
+                    .diagnosis()
+                    .filter(Diagnosis::isStuck)
+                    .ifPresent(found -> addStandstill(label, found.cause(), found.stillMillis()));
             add(pushed, queue.summary().pushed(), QUEUE, label);
             add(popped, queue.summary().popped(), QUEUE, label);
         }
@@ -90,6 +98,10 @@ final class QueueMetrics implements MultiCollector {
             add(dead, others.dead(), QUEUE, NO_NAME);
             add(oldest, others.oldestReadyMillis() / MILLIS_PER_SECOND, QUEUE, NO_NAME);
             add(waiting, others.waiting(), QUEUE, NO_NAME);
+        }
+
+        void addStandstill(String label, String cause, long millis) {
+            add(standstill, (double) millis / MILLIS_PER_SECOND, QUEUE, label, CAUSE, cause);
         }
 
         private void states(String label, long ready, long leased, long delayed) {
@@ -129,6 +141,7 @@ final class QueueMetrics implements MultiCollector {
                     oldestDeliverable.build(),
                     oldestPaused.build(),
                     fullestGroup.build(),
+                    standstill.build(),
                     pushed.build(),
                     popped.build(),
                     allPushed.build(),
@@ -147,6 +160,7 @@ final class QueueMetrics implements MultiCollector {
         if (overview.others().count() > 0) {
             samples.add(overview.others());
         }
+        overview.standstillsOfOthers().forEach((cause, millis) -> samples.addStandstill(NO_NAME, cause, millis));
         return new MetricSnapshots(Stream.concat(samples.all(overview).stream(), JobMetrics.of(overview).stream())
                 .toList());
     }

@@ -74,4 +74,7 @@ public interface StateMemory {
      * take about {@code keepBytes}. The computation scans all sessions and may run on any thread.
      */
     Supplier<List<SessionId>> idleSessions(long keepBytes, int most);
+
+    /** Notes that a take from this queue was refused for lack of space, so that its diagnosis can say so. Any thread; changes no state. */
+    default void takeRefused(int queueId) {}
 }

@@ -51,6 +51,7 @@ import org.ftqueue.statemachine.queue.RestoredQueues;
 import org.ftqueue.statemachine.queue.state.QueueChanges;
 import org.ftqueue.statemachine.queue.view.OutcomeCounts;
 import org.ftqueue.statemachine.queue.view.QueueCounts;
+import org.ftqueue.statemachine.queue.view.QueueListing;
 
 /**
  * This node's copy of the replicated state, shared between the thread that applies entries and those that look at it.
@@ -640,13 +641,21 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         return traffic.jobMeter();
     }
 
-    /** Notes how far each queue is, for its rates until the mark after the next one. Takes a moment for each queue, without the lock. */
+    /** Notes how far each queue is, for its rates and its standstill. Takes a moment for each queue, without the lock. */
     public void markTraffic() {
         Supplier<QueueCounts> counts;
+        QueueListing listing;
         synchronized (this) {
             counts = queues.counts();
+            listing = queues.listing();
         }
         traffic.mark(counts.get());
+        traffic.standstills().mark(listing);
+    }
+
+    @Override
+    public void takeRefused(int queueId) {
+        traffic.standstills().takeRefused(queueId);
     }
 
     /** Advances the span of the recent outcomes, if that is due. For one thread at a time. */

@@ -12,6 +12,7 @@ import org.ftqueue.api.RecentJobs;
 import org.ftqueue.statemachine.meter.JobMeter;
 import org.ftqueue.statemachine.queue.view.OutcomeCounts;
 import org.ftqueue.statemachine.queue.view.QueueCounts;
+import org.ftqueue.statemachine.queue.view.Standstills;
 import org.ftqueue.statemachine.queue.view.Traffic;
 
 /**
@@ -30,6 +31,7 @@ final class TrafficMeter implements Traffic {
     private final IntUnaryOperator waitingFor;
     private final IntSupplier waiting;
     private final JobMeter jobs;
+    private final Standstills standstills;
 
     private Optional<Mark> last = Optional.empty();
     private Optional<Mark> beforeLast = Optional.empty();
@@ -54,6 +56,7 @@ final class TrafficMeter implements Traffic {
         this.waitingFor = waitingFor;
         this.waiting = waiting;
         this.jobs = new JobMeter(nanos);
+        this.standstills = new Standstills(nanos);
     }
 
     /** To be called again and again, as often as rates are to be renewed. */
@@ -122,6 +125,11 @@ final class TrafficMeter implements Traffic {
             seenNanos = now;
         }
         return stamp == stampNanos ? now - seenNanos : 0;
+    }
+
+    @Override
+    public Standstills standstills() {
+        return standstills;
     }
 
     JobMeter jobMeter() {

@@ -1,5 +1,6 @@
 package org.ftqueue.api;
 
+import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
@@ -9,11 +10,22 @@ import java.util.OptionalDouble;
  * @param waiting         consumers that wait at this node for an item
  * @param pushesPerSecond items pushed, mean of the last 10 to 20 seconds
  * @param popsPerSecond   items popped, acknowledged or moved away, as well; from level 4 on, without those that were dead-lettered
+ * @param diagnosis       empty from nodes before 0.9.0, and below level 3
  */
-public record QueueTraffic(int waiting, OptionalDouble pushesPerSecond, OptionalDouble popsPerSecond, RecentJobs jobs) {
+public record QueueTraffic(
+        int waiting,
+        OptionalDouble pushesPerSecond,
+        OptionalDouble popsPerSecond,
+        RecentJobs jobs,
+        Optional<Diagnosis> diagnosis) {
 
     /** Nobody has looked. */
     public static final QueueTraffic UNKNOWN = new QueueTraffic(0, OptionalDouble.empty(), OptionalDouble.empty());
+
+    /** Traffic without a diagnosis. */
+    public QueueTraffic(int waiting, OptionalDouble pushesPerSecond, OptionalDouble popsPerSecond, RecentJobs jobs) {
+        this(waiting, pushesPerSecond, popsPerSecond, jobs, Optional.empty());
+    }
 
     /** Traffic without recent jobs. */
     public QueueTraffic(int waiting, OptionalDouble pushesPerSecond, OptionalDouble popsPerSecond) {
@@ -22,6 +34,11 @@ public record QueueTraffic(int waiting, OptionalDouble pushesPerSecond, Optional
 
     /** Returns it with these recent jobs. */
     public QueueTraffic with(RecentJobs recent) {
-        return new QueueTraffic(waiting, pushesPerSecond, popsPerSecond, recent);
+        return new QueueTraffic(waiting, pushesPerSecond, popsPerSecond, recent, diagnosis);
+    }
+
+    /** Returns it with this diagnosis, or without any. */
+    public QueueTraffic withDiagnosis(Optional<Diagnosis> other) {
+        return new QueueTraffic(waiting, pushesPerSecond, popsPerSecond, jobs, other);
     }
 }

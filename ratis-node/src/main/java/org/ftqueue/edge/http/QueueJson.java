@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOptions;
@@ -68,11 +69,24 @@ public final class QueueJson {
         json.writeBooleanField("forDeadLetters", forDeadLetters);
         outcomes(json, details.outcomes());
         RecentJobsJson.times(json, details);
+        if (details.traffic().diagnosis().isPresent()) {
+            diagnosis(json, details.traffic().diagnosis().get());
+        }
         Optional<Label> deadLetters = deadLetters(details);
         if (deadLetters.isPresent()) {
             json.writeStringField("deadLetters", deadLetters.get().toString());
             json.writeNumberField("maxDeliveries", details.options().maxDeliveries());
         }
+    }
+
+    private static void diagnosis(JsonGenerator json, Diagnosis diagnosis) throws IOException {
+        json.writeObjectFieldStart("diagnosis");
+        json.writeStringField("cause", diagnosis.cause());
+        json.writeStringField("text", diagnosis.text());
+        json.writeBooleanField("healthy", diagnosis.healthy());
+        json.writeBooleanField("stuck", diagnosis.isStuck());
+        json.writeNumberField("stillMillis", diagnosis.stillMillis());
+        json.writeEndObject();
     }
 
     /** Writes the counts of outcomes into an open object. */

@@ -578,9 +578,14 @@ public final class QueueStateMachine implements StateMachine {
      * @param most queues that are told apart
      */
     public Supplier<QueueOverview> overview(int most) {
-        QueueListing listing = QueueListing.of(queues, nowNanos, traffic, Permissions.ALL);
+        QueueListing listing = listing();
         FrozenTotals totals = FrozenTotals.of(queues, scheduled.all());
         return () -> new QueueRanking(listing, most).overview(totals);
+    }
+
+    /** Returns all queues as they are now, to be read by any thread. */
+    public QueueListing listing() {
+        return QueueListing.of(queues, nowNanos, traffic, Permissions.ALL);
     }
 
     /** From now on it is counted what comes to and leaves all queues together. */

@@ -63,6 +63,8 @@ class IndexedLeasesTest extends HeapAdmissionRig {
 
         assertThat(leased).isEqualTo(400);
         assertThat(takeBatch()).matches(outcome -> is(outcome, Reason.NO_SPACE));
+        assertThat(replica.queueOverview(1).queues().get(0).details().traffic().diagnosis())
+                .hasValueSatisfying(found -> assertThat(found.cause()).isEqualTo("noSpace"));
         pass(MINUTE_MILLIS / 2);
         assertThat(takeBatch()).isInstanceOf(Outcome.Applied.class);
     }

@@ -5,8 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.zip.CRC32C;
 import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.Progress;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
@@ -73,6 +76,19 @@ public final class CheckpointField {
     /** Returns by how many bytes {@link #stored} exceeds a {@link #length} above 0. */
     public int overheadBytes() {
         return otherFields.length + HEADER_BYTES + END_BYTES;
+    }
+
+    /** Returns the progress, without reading the other values. */
+    public Optional<Progress> progress() {
+        int start = startOf(PROGRESS);
+        return read(new WireReader(entries, start, endOf(start) - start)).progress();
+    }
+
+    /** Returns a checksum of all names and values; 0 if there are none. */
+    public long checksum() {
+        CRC32C sum = new CRC32C();
+        sum.update(entries);
+        return sum.getValue();
     }
 
     /** Returns it with one value set. A known name keeps its place. */

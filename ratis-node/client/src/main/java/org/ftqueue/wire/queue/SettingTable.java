@@ -298,13 +298,14 @@ public final class SettingTable {
         RecentJobsCodec.write(out, queue.traffic().jobs());
         Tags.putNonZero(out, UNCONVERTED, queue.unconverted());
         Tags.putNonZero(out, ORPHANED, queue.orphaned());
+        queue.traffic().diagnosis().ifPresent(diagnosis -> DiagnosisCodec.write(out, diagnosis));
         return Tags.end(out);
     }
 
     /** Returns the queue with the settings and outcomes that follow it. */
     static QueueDetails readDescribed(WireReader in, QueueDetails queue) {
         QueueSettings flags = new QueueSettings(in.flag("paused"), in.flag("drop expired"), 0, 0, Rate.NONE, 0);
-        Tags tags = Tags.ofReply(in, ORPHANED, DROP_EXPIRED.tag());
+        Tags tags = Tags.ofReply(in, DiagnosisCodec.TAG, DROP_EXPIRED.tag());
         return new QueueDetails(
                 queue.summary(),
                 queue.leased(),
@@ -312,7 +313,7 @@ public final class SettingTable {
                 queue.dead(),
                 queue.oldestReadyMillis(),
                 queue.options(),
-                queue.traffic().with(RecentJobsCodec.read(tags)),
+                queue.traffic().with(RecentJobsCodec.read(tags)).withDiagnosis(DiagnosisCodec.read(tags)),
                 change(QueueRef.of(queue.summary().label()), Optional.empty(), tags)
                         .appliedTo(flags),
                 tags.get(OUTCOMES, "outcomes", counts -> outcomes(counts, tags.nonZero(CANCELLED, "cancelled")))

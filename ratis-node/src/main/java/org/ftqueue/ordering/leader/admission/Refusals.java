@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class Refusals {
     static final EntryAdmission.Refuse SPILLING = busy("items are being moved to disk");
 
+    private static final String NO_LEASES =
+            "it leases no more items of this queue until some are acknowledged, popped or purged";
+
     private static final long SHORTEST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Ranking the queues takes at most this part of the time. */
@@ -45,12 +48,14 @@ public final class Refusals {
             case FINISHING ->
                 "it rejects checkpoints that grow while so many jobs run, and may cancel only leased and delayed items";
             case GAPS -> "it deletes no more items from the middle of a queue";
-            case FIRST_LEASES, FURTHER_LEASES, INDEXED_LEASES ->
-                "it leases no more items of this queue until some are acknowledged, popped or purged";
+            case FIRST_LEASES, FURTHER_LEASES, INDEXED_LEASES -> NO_LEASES;
         };
-        return pressure.isTemporary(reserve)
-                ? SPILLING
-                : of(request, reserve.resource(), reserve.description() + "; " + consequence);
+        if (pressure.isTemporary(reserve)) {
+            return SPILLING;
+        } else if (consequence.equals(NO_LEASES)) {
+            state.takeRefused(claim.queueId());
+        }
+        return of(request, reserve.resource(), reserve.description() + "; " + consequence);
     }
 
     /** Refuses a request for this cause, and names the owner that holds most of a resource if the caller may know it. */

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue.command;
 
+import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail.QueueFull;
 import org.ftqueue.api.RejectionHints;
@@ -18,7 +19,7 @@ final class Capacity {
     private Capacity() {}
 
     static boolean isExceeded(QueueTable queues, QueueView queue) {
-        return queue.itemCount() > maxItems(queues, queue) || queue.bytes() > maxBytes(queues, queue);
+        return queue.itemCount() > maxItems(queues.limits(), queue) || queue.bytes() > maxBytes(queues.limits(), queue);
     }
 
     /** Returns null if so much more fits the queue. */
@@ -27,7 +28,7 @@ final class Capacity {
     }
 
     static @Nullable Result refusal(QueueTable queues, QueueView queue, int added, long bytes, Floor floor) {
-        long maxItems = maxItems(queues, queue);
+        long maxItems = maxItems(queues.limits(), queue);
         if (queue.itemCount() + added > Math.max(maxItems, floor.items())) {
             return new Result.Rejected(
                     Reason.LIMIT_EXCEEDED,
@@ -39,7 +40,7 @@ final class Capacity {
 
     /** Returns null if so many more bytes fit the queue. */
     static @Nullable Result bytesRefusal(QueueTable queues, QueueView queue, long bytes, Floor floor) {
-        long maxBytes = maxBytes(queues, queue);
+        long maxBytes = maxBytes(queues.limits(), queue);
         if (queue.bytes() + bytes > Math.max(maxBytes, floor.bytes())) {
             return new Result.Rejected(
                     Reason.LIMIT_EXCEEDED,
@@ -48,12 +49,12 @@ final class Capacity {
         return null;
     }
 
-    private static long maxItems(QueueTable queues, QueueView queue) {
-        return lower(queues.limits().maxItemsPerQueue(), queue.settings().maxItems());
+    static long maxItems(QueueLimits limits, QueueView queue) {
+        return lower(limits.maxItemsPerQueue(), queue.settings().maxItems());
     }
 
-    private static long maxBytes(QueueTable queues, QueueView queue) {
-        return lower(queues.limits().maxBytesPerQueue(), queue.settings().maxBytes());
+    static long maxBytes(QueueLimits limits, QueueView queue) {
+        return lower(limits.maxBytesPerQueue(), queue.settings().maxBytes());
     }
 
     private static long lower(long ofCluster, long ofQueue) {

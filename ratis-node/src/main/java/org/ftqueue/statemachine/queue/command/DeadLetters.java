@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.statemachine.machine.LevelRule;
@@ -51,6 +52,12 @@ public final class DeadLetters {
         return (failure != null && failure.dead())
                 ? failure.queue().equals(queue.label())
                 : isNamedAfter(deadLetters.label(), queue.label());
+    }
+
+    /** Returns whether a dead-letter queue has no space for one more item of so many bytes. */
+    public static boolean isFull(QueueLimits limits, QueueView deadLetters, long bytes) {
+        return deadLetters.itemCount() >= Capacity.maxItems(limits, deadLetters)
+                || deadLetters.bytes() + bytes > Capacity.maxBytes(limits, deadLetters);
     }
 
     private static boolean isNamedAfter(Label deadLetters, Label queue) {

@@ -118,7 +118,7 @@ public final class Queries {
         QueueView queue = queues.read(ref);
         return queue == null
                 ? Result.noSuchQueue(ref)
-                : new Result.Later(() -> encoding.apply(listing.details(queue, true)));
+                : new Result.Later(() -> encoding.apply(listing.details(queue, Diagnoser.Words.ALL)));
     }
 
     private @Nullable String lacking(QueueAccess access, Query.Items list) {

@@ -7,11 +7,14 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query.ListQueues;
 import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
+import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.Glob;
@@ -19,6 +22,8 @@ import org.ftqueue.statemachine.queue.state.DoneItems;
 import org.ftqueue.statemachine.queue.state.FairSteps;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.view.Diagnoser.Words;
 import org.pcollections.TreePMap;
 
 /** Lists queues of a frozen state, a page at a time. */
@@ -27,6 +32,9 @@ public record QueueListing(
         NavigableMap<Integer, QueueView> done,
         TreePMap<Label, Integer> ids,
         long stampNanos,
+        long dayMillis,
+        QueueLimits limits,
+        ItemStore store,
         Traffic traffic,
         Permissions caller) {
     /** Most queues looked at for one page, so that a pattern that matches nothing costs no more than one that does. */
@@ -34,7 +42,16 @@ public record QueueListing(
 
     /** Returns all queues as they are now, for a caller who gets pages with what it may read; later changes do not show. */
     public static QueueListing of(QueueTable queues, long stampNanos, Traffic traffic, Permissions caller) {
-        return new QueueListing(queues.freeze(), queues.freezeDone(), queues.ids(), stampNanos, traffic, caller);
+        return new QueueListing(
+                queues.freeze(),
+                queues.freezeDone(),
+                queues.ids(),
+                stampNanos,
+                queues.timeOfDay().millis(),
+                queues.limits(),
+                queues.store(),
+                traffic,
+                caller);
     }
 
     QueuePage page(ListQueues list) {
@@ -43,7 +60,7 @@ public record QueueListing(
     }
 
     QueueDetails.Page detailsPage(ListQueues list) {
-        Found<QueueDetails> found = find(list, this::details);
+        Found<QueueDetails> found = find(list, queue -> details(queue, Words.NONE));
         return new QueueDetails.Page(found.rows(), found.lastId(), found.more());
     }
 
@@ -84,12 +101,24 @@ public record QueueListing(
                 : arrivals;
     }
 
-    QueueDetails details(QueueView queue) {
-        return details(queue, false);
+    /** The names of tasks and workers are only for a caller who may read the queue's items. */
+    QueueDetails details(QueueView queue, Words words) {
+        QueueTraffic seen = trafficOf(queue, words == Words.ALL);
+        Diagnosis diagnosis = new Diagnoser(this, queue, seen).diagnosis(details(queue, seen), words);
+        return details(queue, seen.withDiagnosis(Optional.of(diagnosis)));
     }
 
-    /** The names of tasks and workers are only for a caller who may read the queue's items. */
-    QueueDetails details(QueueView queue, boolean withNames) {
+    /** Returns the cause alone, which costs less. */
+    Diagnoser.Verdict verdict(QueueView queue) {
+        return new Diagnoser(this, queue, trafficOf(queue, false)).verdict();
+    }
+
+    private QueueTraffic trafficOf(QueueView queue, boolean withNames) {
+        return traffic.of(queue.id(), queue.arrivals(), QueueCounts.poppedForRate(queue))
+                .with(traffic.jobs(queue.id(), queue.balance(), withNames));
+    }
+
+    private QueueDetails details(QueueView queue, QueueTraffic seen) {
         return new QueueDetails(
                 summary(queue),
                 queue.tracked().leasedCount(),
@@ -97,8 +126,7 @@ public record QueueListing(
                 dead(queue),
                 readyMillis(queue.readySinceNanos()),
                 queue.options(),
-                traffic.of(queue.id(), queue.arrivals(), QueueCounts.poppedForRate(queue))
-                        .with(traffic.jobs(queue.id(), queue.balance(), withNames)),
+                seen,
                 queue.settings(),
                 queue.ledger().outcomes(DoneItems.countIn(done.get(-queue.id()))),
                 queue.turns() == null ? 0 : queue.turns().groupsWithItems(),

@@ -9,15 +9,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToDoubleFunction;
+import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueOverview.Others;
 import org.ftqueue.api.QueueOverview.Ranked;
 import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.api.RecentOutcomes;
 import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.view.Diagnoser.Verdict;
 
 /**
- * Tells the queues apart that matter most: up to a fifth of them for recent failures; of the rest, half for what they hold, and half for
+ * Tells the queues apart that matter most: up to a fifth of them for recent failures, and as many for being stuck; of the rest, half for what they hold, and half for
  * how long an item has been ready. Passes over all queues, and over no items.
  */
 public final class QueueRanking {
@@ -29,6 +31,9 @@ public final class QueueRanking {
 
     private final Set<Integer> forDeadLetters = new TreeSet<>();
 
+    /** By queue id; only queues whose work has stood still for long. */
+    private final Map<Integer, Verdict> stuck = new TreeMap<>();
+
     public QueueRanking(QueueListing listing, int most) {
         this.listing = listing;
         this.most = most;
@@ -37,6 +42,11 @@ public final class QueueRanking {
             earlier.map(counts -> counts.until(queue))
                     .filter(found -> !found.equals(RecentOutcomes.NONE))
                     .ifPresent(found -> recent.put(queue.id(), found));
+            if (queue.itemCount() > 0) {
+                Optional.of(listing.verdict(queue))
+                        .filter(Verdict::isStuck)
+                        .ifPresent(found -> stuck.put(queue.id(), found));
+            }
             // One that names a further dead-letter queue is a stage of retries, and has workers.
             queue.deadLetters()
                     .map(listing.ids()::get)
@@ -52,7 +62,7 @@ public final class QueueRanking {
         List<Ranked> queues = chosen.stream()
                 .map(listing.queues()::get)
                 .map(queue -> new Ranked(
-                        listing.details(queue),
+                        listing.details(queue, Diagnoser.Words.PUBLIC),
                         recentOf(queue),
                         forDeadLetters.contains(queue.id()),
                         GroupAges.of(queue, listing)))
@@ -69,7 +79,39 @@ public final class QueueRanking {
                 totals.pushed(),
                 totals.popped(),
                 traffic,
-                totals.jobs(listing.done().values()));
+                totals.jobs(listing.done().values()),
+                standstillsOfOthers(chosen));
+    }
+
+    private Map<String, Long> standstillsOfOthers(Set<Integer> chosen) {
+        Map<String, Long> longest = new TreeMap<>();
+        stuck.forEach((id, verdict) -> {
+            if (!chosen.contains(id)) {
+                longest.merge(verdict.cause().word(), verdict.stillMillis(), Math::max);
+            }
+        });
+        return longest;
+    }
+
+    /** The causes take turns, so that many queues without a worker do not hide one that fails. */
+    private void addStuck(TreeSet<Integer> chosen) {
+        Map<Cause, PriorityQueue<Map.Entry<Integer, Verdict>>> byCause = new TreeMap<>();
+        Comparator<Map.Entry<Integer, Verdict>> longest = Map.Entry.<Integer, Verdict>comparingByValue(
+                        Comparator.comparingLong(verdict -> -verdict.stillMillis() / Diagnosis.STUCK_MILLIS))
+                .thenComparing(Map.Entry.comparingByKey());
+        for (Map.Entry<Integer, Verdict> queue : stuck.entrySet()) {
+            byCause.computeIfAbsent(queue.getValue().cause(), cause -> new PriorityQueue<>(longest))
+                    .add(queue);
+        }
+        int left = Math.min(most / 5, stuck.size());
+        while (left > 0) {
+            for (PriorityQueue<Map.Entry<Integer, Verdict>> queues : byCause.values()) {
+                if (left > 0 && !queues.isEmpty()) {
+                    chosen.add(queues.remove().getKey());
+                    left--;
+                }
+            }
+        }
     }
 
     private RecentOutcomes recentOf(QueueView queue) {
@@ -83,6 +125,7 @@ public final class QueueRanking {
         TreeSet<Integer> chosen = new TreeSet<>();
         addWorst(RecentOutcomes::failureRatio, chosen);
         addWorst(found -> (double) (found.deadLettered() + found.dropped()), chosen);
+        addStuck(chosen);
         int rest = most - chosen.size();
         addFirst(rest - rest / 2, Comparator.comparingLong(QueueView::itemCount), chosen);
         addFirst(rest / 2, Comparator.comparingLong(this::sinceNanos).reversed(), chosen);

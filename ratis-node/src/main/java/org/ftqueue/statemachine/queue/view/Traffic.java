@@ -36,6 +36,11 @@ public interface Traffic {
         public Optional<OutcomeCounts> earlierOutcomes() {
             return Optional.empty();
         }
+
+        @Override
+        public Standstills standstills() {
+            return new Standstills(() -> 0);
+        }
     };
 
     /**
@@ -59,6 +64,9 @@ public interface Traffic {
 
     /** Returns the outcomes of 5 to 10 minutes ago, or of when the node was first ready; empty before that. */
     Optional<OutcomeCounts> earlierOutcomes();
+
+    /** Returns the times for which the work of queues has stood still. */
+    Standstills standstills();
 
     /** Returns the recent jobs of a queue with this {@code QueueView.balance}; with its tasks and workers if {@code withNames}. */
     RecentJobs jobs(int queueId, long balance, boolean withNames);

@@ -1,0 +1,145 @@
+package org.ftqueue.statemachine.queue.view;
+
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.Objects;
+import java.util.Optional;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueuedItem.Holder;
+import org.ftqueue.statemachine.queue.items.Deadline;
+import org.ftqueue.statemachine.queue.items.Due;
+import org.ftqueue.statemachine.queue.items.Standing;
+import org.ftqueue.statemachine.queue.items.TrackedItemsView;
+import org.ftqueue.statemachine.queue.items.Turns;
+import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.StoredCheckpoints;
+import org.ftqueue.statemachine.queue.store.StoredFailure;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.ResultWait;
+import org.ftqueue.wire.WireReader;
+import org.ftqueue.wire.queue.CheckpointField;
+import org.ftqueue.wire.queue.ItemCodec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a few items of a frozen queue tell about its work: the next ready one, the next that is due, and the first leased and delayed
+ * ones. A job that does not finish soon is among the first. The cost does not depend on the number of items, and no disk is read.
+ */
+final class ItemSample {
+    private static final int FEWEST_UNREADY = 4;
+    private static final int MOST_UNREADY = 256;
+    private static final int MOST_LEASES = 16;
+
+    private final QueueView queue;
+    private final ItemStore store;
+    private int leases;
+    private @Nullable StoredItem firstLeased;
+    private @Nullable StoredFailure lastFailure;
+    private long refusedNumber = StoredItem.NO_NUMBER;
+    private String refusal = "";
+    private long reports;
+
+    ItemSample(QueueView queue, ItemStore store) {
+        this.queue = queue;
+        this.store = store;
+        TrackedItemsView tracked = queue.tracked();
+        StoredItem ready = tracked.readyCount() == 0 ? null : tracked.firstReady();
+        if (ready != null) {
+            addWaiting(ready);
+        }
+        if (tracked.count(Standing.UNREADY) > 0) {
+            addUnready(tracked);
+        }
+    }
+
+    private void addUnready(TrackedItemsView tracked) {
+        int wanted = Math.min(MOST_LEASES, tracked.leasedCount());
+        Iterator<StoredItem> items = tracked.from(Standing.UNREADY, 0);
+        long last = -1;
+        for (int seen = 0; items.hasNext() && seen < (leases < wanted ? MOST_UNREADY : FEWEST_UNREADY); seen++) {
+            StoredItem item = items.next();
+            last = item.number();
+            add(item);
+        }
+        // Jobs for next week can hide all others.
+        StoredItem due = tracked.nextNanos(Due.READY) == Deadline.NEVER ? null : tracked.next(Due.READY);
+        if (due != null && due.number() > last && (leases == 0 || !due.leaseHolds())) {
+            add(due);
+        }
+    }
+
+    private void add(StoredItem item) {
+        if (queue.tracked().stateOf(item) != ItemState.LEASED) {
+            addWaiting(item);
+            return;
+        }
+        leases++;
+        firstLeased = Objects.requireNonNullElse(firstLeased, item);
+        if (item.isOnDisk() || !StoredCheckpoints.mayExist(item)) {
+            return;
+        }
+        CheckpointField field = StoredCheckpoints.of(item, store);
+        Optional<String> told = field.progress().flatMap(progress -> ResultWait.refusal(progress, item.deliveries()));
+        if (told.isEmpty()) {
+            reports += field.checksum();
+        } else if (refusedNumber == StoredItem.NO_NUMBER) {
+            refusedNumber = item.number();
+            refusal = told.get();
+        }
+    }
+
+    /** An item that was moved here has the failure of another queue, and an operator knows of those in a paused group. */
+    private void addWaiting(StoredItem item) {
+        StoredFailure failure = item.extras().failure();
+        Turns turns = queue.turns();
+        Label group = item.extras().group();
+        boolean paused = turns != null && group != null && turns.paused().contains(group);
+        if (failure != null
+                && item.deliveries() > 0
+                && !paused
+                && (lastFailure == null || failure.atMillis() > lastFailure.atMillis())) {
+            lastFailure = failure;
+        }
+    }
+
+    /** Returns the leased item with the lowest number; null if the sample has none. */
+    @Nullable
+    StoredItem firstLeased() {
+        return firstLeased;
+    }
+
+    /** Returns the holder of {@link #firstLeased}, if the item tells it. */
+    Optional<Holder> holder() {
+        return Optional.ofNullable(firstLeased)
+                .filter(item -> item.holder().length > 0)
+                .map(item -> ItemCodec.holder(new WireReader(item.holder())));
+    }
+
+    /** Returns the time of day at which {@link #firstLeased} was taken, if the item tells it. */
+    Optional<Instant> leasedAt() {
+        return holder().flatMap(Holder::since);
+    }
+
+    /** Returns the newest failure of an item that waits for its next run; null if there is none. */
+    @Nullable
+    StoredFailure lastFailure() {
+        return lastFailure;
+    }
+
+    /** Returns the number of the first item whose results are refused, or {@link StoredItem#NO_NUMBER}. */
+    long refusedNumber() {
+        return refusedNumber;
+    }
+
+    /** Returns what the worker of {@link #refusedNumber} has reported. */
+    String refusal() {
+        return refusal;
+    }
+
+    /** Returns a number that changes with each progress or checkpoint of a leased item; 0 if none has any. */
+    long reports() {
+        return reports;
+    }
+}

@@ -1,0 +1,486 @@
+package org.ftqueue.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.client.UnreliableCluster.QUEUE;
+import static org.ftqueue.client.WorkerFixture.HOUR;
+import static org.ftqueue.client.WorkerFixture.JOBS;
+import static org.ftqueue.client.WorkerFixture.MINUTE;
+import static org.ftqueue.client.WorkerFixture.SECOND;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.ftqueue.api.Diagnosis;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Fairness;
+import org.ftqueue.api.GroupCommand;
+import org.ftqueue.api.Identity;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.JobCommand;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.Machine;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Progress;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueOverview;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Rate;
+import org.ftqueue.statemachine.Replica;
+import org.ftqueue.wire.queue.QueueOps;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The diagnosis of a queue with real workers, in virtual time. It is read every few seconds, so a false alarm of a moment fails a healthy
+ * row. {@code ObstacleDiagnosisTest} has the obstacles of the cursor.
+ */
+class DiagnosisTest {
+    private static final WorkOptions SLOW_RETRIES = JOBS.withDelays(Duration.ofSeconds(20), Duration.ofSeconds(20));
+
+    /** @param cause at the end; an alarm must have begun after a minute, and within 80 s */
+    private record Row(String name, String cause, boolean alarm, String words, Consumer<Stage> setup) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    private static Row quiet(String name, String cause, Consumer<Stage> setup) {
+        return new Row(name, cause, false, "", setup);
+    }
+
+    private static Row stuck(String name, String cause, String words, Consumer<Stage> setup) {
+        return new Row(name, cause, true, words, setup);
+    }
+
+    static Stream<Row> queues() {
+        return Stream.of(
+                quiet("idle", "idle", stage -> stage.work(10)),
+                quiet("idle without a worker", "idle", stage -> {}),
+                quiet("paused and empty", "paused", stage -> stage.apply(new QueueCommand.Pause(QUEUE))),
+                quiet("busy", "working", stage -> stage.work(500).pushEvery(SECOND, PushOptions.NONE)),
+                quiet(
+                        "a backlog that drains",
+                        "working",
+                        stage -> stage.push(5_000).work(SECOND)),
+                quiet("jobs for next week", "idle", stage -> stage.push(500, PushOptions.NONE.delayedBy(168 * HOUR))),
+                quiet(
+                        "a rate of two minutes",
+                        "rate",
+                        stage -> stage.pace("1/2m", 0).push(50).work(3 * SECOND)),
+                quiet(
+                        "a limit on leases",
+                        "maxLeased",
+                        stage -> stage.pace("none", 1).push(99).work(20 * SECOND)),
+                quiet(
+                        "a long job with progress",
+                        "working",
+                        stage -> stage.push(1).reportEvery(20 * SECOND)),
+                quiet(
+                        "jobs that always take two minutes",
+                        "working",
+                        stage -> stage.push(50).work(2 * MINUTE).warmUp(130 * SECOND)),
+                quiet(
+                        "a worker that starts after a long wait",
+                        "working",
+                        stage -> stage.push(50)
+                                .warmUp(2 * MINUTE)
+                                .work(40 * SECOND)
+                                .warmUp(SECOND)),
+                quiet(
+                        "a few failures",
+                        "working",
+                        stage -> stage.failEveryTenth().pushEvery(SECOND, PushOptions.NONE)),
+                quiet(
+                        "more jobs than its worker does",
+                        "behind",
+                        stage -> stage.work(2 * SECOND).pushEvery(SECOND, PushOptions.NONE)),
+                stuck("no worker", "noWorker", "3 jobs are ready, and no worker", stage -> stage.push(3)),
+                stuck(
+                        "no worker for a rate",
+                        "noWorker",
+                        "start a worker",
+                        stage -> stage.pace("1/h", 0).push(3)),
+                stuck(
+                        "paused",
+                        "paused",
+                        "'ftq queue resume jobs'",
+                        stage -> stage.apply(new QueueCommand.Pause(QUEUE))
+                                .push(1)
+                                .work(10)),
+                stuck(
+                        "a paused group beside others",
+                        "groupPaused",
+                        "group 'acme' is paused with 2 jobs",
+                        Stage::pauseOneGroup),
+                stuck(
+                        "a hung job at the limit",
+                        "maxLeased",
+                        "1 job is leased by ann for",
+                        stage -> stage.pace("none", 1).push(2).work(HOUR)),
+                stuck(
+                        "a first run without an end",
+                        "running",
+                        "report progress",
+                        stage -> stage.push(1).work(HOUR)),
+                stuck(
+                        "a run far longer than usual",
+                        "longRun",
+                        "and earlier runs took at most",
+                        Stage::hangAfterShortRuns),
+                stuck(
+                        "a job whose progress has stopped",
+                        "running",
+                        "leased by ann",
+                        stage -> stage.push(1).reportEvery(HOUR)),
+                stuck("a group behind a retry", "groupBlocked", "such as 'acme'; last failure: ", Stage::blockGroup),
+                stuck(
+                        "failures behind jobs for next week",
+                        "failing",
+                        "no mail server",
+                        stage -> stage.push(500, PushOptions.NONE.delayedBy(168 * HOUR))
+                                .push(1)
+                                .fail()),
+                stuck(
+                        "a full dead-letter queue",
+                        "deadLettersFull",
+                        "'ftq queue failures jobs'",
+                        Stage::fillDeadLetters),
+                stuck(
+                        "takes without space",
+                        "noSpace",
+                        "too full",
+                        stage -> stage.push(3).every(SECOND, () -> stage.replica.takeRefused(1))));
+    }
+
+    /** Has no default, so a new row of the workers' table does not compile without its diagnosis. */
+    private static Row row(RunRules.Cause end) {
+        String name = end.name();
+        return switch (end) {
+            case DONE -> quiet(name, "working", stage -> stage.push(3).work(10));
+            case FAILED ->
+                stuck(name, "failing", "no mail server", stage -> stage.push(3).fail());
+            case TIMED_OUT ->
+                stuck(
+                        name,
+                        "failing",
+                        "recent runs failed",
+                        stage -> stage.push(1)
+                                .work(SLOW_RETRIES.withLimit(Duration.ofSeconds(2)), 4 * SECOND, item -> {}));
+            // Each job becomes a dead letter, so none waits. The queue is still not healthy.
+            case PERMANENT -> quiet(name, "failing", stage -> stage.push(3).reject());
+            case INTERRUPTED ->
+                stuck(name, "failing", "jobs go back", stage -> stage.push(1).restartWorkers());
+            case WORKER_FAULT ->
+                stuck(name, "failing", "'missing'", stage -> stage.push(1).pushTo("missing", 1));
+            case OVERSIZED ->
+                stuck(
+                        name,
+                        "failing",
+                        "do not fit",
+                        stage -> stage.fillResults().push(1).pushTo("results", 2));
+            case BLOCKED ->
+                stuck(
+                        name,
+                        "pushRefused",
+                        "queue 'results' holds 1 item",
+                        stage -> stage.fillResults().push(1).pushTo("results", 1));
+            case BLOCKED_CHECKPOINT ->
+                stuck(
+                        name,
+                        "failing",
+                        "queue 'results' holds 1 item",
+                        stage -> stage.fillResults().push(1).pushAtCheckpoint());
+            case FULL_GROUP ->
+                stuck(
+                        name,
+                        "failing",
+                        "--group-max-items",
+                        stage -> stage.fillGroupOfResults().push(1).pushTo("results", 1));
+        };
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void eachEndOfARunHasItsCause(RunRules.Cause end) {
+        aQueueHasItsCause(row(end));
+    }
+
+    @ParameterizedTest
+    @MethodSource("queues")
+    void aQueueHasItsCause(Row row) {
+        Stage stage = new Stage();
+        row.setup().accept(stage);
+
+        List<Diagnosis> firstMinute = stage.watch(54 * SECOND);
+        stage.watch(26 * SECOND);
+        List<Diagnosis> later = stage.watch(row.alarm() ? 45 * SECOND : 200 * SECOND);
+
+        assertThat(firstMinute).noneMatch(Diagnosis::isStuck);
+        assertThat(later).allMatch(diagnosis -> diagnosis.isStuck() == row.alarm());
+        assertThat(later).noneMatch(diagnosis -> diagnosis.healthy() && diagnosis.isStuck());
+        Diagnosis last = later.get(later.size() - 1);
+        assertThat(last.cause()).as(last.text()).isEqualTo(row.cause());
+        assertThat(later).anyMatch(diagnosis -> diagnosis.text().contains(row.words()));
+    }
+
+    @Test
+    void aWaitingJobKeepsItsNumbersAndItsAlarmEndsWithTheRefusal() {
+        Stage stage = new Stage().fillResults().push(1);
+        stage.work(JOBS, 10, item -> {
+            item.progress(7, 9, "sending");
+            item.push("results", "x");
+        });
+        stage.watch(80 * SECOND);
+
+        Progress progress = stage.queues.items().get(0).progress().orElseThrow();
+        assertThat(progress.done()).isEqualTo(7);
+        assertThat(progress.total()).isEqualTo(OptionalLong.of(9));
+        assertThat(progress.text()).startsWith("run 1 is done, but cannot push: ");
+
+        stage.queues.limit("results", 9);
+        stage.watch(6 * SECOND);
+        assertThat(stage.diagnosis("admin").healthy()).isTrue();
+    }
+
+    @Test
+    void theTextOfAnEarlierRunIsNoRefusal() {
+        Stage stage = new Stage().fillResults().push(1).pushTo("results", 1);
+        stage.watch(9 * SECOND);
+        assertThat(stage.diagnosis("admin").cause()).isEqualTo("pushRefused");
+
+        stage.workers.forEach(WorkLoop::stop);
+        stage.watch(9 * SECOND);
+        stage.work(HOUR).watch(80 * SECOND);
+
+        assertThat(stage.diagnosis("admin").cause()).isEqualTo("running");
+    }
+
+    @Test
+    void onlyAReaderOfTheTargetLearnsItsName() {
+        Stage stage = new Stage().push(1);
+        stage.queues.create("payroll");
+        stage.pushTo("payroll", 1).watch(9 * SECOND);
+
+        assertThat(stage.diagnosis("admin").text()).contains("job 1-0", "the right 'push' on queue 'payroll'");
+        assertThat(stage.diagnosis("bob").text()).contains("job 1-0 is done").doesNotContain("payroll");
+        assertThat(stage.replica
+                        .queueOverview(9)
+                        .queues()
+                        .get(0)
+                        .details()
+                        .traffic()
+                        .diagnosis()
+                        .orElseThrow()
+                        .text())
+                .startsWith("a job is done")
+                .doesNotContain("payroll", "bob");
+    }
+
+    @Test
+    void deadLettersAndTheCheckpointOfAnOutboxAreNoWork() {
+        Stage stage = new Stage().push(1).reject();
+        stage.queues.create("ftq.outbox.1");
+        stage.queues.add("ftq.outbox.1", "x", PushOptions.NONE);
+        stage.watch(80 * SECOND);
+
+        assertThat(Stream.of("jobs.dead", "ftq.outbox.1")
+                        .map(label -> stage.diagnosis("admin", GuardedQueues.queue(label))))
+                .allMatch(diagnosis -> diagnosis.healthy() && diagnosis.cause().equals("storage"));
+    }
+
+    @Test
+    void aFrequentCauseHidesNoOtherInABoundedOverview() {
+        Stage stage = new Stage();
+        for (int i = 0; i < 30; i++) {
+            stage.queues.create("q" + i);
+            stage.queues.add("q" + i, "x", PushOptions.NONE);
+        }
+        stage.apply(new QueueCommand.Pause(GuardedQueues.queue("q29"))).watch(80 * SECOND);
+
+        QueueOverview overview = stage.replica.queueOverview(10);
+
+        assertThat(overview.queues())
+                .hasSizeLessThanOrEqualTo(10)
+                .anyMatch(queue -> queue.details().settings().paused());
+        assertThat(overview.standstillsOfOthers()).containsOnlyKeys("noWorker");
+    }
+
+    /** The queue 'jobs' on a node that marks its queues every ten seconds. Its workers are named ann. */
+    private static final class Stage {
+        final UnreliableCluster cluster = new UnreliableCluster();
+        final GuardedQueues queues = new GuardedQueues(cluster);
+        final Replica replica = cluster.replica();
+        final List<WorkLoop> workers = new ArrayList<>();
+
+        Stage() {
+            queues.grant("jobs*", "results", "missing");
+            queues.client = cluster.client(WorkerFixture.OPTIONS);
+            replica.jobMeter().enable();
+            replica.countAnew();
+            cluster.announceItems();
+            every(SECOND, () -> cluster.tellTimeOfDay(TimeUnit.NANOSECONDS.toMillis(cluster.nowNanos())));
+            every(10 * SECOND, replica::markTraffic);
+        }
+
+        Stage every(long millis, Runnable action) {
+            action.run();
+            cluster.schedule(millis, () -> every(millis, action));
+            return this;
+        }
+
+        List<Diagnosis> watch(long millis) {
+            List<Diagnosis> seen = new ArrayList<>();
+            for (long passed = 0; passed < millis; passed += 2_900) {
+                cluster.pass(2_900);
+                seen.add(diagnosis("admin"));
+            }
+            return seen;
+        }
+
+        Stage warmUp(long millis) {
+            cluster.pass(millis);
+            return this;
+        }
+
+        Diagnosis diagnosis(String reader) {
+            return diagnosis(reader, QUEUE);
+        }
+
+        Diagnosis diagnosis(String reader, QueueRef queue) {
+            Envelope read = Envelope.read(Machine.QUEUE, QueueOps.encode(new Query.Describe(queue)));
+            Outcome answer = cluster.order(read.by(Optional.of(Identity.client(reader))));
+            QueueDetails details = QueueOps.DESCRIBE.decodeReply(((Outcome.Applied) answer).reply());
+            return details.traffic().diagnosis().orElseThrow();
+        }
+
+        Stage apply(QueueCommand command) {
+            queues.apply(command);
+            return this;
+        }
+
+        Stage pace(String rate, int maxLeased) {
+            return apply(QueueCommand.Configure.pace(QUEUE, Rate.parse(rate), maxLeased));
+        }
+
+        Stage push(int count) {
+            return push(count, PushOptions.NONE);
+        }
+
+        Stage push(int count, PushOptions options) {
+            return apply(new QueueCommand.Push(QUEUE, Collections.nCopies(count, Item.of("x")), options));
+        }
+
+        Stage pushEvery(long millis, PushOptions options) {
+            return every(millis, () -> push(1, options));
+        }
+
+        Stage work(long millis) {
+            return work(JOBS, millis, item -> {});
+        }
+
+        Stage work(WorkOptions options, long millis, WorkHandler handler) {
+            workers.add(queues.work(options.withName("ann"), millis, handler));
+            return this;
+        }
+
+        Stage fail() {
+            return work(SLOW_RETRIES, 10, item -> {
+                throw new IllegalStateException("no mail server");
+            });
+        }
+
+        Stage reject() {
+            return work(JOBS, 10, item -> {
+                throw new PermanentFailureException("no such user");
+            });
+        }
+
+        Stage failEveryTenth() {
+            return work(SLOW_RETRIES, 10, item -> {
+                if (item.id().number() % 10 == 9 && item.deliveries() == 1) {
+                    throw new IllegalStateException("try again");
+                }
+            });
+        }
+
+        Stage pushTo(String target, int count) {
+            return work(
+                    SLOW_RETRIES, 10, item -> Collections.nCopies(count, "x").forEach(body -> item.push(target, body)));
+        }
+
+        Stage pushAtCheckpoint() {
+            queues.workOnThreads(JOBS, item -> {
+                item.push("results", "x");
+                item.checkpoint("sent", "1");
+            });
+            return this;
+        }
+
+        Stage reportEvery(long millis) {
+            work(HOUR).warmUp(100);
+            return every(
+                    millis,
+                    () -> apply(JobCommand.Checkpoint.of(
+                            new Lease(1, 0, 1), new Progress(cluster.nowNanos(), OptionalLong.empty(), ""))));
+        }
+
+        /** Each worker gives its job back, as when its process is stopped. */
+        Stage restartWorkers() {
+            int[] delivery = {0};
+            return every(15 * SECOND, () -> {
+                if (delivery[0] > 0) {
+                    apply(WorkRequests.untouched(new Lease(1, 0, delivery[0])));
+                }
+                delivery[0]++;
+                apply(new QueueCommand.TakeItems(new QueueCommand.Take(List.of(QUEUE), 1, MINUTE), "ann"));
+            });
+        }
+
+        void hangAfterShortRuns() {
+            push(3).work(JOBS.withCount(3), 2 * SECOND, item -> {}).warmUp(30 * SECOND);
+            push(1).work(HOUR);
+        }
+
+        void pauseOneGroup() {
+            queues.makeFair("jobs", Fairness.Change.NONE);
+            apply(new GroupCommand.PauseGroup(QUEUE, Label.of("acme")));
+            push(2, PushOptions.NONE.inGroup(Label.of("acme"))).work(10);
+            pushEvery(SECOND, PushOptions.NONE.inGroup(Label.of("other")));
+        }
+
+        void blockGroup() {
+            push(3, PushOptions.NONE.inGroup(Label.of("acme"))).fail();
+        }
+
+        void fillDeadLetters() {
+            queues.create("jobs.dead");
+            queues.limit("jobs.dead", 1);
+            push(2).reject();
+        }
+
+        Stage fillResults() {
+            queues.limit("results", 1);
+            queues.add("results", "x", PushOptions.NONE);
+            return this;
+        }
+
+        Stage fillGroupOfResults() {
+            queues.makeFair("results", Fairness.Change.NONE.withGroupMaxItems(1));
+            queues.add("results", "x", PushOptions.NONE);
+            return this;
+        }
+    }
+}
