@@ -179,6 +179,7 @@ class WorkerTest(WithNodes):
         with self.assertLogs("ftqueue") as logged:
             ended, _ = self.start_worker(jobs, lambda item: (runs.append(item.text), item.push(results, item.body)), count=6)
             eventually(lambda: any("cannot be pushed yet: LIMIT_EXCEEDED" in line for line in logged.output))
+        eventually(lambda: f"queue '{results}' holds 1 item" in ftq("-o", "json", "queue", "show", jobs))
         self.assertLessEqual(len(runs), 2)
         ftq("queue", "set", results, "--max-items", "99")
         ended.result(LIMIT)

@@ -19,8 +19,6 @@ class TroubleshootingPageIT {
             $ ftq queue push mail reminder --delay 3h
             $ ftq queue pause mail
             $ ftq queue create events
-            $ ftq queue push events opened paid --group ann
-            $ ftq queue take events --lease 1h
             $ ftq queue create reports
             $ ftq queue set reports --max-leased 1
             $ ftq queue push reports january february
@@ -64,6 +62,12 @@ class TroubleshootingPageIT {
 
         assertThat(reader.type(List.of(commands.replace(" 1 | mail ", " " + id + " | mail "))))
                 .isEmpty();
+
+        assertThat(DESK.inProcess().done("-o", "table", "queue", "status", "mail", id + "-0"))
+                .contains("queue       paused: ");
+        assertThat(DESK.inProcess().done("-o", "json", "queue", "show", "reports"))
+                .containsPattern("\"diagnosis\": ?\\{\\s*\"cause\": ?\"maxLeased\"")
+                .contains("leased by app2:815");
 
         assertThat(reader.type(List.of(REMEDIES))).isEmpty();
     }

@@ -18,7 +18,7 @@ public record Suggestions(List<String> clusterOptions) {
 
     /** The name of a command that talks to a cluster, or (group 1) that needs only its directory. */
     private static final Pattern COMMAND = Pattern.compile("(?<='|: )ftq (?:"
-            + "(?:queue|access|cluster|session|chat|schedule|batch) [a-z][a-z-]*|sequencer status|status|work|top|doctor|console"
+            + "(?:queue|access|cluster|session|chat|schedule|batch|group) [a-z][a-z-]*|sequencer status|status|work|top|doctor|console"
             + "|((?:sequencer |causal )?local (?:start|stop|restart|heal|link)|causal link)"
             + ")(?=[ ']|$)(?! --dir| --connect| --config)");
 

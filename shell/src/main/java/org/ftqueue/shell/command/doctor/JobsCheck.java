@@ -9,18 +9,21 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Level;
+import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOutcomes;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.wire.queue.JobOps;
+import org.ftqueue.wire.queue.QueueOps;
 
 /**
- * Warns of failing schedules, blocked batches, full groups and orphaned dead letters, and reports outcomes. It sees what the caller may
+ * Warns of stuck queues, failing schedules, blocked batches, full groups and orphaned dead letters, and reports outcomes. It sees what the caller may
  * read, and omits what is unused.
  */
 record JobsCheck(Supplier<Jobs> jobs) implements Check {
@@ -31,12 +34,22 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
      *
      * @param batches the unfinished ones
      * @param queues  those with outcomes or orphaned dead letters
+     * @param stuck   the rows of {@link StuckQueues}
      */
     record Jobs(
             List<ScheduleInfo> schedules,
             List<BatchInfo> batches,
             List<QueueDetails> queues,
-            List<FullGroup> fullGroups) {}
+            List<FullGroup> fullGroups,
+            List<Finding> stuck) {
+        Jobs(
+                List<ScheduleInfo> schedules,
+                List<BatchInfo> batches,
+                List<QueueDetails> queues,
+                List<FullGroup> fullGroups) {
+            this(schedules, batches, queues, fullGroups, List.of());
+        }
+    }
 
     /** Returns the check for a cluster. It finds nothing without a leader, which other checks report. */
     static JobsCheck of(ClusterChoice cluster, Supplier<ClusterView> look, Duration timeout) {
@@ -61,9 +74,18 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
                                 .filter(FullGroup::canBeIn)
                                 .flatMap(queue -> FullGroup.of(queue, client).stream())
                                 .limit(MOST_NAMED)
-                                .toList());
+                                .toList(),
+                        StuckQueues.of(queues, queue -> described(queue, client)));
             }
         });
+    }
+
+    /** Returns empty if the queue was destroyed since the listing. */
+    private static Optional<QueueDetails> described(QueueDetails listed, FtqClient client) {
+        Query query = new Query.Describe(QueueRef.of(listed.summary().id()));
+        return client.read(query).join().outcome() instanceof Outcome.Applied applied
+                ? Optional.of(QueueOps.DESCRIBE.decodeReply(applied.reply()))
+                : Optional.empty();
     }
 
     private static List<BatchInfo> unfinished(FtqClient client) {
@@ -89,7 +111,7 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
         while (page.more()) {
             page = client.listDetails("*", page.lastId(), Query.MAX_PAGE).join();
             page.queues().stream()
-                    .filter(queue -> isReported(queue) || FullGroup.canBeIn(queue))
+                    .filter(queue -> isReported(queue) || FullGroup.canBeIn(queue) || StuckQueues.isStuck(queue))
                     .forEach(found::add);
         }
         return found;
@@ -108,7 +130,8 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
     @Override
     public List<Finding> examine() {
         Jobs listed = jobs.get();
-        List<Finding> rows = new ArrayList<>(schedules(listed.schedules()));
+        List<Finding> rows = new ArrayList<>(listed.stuck());
+        rows.addAll(schedules(listed.schedules()));
         rows.addAll(batches(listed.batches()));
         for (FullGroup full : listed.fullGroups()) {
             rows.add(

@@ -35,6 +35,7 @@ import picocli.CommandLine.Mixin;
             "'cancelled' counts the items that 'ftq queue cancel' ended; 'done' includes those that are kept.",
             "Percentiles of wait and run time, and the tasks, cover the last 5 to 10 minutes. 'empty in'",
             "estimates when no item will be ready; it is '-' if the queue does not shrink.",
+            "The last line ('diagnosis' in JSON) says why its jobs run or wait, and what to do.",
             "Plain output has the first seven columns, separated by tabs."
         },
         footer = {"", "Examples:", "  ftq queue show jobs", "  ftq queue show jobs -o json"})
@@ -89,6 +90,9 @@ final class QueueShow extends ShellCommand implements DashedWords {
         if (!shell.output().forPeople()) {
             fields.addAll(JobTimes.fields(details));
             fields.add(Field.onlyData("unconverted", details.unconverted()));
+            fields.add(new Field(
+                    Column.onlyJson("diagnosis"),
+                    DiagnosisOutput.cell(details.traffic().diagnosis())));
             return shell.print(Result.one(fields));
         }
         // One line has no space for all.
@@ -108,6 +112,10 @@ final class QueueShow extends ShellCommand implements DashedWords {
                             + (queue.size() + details.leased() + details.delayed())
                             + " items have yet to join the turns");
         }
+        details.traffic().diagnosis().ifPresent(diagnosis -> {
+            shell.output().tell("");
+            shell.output().tell(DiagnosisOutput.line(diagnosis, shell.output()));
+        });
         return code;
     }
 }

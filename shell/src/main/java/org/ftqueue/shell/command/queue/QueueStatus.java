@@ -19,6 +19,7 @@ import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.StaleReads;
+import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Result;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Mixin;
         customSynopsis = {"ftq queue status [OPTIONS] LABEL ID", "       ftq queue status [OPTIONS] --id N ID"},
         description = {
             "Show the state of one item, with its progress and checkpoints, or its result if it is done.",
+            "For an item that has not ended, 'queue' ('diagnosis' in JSON) says what holds its queue back.",
             "A queue knows its done and cancelled items only with 'ftq queue set --keep-done'.",
             "--wait shows a progress bar on a terminal. It returns with exit code 0 when the item is done, dead",
             "or cancelled; at the timeout it shows the item, with exit code 3.",
@@ -64,7 +66,7 @@ final class QueueStatus extends ShellCommand implements DashedWords {
         QueuedItem item = operations
                 .neededLevel()
                 .of(new QueueCommand.Query.Status(queue, id), () -> read(queue, id, operations, shell));
-        print(item, shell.output());
+        print(item, operations, shell.output());
         return wait.exitCode(
                 item.state() == ItemState.DONE || item.state() == ItemState.DEAD, "item " + id, item.stateWord());
     }
@@ -94,10 +96,22 @@ final class QueueStatus extends ShellCommand implements DashedWords {
                         .orElse("");
     }
 
-    private static void print(QueuedItem item, Output output) {
+    private static void print(QueuedItem item, Operations operations, Output output) {
         switch (output.format()) {
-            case TABLE -> output.tell(String.join("\n", ItemSheet.of(item, Instant.now(), ZoneId.systemDefault())));
-            case JSON, CSV -> output.print(ItemColumns.of(output.format()).one(item));
+            case TABLE -> {
+                // A healthy queue explains only why a job is still ready.
+                Optional<String> why = DiagnosisOutput.of(item, operations)
+                        .filter(found -> !found.healthy() || item.state() == ItemState.READY)
+                        .map(found -> DiagnosisOutput.line(found, output));
+                output.tell(String.join("\n", ItemSheet.of(item, why, Instant.now(), ZoneId.systemDefault())));
+            }
+            case JSON ->
+                output.print(ItemColumns.of(output.format())
+                        .column(
+                                Column.onlyJson("diagnosis"),
+                                same -> DiagnosisOutput.cell(DiagnosisOutput.of(same, operations)))
+                        .one(item));
+            case CSV -> output.print(ItemColumns.of(output.format()).one(item));
             case PLAIN ->
                 output.print(Result.one(
                         Field.everywhere("id", item.id()),

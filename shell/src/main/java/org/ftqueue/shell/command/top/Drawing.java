@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.shell.command.top.Lines.Title;
 import org.ftqueue.shell.command.top.ListedQueues.Held;
@@ -67,6 +68,12 @@ final class Drawing {
     private static final QueueColumn RUN = timeColumn("run p95", 1, false, "runP95Millis");
     private static final QueueColumn DRAIN = timeColumn("empty in", 4, true, "drainMillis");
 
+    /** Shown only if some queue is not healthy. */
+    private static final QueueColumn CAUSE = new QueueColumn(
+            new Title("cause", 1, false, 5),
+            false,
+            queue -> queue.diagnosis().map(Diagnosis::cause).orElse("-"));
+
     private static final List<QueueColumn> QUEUE_COLUMNS = List.of(
             new QueueColumn(new Title("ready", 0, false, 9), false, queue -> Long.toString(queue.size())),
             new QueueColumn(new Title("leased", 2, false, 6), false, queue -> Figures.whole(queue.held(Held::leased))),
@@ -88,6 +95,7 @@ final class Drawing {
             new QueueColumn(new Title("pushes/s", 3, false, 8), false, queue -> Figures.rate(queue.pushesPerSecond())),
             new QueueColumn(new Title("pops/s", 3, false, 8), false, queue -> Figures.rate(queue.popsPerSecond())),
             new QueueColumn(new Title("growth/s", 4, false, 8), true, queue -> Figures.growth(queue.growth())),
+            CAUSE,
             // The last column, because characters that are twice as wide would push others out of line.
             new QueueColumn(new Title("queue", 0, true, 5), false, queue -> Cell.visible(queue.label())));
 
@@ -173,6 +181,12 @@ final class Drawing {
                 "pushes " + Figures.rate(overview.pushesPerSecond()) + "/s",
                 "pops " + Figures.rate(overview.popsPerSecond()) + "/s",
                 Figures.bytes(overview.bytes())));
+        long stuck = overview.rows().stream()
+                .filter(queue -> queue.diagnosis().filter(Diagnosis::isStuck).isPresent())
+                .count();
+        if (stuck > 0) {
+            totals.add(1, "STUCK " + stuck);
+        }
         round(totals);
         return List.of(
                 new Line(first, led && unheard.isEmpty() ? Emphasis.NONE : Emphasis.WARNING),
@@ -236,7 +250,11 @@ final class Drawing {
         boolean timed = overview.rows().stream()
                 .anyMatch(queue -> queue.time("waitP95Millis").isPresent()
                         || queue.time("runP95Millis").isPresent());
+        boolean troubled = overview.rows().stream()
+                .anyMatch(queue ->
+                        queue.diagnosis().filter(found -> !found.healthy()).isPresent());
         List<QueueColumn> shown = QUEUE_COLUMNS.stream()
+                .filter(column -> troubled || !column.equals(CAUSE))
                 .filter(column -> timed || !List.of(WAIT, RUN, DRAIN).contains(column))
                 .filter(column -> failures || !List.of(ACKNOWLEDGED, FAILED).contains(column))
                 .filter(column -> columns >= WIDE_COLUMNS || !column.wide())

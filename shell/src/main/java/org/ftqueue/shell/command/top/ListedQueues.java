@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueuePage;
@@ -33,7 +34,8 @@ record ListedQueues(List<Queue> queues, int lastId, boolean more) {
             long oldestReadyMillis,
             int waiting,
             QueueOutcomes outcomes,
-            Map<String, OptionalLong> times) {}
+            Map<String, OptionalLong> times,
+            Optional<Diagnosis> diagnosis) {}
 
     static ListedQueues of(QueuePage page) {
         return new ListedQueues(
@@ -66,6 +68,7 @@ record ListedQueues(List<Queue> queues, int lastId, boolean more) {
                 queue.outcomes(),
                 queue.times().entrySet().stream()
                         .filter(time -> time.getValue().isPresent())
-                        .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue)));
+                        .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue)),
+                queue.traffic().diagnosis());
     }
 }

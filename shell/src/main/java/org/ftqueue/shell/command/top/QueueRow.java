@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
+import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.shell.command.top.ListedQueues.Held;
 
@@ -25,6 +26,11 @@ record QueueRow(
 
     double traffic() {
         return pushesPerSecond.orElse(0) + popsPerSecond.orElse(0);
+    }
+
+    /** Returns empty if the node does not tell. */
+    Optional<Diagnosis> diagnosis() {
+        return held.flatMap(Held::diagnosis);
     }
 
     /** Returns one of the outcomes; empty if the node does not tell. */

@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.top;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.shell.command.top.ListedQueues.Held;
 import org.ftqueue.shell.render.Cell;
@@ -51,7 +52,9 @@ final class Samples {
             .column(Column.onlyData("runP50Millis"), queue -> queue.time("runP50Millis"))
             .column(Column.onlyData("runP95Millis"), queue -> queue.time("runP95Millis"))
             .column(Column.onlyData("runP99Millis"), queue -> queue.time("runP99Millis"))
-            .column(Column.onlyData("drainMillis"), queue -> queue.time("drainMillis"));
+            .column(Column.onlyData("drainMillis"), queue -> queue.time("drainMillis"))
+            .column(Column.onlyData("cause"), queue -> queue.diagnosis().map(Diagnosis::cause))
+            .column(Column.onlyData("stuck"), queue -> queue.diagnosis().map(Diagnosis::isStuck));
 
     private Samples() {}
 

@@ -2,13 +2,20 @@ package org.ftqueue.shell.command.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.ftqueue.api.BatchInfo;
+import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.GroupInfo;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueuePage;
+import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.api.Rate;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +38,32 @@ class JobsCheckTest {
                 .hasSize(11)
                 .map(Finding::finding)
                 .endsWith("its follow-up is blocked: queue 'payroll' is full", "15 more cannot push");
+    }
+
+    private static QueueDetails queue(int id, String cause, long stillMillis) {
+        Diagnosis diagnosis = new Diagnosis(cause, false, stillMillis, "group 'acme' waits", "resume payroll" + id);
+        return new QueueDetails(
+                new QueuePage.QueueSummary(id, Label.of("payroll" + id), 1, 1, 1, 0),
+                0,
+                0,
+                0,
+                0,
+                QueueOptions.DEFAULT,
+                QueueTraffic.UNKNOWN.withDiagnosis(Optional.of(diagnosis)));
+    }
+
+    @Test
+    void eachCauseOfStuckQueuesHasItsRowsAndASupportDumpNamesNone() {
+        List<QueueDetails> listed = new ArrayList<>(List.of(queue(98, "paused", 60_000), queue(99, "failing", 59_999)));
+        IntStream.range(1, 30).forEach(id -> listed.add(queue(id, "noWorker", 70_000 + id)));
+
+        List<Finding> rows = StuckQueues.of(listed, Optional::of);
+
+        assertThat(rows).hasSize(7).allMatch(row -> row.verdict() == Verdict.WARNING);
+        assertThat(rows).map(Finding::subject).startsWith("queue payroll29").endsWith("queues", "queue payroll98");
+        assertThat(new Report(rows).withoutLabels().toString())
+                .contains("paused")
+                .doesNotContain("payroll", "acme");
     }
 
     @Test

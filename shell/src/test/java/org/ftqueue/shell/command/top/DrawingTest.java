@@ -43,7 +43,7 @@ class DrawingTest {
                         OptionalDouble.of(i % 3 * 2.5),
                         OptionalDouble.of(i % 5 * 100 - i % 3 * 2.5),
                         Optional.of(new ListedQueues.Held(
-                                i % 4, i % 2, 0, 2_500L * i, i % 3, QueueOutcomes.NONE, Map.of()))))
+                                i % 4, i % 2, 0, 2_500L * i, i % 3, QueueOutcomes.NONE, Map.of(), Optional.empty()))))
                 .toList();
     }
 

@@ -1,0 +1,52 @@
+package org.ftqueue.shell.command.queue;
+
+import java.util.List;
+import java.util.Optional;
+import org.ftqueue.api.Diagnosis;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.render.Cell;
+import org.ftqueue.shell.render.Field;
+import org.ftqueue.shell.render.Output;
+import org.ftqueue.shell.render.Visible;
+
+/** Shows the diagnosis that a node has made of a queue. A node before 0.9.0 makes none. */
+final class DiagnosisOutput {
+    private DiagnosisOutput() {}
+
+    /** Returns the object for JSON, or null. */
+    static Cell cell(Optional<Diagnosis> diagnosis) {
+        return diagnosis
+                .<Cell>map(found -> new Cell.Members(List.of(
+                        Field.onlyData("cause", found.cause()),
+                        Field.onlyData("text", found.text()),
+                        Field.onlyData("healthy", found.healthy()),
+                        Field.onlyData("stuck", found.isStuck()),
+                        Field.onlyData("stillMillis", found.stillMillis()))))
+                .orElse(Cell.ABSENT);
+    }
+
+    /** Returns one line for a person, without control characters. Its commands reach the cluster that was asked. */
+    static String line(Diagnosis diagnosis, Output output) {
+        return Visible.line(diagnosis.cause() + ": " + output.suggestions().completed(diagnosis.text()));
+    }
+
+    /** Asks for the diagnosis of the queue in which a job has yet to finish; empty if it has ended, or there is no answer. Blocks. */
+    static Optional<Diagnosis> of(QueuedItem item, Operations operations) {
+        if (item.state() == ItemState.DONE || item.state() == ItemState.DEAD) {
+            return Optional.empty();
+        }
+        try {
+            return QueueDescriptions.describe(QueueRef.of(item.queue()), operations::glance)
+                    .details()
+                    .traffic()
+                    .diagnosis();
+        } catch (Failure unanswered) {
+            // The job's own state was read, and is what the command promises.
+            return Optional.empty();
+        }
+    }
+}
