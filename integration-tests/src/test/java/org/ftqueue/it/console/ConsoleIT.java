@@ -231,7 +231,7 @@ class ConsoleIT {
 
         // Pause the queue.
         page.click("Pause queue");
-        page.await("#queue-news", "This queue is paused");
+        page.await("#queue-news", "he queue is paused; run");
         assertThat(client.details(emails).join().settings().paused()).isTrue();
         page.click("Queues");
         page.await("#queues .badge", "paused");

@@ -33,6 +33,7 @@ final class Pages {
             "causes",
             "chart",
             "console",
+            "diagnosis",
             "failure-scan",
             "failures",
             "first-item",

@@ -1,4 +1,4 @@
-// The view of one queue: whether it keeps up, then its overview or a list of its items.
+// The view of one queue: its diagnosis, then its overview or a list of its items.
 import { changes, setPaused } from './actions.js';
 import { showBriefCauses } from './causes.js';
 import { charts, OF_ONE_QUEUE } from './chart.js';
@@ -16,9 +16,6 @@ import { $, bytes, describe, duration, make, say, visible, whole } from './text.
 /** The figures of console.json are up to a second old, and a follower can lag. After a change, the cluster is asked for so long. */
 const STALE_MILLIS = 3000;
 
-/** An item that has been ready for less is not called stuck. */
-const STUCK_MILLIS = 30000;
-
 const showCharts = charts($('queue-charts'), OF_ONE_QUEUE);
 let label = '';
 let place = {};
@@ -30,15 +27,14 @@ let paused = false;
 /** The signal of a view whose secret was refused. Asking again would only fill the node's log. */
 let refused = null;
 
-const diagnosis = queue => {
-  if (queue.paused) return 'This queue is paused. It accepts pushes and delivers nothing; existing leases stay valid.';
-  if (queue.forDeadLetters || queue.oldestReadyMillis < STUCK_MILLIS || queue.popsPerSecond !== 0) return '';
-  if (queue.failureRatio === 1) return 'Every recent attempt has failed. Retrying and Dead show why.';
-  if (queue.fair) return `An item has been ready for ${duration(queue.oldestReadyMillis)}, and none was finished in the last 10 seconds. If no limit holds its groups, check that the workers run.`;
-  if (queue.rate && !queue.leased) return `This queue delivers at most ${queue.rate}, so ready items wait for their turn. If none leaves in that time, check that its workers run.`;
-  return `An item has been ready for ${duration(queue.oldestReadyMillis)}, and none was finished in the last 10 seconds. `
-    + (queue.leased ? 'The leased items show which workers are busy.' : 'Check that its workers run.')
-    + (queue.delayed ? ' A delayed item holds back the later items of its group, if it has one.' : '');
+/** The diagnosis that the cluster gave this reader. Unlike that of console.json, it names workers and quotes failures. */
+let told = null;
+
+/** A healthy queue needs no notice. */
+const showDiagnosis = ({ diagnosis }) => {
+  const { text } = told?.cause === diagnosis?.cause && told ? told : diagnosis ?? {};
+  say($('queue-news'), text && !diagnosis.healthy ? `${visible(text[0].toUpperCase() + text.slice(1))}.` : '');
+  $('queue-news').classList.toggle('stuck', Boolean(diagnosis?.stuck));
 };
 
 const SETTING_FORMATS = { BYTES: bytes, MILLIS: duration, SWITCH: on => on ? 'yes' : 'no' };
@@ -66,7 +62,7 @@ const show = (queue, level) => {
   showHeadline(queue);
   $('pause').hidden = level < 3;
   say($('pause'), paused ? 'Resume queue' : 'Pause queue');
-  say($('queue-news'), diagnosis(queue));
+  showDiagnosis(queue);
   describe($('figures'), [
     ...[...queue.options ?? [], ...queue.settings ?? []].map(setting => settingFigure(setting, queue)),
     queue.fair && ['Groups', whole(queue.groups)],
@@ -96,6 +92,7 @@ const showNothing = why => {
   showKeepDone(null);
   showGroups(null);
   say($('queue-news'), why);
+  $('queue-news').classList.remove('stuck');
 };
 
 /**
@@ -109,7 +106,8 @@ const askCluster = async (listed, isCurrent, level) => {
   try {
     const queue = await get('queue', { queue: label }, own);
     if (listed) Object.assign(queue, { failureRatio: listed.failureRatio, forDeadLetters: listed.forDeadLetters });
-    if (!isCurrent) show(queue, level);
+    told = queue.diagnosis;
+    if (isCurrent) showDiagnosis(listed); else show(queue, level);
     showTasks(queue);
     if (level >= 4 && isOverview(place)) showBriefCauses(queue, own);
   } catch (failure) {
@@ -132,6 +130,7 @@ export const queueView = {
 
   open(newPlace, figures, newSignal) {
     place = newPlace;
+    told = null;
     if (place.queue !== label) showNothing('');
     label = place.queue;
     signal = newSignal;

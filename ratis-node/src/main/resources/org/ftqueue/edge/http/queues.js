@@ -1,6 +1,7 @@
 // The first view: the last hour, the table of queues with its filter, and the nodes.
 import { href } from './address.js';
 import { charts, OF_ALL_QUEUES } from './chart.js';
+import { showCause } from './diagnosis.js';
 import { showNodes } from './nodes.js';
 import { isInUse } from './patch.js';
 import { listQueues, reportIn } from './requests.js';
@@ -47,7 +48,7 @@ $('queues').tHead.rows[0].append(...FIGURES.map(({ title, help }) =>
 const newRow = ({ label }) => {
   const link = state => label ? make('a', { href: href({ queue: label, state }) }) : make('span', {});
   return make('tr', {},
-    make('th', { scope: 'row' }, make('div', {}, link(), make('span', { className: 'badge' }, 'paused'))),
+    make('th', { scope: 'row' }, make('div', {}, link(), make('span', { className: 'badge' }))),
     ...FIGURES.map(({ state }) => make('td', {}, state ? link(state) : make('span', {}))));
 };
 
@@ -55,7 +56,7 @@ const fill = (row, queue) => {
   const [name, badge] = row.cells[0].firstElementChild.children;
   say(name, queue.label ? visible(queue.label) : `${whole(queue.count)} others`);
   name.title = name.textContent;
-  badge.hidden = !queue.paused;
+  showCause(badge, queue.diagnosis?.healthy ? undefined : queue.diagnosis);
   FIGURES.forEach((figure, i) => {
     const cell = row.cells[i + 1];
     say(cell.firstElementChild, figureText(figure, queue));

@@ -4,6 +4,7 @@
 /**
  * @typedef {Record<string, string | undefined>} Place the fragment of the address
  * @typedef {{ level: number, queues: Queue[] }} Figures console.json
+ * @typedef {{ cause: string, text: string, healthy: boolean, stuck: boolean }} Diagnosis
  * @typedef {{ done: number, total: number | null, text: string }} Progress
  * @typedef {{ id: string, queue: string, state: string, progress?: Progress, failure?: { reason: string, at: string | null } }} Item
  *
@@ -14,7 +15,7 @@
  * @typedef {{
  *   id: number, label: string, paused: boolean, forDeadLetters: boolean,
  *   size: number, leased: number, delayed: number, dead: number, failed: number, waiting: number, oldestReadyMillis: number,
- *   recentAttempts?: number, orphaned?: number,
+ *   recentAttempts?: number, orphaned?: number, diagnosis?: Diagnosis,
  *   pushesPerSecond: number | null, popsPerSecond: number | null, failureRatio?: number, drainMillis?: number | null, tasks?: Task[]
  * } & Partial<Record<`${'wait' | 'run'}P${50 | 95 | 99}Millis`, number | null>>} Queue
  *
