@@ -142,20 +142,20 @@ tests:
               summary: 'Cluster ftqueue keeps denying requests or connections'
               description: 'The nodes'' logs name the client and the cause; grant the right, renew the key or certificate, or stop the client.'
       - {eval_time: 39m, alertname: FtqueueAccessDenied, exp_alerts: []}
-  # The test begins at time 0. The last backup is 10 minutes short of a day old, the node restarts, and at last there is a new one.
+  # The test begins at time 0. The last backup is 10 minutes short of two hours old, the node restarts, and at last there is a new one.
   - interval: 1m
     input_series:
-      - {series: 'ftqueue_backup_time_seconds{job="ftqueue", instance="n1:7301"}', values: '-85800 -1000000000x134 8100x4'}
+      - {series: 'ftqueue_backup_time_seconds{job="ftqueue", instance="n1:7301"}', values: '-6600 -1000000000x74 4500x4'}
     alert_rule_test:
-      - eval_time: 133m
+      - eval_time: 73m
         alertname: FtqueueBackupOld
         exp_alerts:
           - exp_labels: {job: 'ftqueue', severity: 'warning'}
             exp_annotations:
-              summary: 'Cluster ftqueue has had no backup for a day'
+              summary: 'Cluster ftqueue has had no backup for hours'
               description: 'Read why with ''journalctl -u ftq-backup'' or in the log of the CronJob; operating/backups.md says how to schedule backups.'
-      - {eval_time: 125m, alertname: FtqueueBackupOld, exp_alerts: []}
-      - {eval_time: 138m, alertname: FtqueueBackupOld, exp_alerts: []}
+      - {eval_time: 65m, alertname: FtqueueBackupOld, exp_alerts: []}
+      - {eval_time: 78m, alertname: FtqueueBackupOld, exp_alerts: []}
   # A relay that is down raises no alert of a node.
   - interval: 1m
     input_series:

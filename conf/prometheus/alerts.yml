@@ -153,13 +153,13 @@ groups:
 
   - name: ftqueue-backups
     rules:
-      # Suits daily backups too; shorten both days for hourly ones. A restarted node shows 0, hence the range.
+      # For hourly backups; for daily ones, write 1d and 86400. A restarted node shows 0, hence the range.
       - alert: FtqueueBackupOld
-        expr: time() - max by (job) (max_over_time(ftqueue_backup_time_seconds[1d])) > 86400
-        for: 2h
+        expr: time() - max by (job) (max_over_time(ftqueue_backup_time_seconds[2h])) > 7200
+        for: 1h
         labels: {severity: warning}
         annotations:
-          summary: Cluster {{ $labels.job }} has had no backup for a day
+          summary: Cluster {{ $labels.job }} has had no backup for hours
           description: Read why with 'journalctl -u ftq-backup' or in the log of the CronJob; operating/backups.md says how to schedule backups.
 
   - name: ftqueue-outbox
