@@ -18,6 +18,8 @@ import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
+import org.ftqueue.wire.queue.SqsOps;
 
 /** The commands that leave a line in the audit log: those that change rights or settings, or repair, move, delete or stop items. */
 final class AuditedCommands {
@@ -64,7 +66,7 @@ final class AuditedCommands {
                     : text(QueueOps.decodeCommand(request.command()));
             return text.map(line -> line
                     + (outcome instanceof Outcome.Applied applied
-                            ? leftAlone(request, applied.reply())
+                            ? leftAlone(request, applied.reply()) + deleted(request, applied)
                             : " (outcome unknown)"));
         } catch (WireException unreadable) {
             // A leader of a later version may know more fields.
@@ -82,6 +84,19 @@ final class AuditedCommands {
                         command instanceof GroupCommand
                                 || command instanceof QueueCommand.SetGroup
                                 || command instanceof QueueCommand.UnsetGroup));
+    }
+
+    /** Returns the end of the line of a purge or destruction, with what is needed to undo it; empty for other commands. */
+    private static String deleted(Envelope request, Outcome.Applied applied) {
+        if (request.machine() != Machine.QUEUE) {
+            return "";
+        }
+        String entry = "; log entry " + applied.position().index();
+        if (QueueOps.PURGE.begins(request.command()) || QueueOps.DESTROY.begins(request.command())) {
+            return "; items deleted: " + QueueReplies.decodeNumber(applied.reply()) + entry;
+        }
+        // Its reply has no count.
+        return SqsOps.CLEAR.begins(request.command()) ? entry : "";
     }
 
     /** Returns the end of a repair's line, with the jobs that it did not change; empty if there are none, and for other commands. */

@@ -21,6 +21,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SeenJob;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.wire.WireWriter;
 import org.ftqueue.wire.queue.Op;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.RepairCodec;
@@ -58,7 +59,10 @@ class AuditedCommandsTest {
     void aPurgeNamesItsQueueAndAPushLeavesNoLine() {
         QueueRef jobs = QueueRef.of(Label.of("jobs"));
         byte[] purge = QueueOps.encode(new QueueCommand.Purge(jobs));
-        assertThat(line(purge).orElseThrow()).contains("purge", "jobs");
+        byte[] count = new WireWriter().u64(1_500).toByteArray();
+        assertThat(line(purge, count)).contains("purge 'jobs'; items deleted: 1500; log entry 2");
+        assertThat(line(QueueOps.encode(new QueueCommand.Destroy(jobs, false)), count))
+                .contains("destroy 'jobs'; items deleted: 1500; log entry 2");
         assertThat(line(Arrays.copyOf(purge, 1))).contains("purge (unreadable for this node)");
         assertThat(line(QueueOps.encode(new QueueCommand.Push(jobs, List.of(Item.of(1))))))
                 .isEmpty();
