@@ -87,6 +87,7 @@ public final class ExportLines {
     private static void writeForReaders(QueuedItem item, JsonGenerator json) throws IOException {
         json.writeStringField(RecordField.STATE.title(), item.stateWord());
         write("pushedAt", item.pushedAt(), json);
+        write("doneAt", item.doneAt(), json);
         write(RecordField.BATCH.title(), item.batch(), json);
         if (item.deliveries() > 0 || item.failure().isPresent()) {
             json.writeNumberField(RecordField.DELIVERIES.title(), item.deliveries());
