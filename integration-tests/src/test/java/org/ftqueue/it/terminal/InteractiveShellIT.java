@@ -5,8 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
 import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.process.OnProcesses;
 import org.ftqueue.it.process.SharedCluster;
 import org.junit.jupiter.api.MethodOrderer;
@@ -296,5 +303,19 @@ class InteractiveShellIT {
         shell.awaitCursorAfter("> ");
         shell.type("queue pop precious\r");
         shell.await("the item", screen -> screen.lines().contains("ring"));
+
+        try (FtqClient worker =
+                FtqClient.connect(ClientOptions.of(DESK.cluster().addresses()))) {
+            QueueRef queue = QueueRef.of(Label.of("precious"));
+            var unused = worker.takeItems(List.of(queue), 1, Duration.ofMinutes(1), Duration.ofMinutes(10), "web:7");
+            Awaitility.await()
+                    .until(() -> worker.details(queue).join().traffic().waiting() == 1);
+            shell.awaitCursorAfter("> ");
+            shell.type("queue destroy precious\r");
+            shell.awaitScreen("and stop 1 waiting worker.");
+            shell.type("n\r");
+            shell.awaitCursorAfter("> ");
+            assertThat(worker.details(queue).join().traffic().waiting()).isOne();
+        }
     }
 }

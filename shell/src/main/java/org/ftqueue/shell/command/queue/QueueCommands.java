@@ -194,7 +194,10 @@ public final class QueueCommands extends CommandGroup {
 
     @Command(
             name = "destroy",
-            description = "Delete a queue. Prints the number of items deleted with it.",
+            description = {
+                "Delete a queue. Prints the number of items deleted with it.",
+                "Its workers exit. If any are waiting, the command asks at the ftq prompt, and warns elsewhere."
+            },
             footer = {"", "Examples:", "  ftq queue destroy jobs", "  ftq queue destroy jobs --force"})
     static final class Destroy extends ShellCommand implements DashedWords {
         @Mixin
@@ -207,6 +210,7 @@ public final class QueueCommands extends CommandGroup {
         protected ExitCode run(Invocation shell) {
             Operations operations = new Operations(shell);
             argument.warnIfOfRelay(shell.output());
+            WaitingWorkers.beforeDestroying(argument, force, shell, operations);
             var done = destroy(new QueueCommand.Destroy(argument.queue(), !force), operations);
             return operations.print(done, Field.everywhere("destroyedItems", done.number()));
         }
