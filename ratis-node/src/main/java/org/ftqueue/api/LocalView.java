@@ -1,6 +1,9 @@
 package org.ftqueue.api;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * What a node can answer from its own applied state, without the cluster. Nothing here is linearizable. Every method
@@ -56,6 +59,25 @@ public interface LocalView {
      * @throws RejectedException if it is another query, the caller may not read it, or the node has too many waits
      */
     Waiter awaitEnd(byte[] query, Runnable wake);
+
+    /**
+     * Returns the test of whether the caller has the right {@code read} on a queue.
+     *
+     * @throws RejectedException if the caller's key is not valid, or this node does not know the current rights
+     */
+    default Predicate<Label> readableQueues() {
+        return queue -> true;
+    }
+
+    /** Returns the leases in those of these queues that exist, whatever the caller's rights. Takes a moment for each lease. */
+    default Map<QueueRef, QueueLeases> leasesOf(Set<QueueRef> queues) {
+        return Map.of();
+    }
+
+    /** Returns the holder of a lease, whatever the caller's rights; empty if the lease is not valid. */
+    default Optional<QueueLeases.Holder> holderOf(Lease lease) {
+        return Optional.empty();
+    }
 
     /** Tickets grow, so who came first has the smaller one. */
     long nextTicket();

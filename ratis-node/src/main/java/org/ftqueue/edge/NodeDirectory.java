@@ -3,7 +3,9 @@ package org.ftqueue.edge;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.LocalView;
+import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeClocks;
 import org.ftqueue.api.NodeDisk;
@@ -12,8 +14,10 @@ import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.RaftTransport;
+import org.ftqueue.api.UnavailableException;
 import org.ftqueue.wire.LogEnd;
 import org.ftqueue.wire.NodeFrame;
+import org.ftqueue.wire.WorkerList;
 
 /** What the servers tell about their node. Any thread; answers at once. */
 public interface NodeDirectory {
@@ -68,6 +72,14 @@ public interface NodeDirectory {
     /** Whether it talks to clients and nodes without certificates, too. */
     default boolean takesPlainConnections() {
         return false;
+    }
+
+    /** Returns the workers that are connected to this node. */
+    WorkerRoster workers();
+
+    /** Asks another member for the workers of all queues. The future fails if that member does not answer, or is older than 0.9.0. */
+    default CompletableFuture<WorkerList> workersAt(Member other) {
+        return CompletableFuture.failedFuture(new UnavailableException(other.id() + " cannot be asked"));
     }
 
     /** For clients that back the state up. */

@@ -253,7 +253,7 @@ public final class FtqNode implements AutoCloseable {
                         tls, engine, replica, identity, known, reinstatements, timer, background, this::halt));
         this.copies = new StateCopies(directory, replica::freeze, () -> new StoreHold(chunks));
         LeaderSilence silence = new LeaderSilence(clock, events::warning);
-        this.view = new NodeView(config, self, engine, replica, copies, identity, silence, clock);
+        this.view = new NodeView(config, self, engine, replica, copies, identity, silence, sockets, clock);
         LeaderLinks links = new LeaderLinks(sockets, view::binaryAddress, view);
         Duration patience = Duration.ofMillis(3L * config.raft().electionTimeoutMaxMillis());
         RequestRouter router = new RequestRouter(

@@ -1,10 +1,12 @@
 package org.ftqueue.node;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -22,12 +24,16 @@ import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.RaftTransport;
+import org.ftqueue.client.NodeAddress;
+import org.ftqueue.client.NodeProbe;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.TlsConfig;
 import org.ftqueue.edge.LeaderSilence;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.StateCopies;
+import org.ftqueue.edge.WorkerRoster;
+import org.ftqueue.env.Sockets;
 import org.ftqueue.observe.BacklogFigures;
 import org.ftqueue.observe.NodeState;
 import org.ftqueue.observe.Progress;
@@ -38,9 +44,12 @@ import org.ftqueue.ordering.raft.RaftStatus;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.wire.LogEnd;
 import org.ftqueue.wire.NodeFrame;
+import org.ftqueue.wire.WorkerList;
 
 /** What this node tells about itself, gathered from its parts. */
 final class NodeView implements NodeDirectory {
+    private static final Duration ANSWER_TIME = Duration.ofSeconds(2);
+
     private final ClusterConfig config;
     private final NodeConfig self;
     private final RaftEngine engine;
@@ -49,6 +58,8 @@ final class NodeView implements NodeDirectory {
     private final LeaderSilence silence;
     private final MajorityClock clock;
     private final StateCopies copies;
+    private final Sockets sockets;
+    private final WorkerRoster workers;
     private final long startedNanos;
     private volatile boolean portsOpen;
     private volatile boolean drained;
@@ -61,6 +72,7 @@ final class NodeView implements NodeDirectory {
             StateCopies copies,
             Supplier<NodeIdentity> identity,
             LeaderSilence silence,
+            Sockets sockets,
             MajorityClock clock) {
         this.config = config;
         this.self = self;
@@ -70,7 +82,20 @@ final class NodeView implements NodeDirectory {
         this.identity = identity;
         this.silence = silence;
         this.clock = clock;
+        this.sockets = sockets;
+        this.workers = new WorkerRoster(clock::monotonicNanos);
         this.startedNanos = clock.monotonicNanos();
+    }
+
+    @Override
+    public WorkerRoster workers() {
+        return workers;
+    }
+
+    @Override
+    public CompletableFuture<WorkerList> workersAt(Member other) {
+        NodeAddress address = NodeAddress.parse(other.endpoints().binary()).inCluster(clusterId());
+        return NodeProbe.workers(sockets, address, Optional.empty(), ANSWER_TIME);
     }
 
     @Override

@@ -1,12 +1,18 @@
 package org.ftqueue.statemachine;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Identity;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.LocalView;
 import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueLeases;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RejectedException;
 
@@ -49,6 +55,22 @@ record CallerView(Replica replica, Identity caller) implements LocalView {
     public Waiter awaitEnd(byte[] query, Runnable wake) {
         requireCaughtUp();
         return replica.awaitEnd(query, wake, caller);
+    }
+
+    @Override
+    public Predicate<Label> readableQueues() {
+        requireCaughtUp();
+        return replica.readableQueues(caller);
+    }
+
+    @Override
+    public Map<QueueRef, QueueLeases> leasesOf(Set<QueueRef> queues) {
+        return replica.leasesOf(queues);
+    }
+
+    @Override
+    public Optional<QueueLeases.Holder> holderOf(Lease lease) {
+        return replica.holderOf(lease);
     }
 
     private void requireCaughtUp() {

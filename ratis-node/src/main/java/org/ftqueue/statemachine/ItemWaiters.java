@@ -12,11 +12,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.ftqueue.api.HeldTake;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.WaitState;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
 import org.ftqueue.statemachine.queue.delivery.Next;
+import org.ftqueue.wire.ConnectedWorker;
 
 /**
  * Who on this node waits for an item of which queue. A queue of n items keeps the n longest waiters woken; a woken
@@ -35,6 +37,8 @@ final class ItemWaiters {
 
     /** The take of a waiter that has been silent for so long is not submitted: its process may be paused. */
     private static final long HOLD_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final long SILENT_NANOS = TimeUnit.MILLISECONDS.toNanos(ConnectedWorker.SILENT_MILLIS);
 
     /** Of all held takes. Further waiters are woken, and send their takes themselves. */
     private static final long MOST_HELD_BYTES = 4 << 20;
@@ -101,9 +105,6 @@ final class ItemWaiters {
     private volatile long heldBytes;
     private volatile long caughtUpUntilNanos;
 
-    /** How many have a place in one of {@link #lines}. */
-    private int count;
-
     /** @param nanos a clock that only goes forward */
     ItemWaiters(QueueStateMachine queues, LongSupplier nanos) {
         this.nanos = nanos;
@@ -149,6 +150,7 @@ final class ItemWaiters {
 
     Waiting add(QueueRef queue, long afterIndex, long ticket, Runnable wake, long appliedIndex) {
         Waiting waiting = new Waiting(queue, afterIndex, ticket, serials++, wake);
+        waiting.heardNanos = nanos.getAsLong();
         if (afterIndex > appliedIndex) {
             behind.add(waiting);
         } else {
@@ -243,20 +245,25 @@ final class ItemWaiters {
         return waiting.state == Waiting.State.ASLEEP && queues.nextOf(waiting.queueId) == Next.STALLED;
     }
 
-    /** How many wait for the queue, those included that were woken and have not gone yet. */
+    /** How many wait for the queue, with those that were woken and have not gone yet, but without those that are silent. */
     int count(int queueId) {
         Line line = lines.get(queueId);
-        return line == null ? 0 : line.asleep.size() + line.woken.size();
+        if (line == null) {
+            return 0;
+        }
+        long now = nanos.getAsLong();
+        return (int) Stream.concat(line.asleep.stream(), line.woken.stream())
+                .filter(waiting -> now - waiting.heardNanos < SILENT_NANOS)
+                .count();
     }
 
     /** How many wait for any queue. */
     int count() {
-        return count;
+        return lines.keySet().stream().mapToInt(this::count).sum();
     }
 
     void remove(Waiting waiting) {
         endHold(waiting);
-        count -= waiting.state == Waiting.State.ASLEEP || waiting.state == Waiting.State.WOKEN ? 1 : 0;
         switch (waiting.state) {
             case BEHIND -> behind.remove(waiting);
             case ASLEEP -> lines.get(waiting.queueId).asleep.remove(waiting);
@@ -286,7 +293,6 @@ final class ItemWaiters {
         }
         waiting.queueId = id.getAsInt();
         waiting.state = Waiting.State.ASLEEP;
-        count++;
         lines.computeIfAbsent(waiting.queueId, none -> new Line()).asleep.add(waiting);
         wakeFirst(waiting.queueId);
     }

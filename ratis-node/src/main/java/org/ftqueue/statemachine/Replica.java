@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ftqueue.api.Digest;
@@ -28,10 +29,12 @@ import org.ftqueue.api.Machine;
 import org.ftqueue.api.MemoryFigures;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
+import org.ftqueue.api.QueueLeases;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.Right;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.WaitState;
 import org.ftqueue.ordering.Backlog;
@@ -42,6 +45,7 @@ import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.SpaceOwner;
 import org.ftqueue.schedule.StoredSchedule;
+import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.chat.ChatStateMachine;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.machine.StateMachine;
@@ -580,6 +584,33 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
 
     synchronized Waiter awaitEnd(byte[] query, Runnable wake, Identity caller) {
         return ends.add(query, wake, caller);
+    }
+
+    @Override
+    public Predicate<Label> readableQueues() {
+        return readableQueues(Identity.UNKNOWN);
+    }
+
+    synchronized Predicate<Label> readableQueues(Identity caller) {
+        if (keyRefusal(caller) instanceof Outcome.Rejected refusal) {
+            throw new RejectedException(refusal.reason(), refusal.hint());
+        }
+        Permissions rights = host.access().permissions(Optional.of(caller));
+        return queue -> rights.has(Right.READ, queue);
+    }
+
+    @Override
+    public Map<QueueRef, QueueLeases> leasesOf(Set<QueueRef> wanted) {
+        Supplier<Map<QueueRef, QueueLeases>> leases;
+        synchronized (this) {
+            leases = queues.leasesOf(wanted);
+        }
+        return leases.get();
+    }
+
+    @Override
+    public synchronized Optional<QueueLeases.Holder> holderOf(Lease lease) {
+        return queues.holderOf(lease);
     }
 
     @Override

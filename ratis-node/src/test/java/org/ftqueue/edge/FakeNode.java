@@ -63,6 +63,7 @@ public class FakeNode extends FakeEngine implements NodeDirectory, LocalView {
     /** What a check of any wait finds. */
     public volatile WaitState waitState = WaitState.EMPTY;
 
+    private final WorkerRoster workers = new WorkerRoster(() -> 0);
     private final AtomicLong tickets = new AtomicLong();
 
     @SuppressWarnings("this-escape") // No subclass overrides the methods that it calls.
@@ -169,6 +170,11 @@ public class FakeNode extends FakeEngine implements NodeDirectory, LocalView {
     @Override
     public boolean drained() {
         return false;
+    }
+
+    @Override
+    public WorkerRoster workers() {
+        return workers;
     }
 
     @Override

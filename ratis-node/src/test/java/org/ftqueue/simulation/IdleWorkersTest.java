@@ -133,6 +133,26 @@ class IdleWorkersTest {
     }
 
     @Test
+    void aWorkerThatDoesNotAnswerIsNotCountedAsWaiting() {
+        new Idle(false);
+        new Idle(false);
+        Idle answering = new Idle(false);
+        script.call(push("wakes the first"));
+        assertThat(waiting()).isEqualTo(3);
+
+        script.pass(Duration.ofSeconds(5));
+        assertThat(waiting()).isZero();
+        answering.look();
+        assertThat(waiting()).isOne();
+    }
+
+    private int waiting() {
+        Outcome details =
+                script.ask(Envelope.read(Machine.QUEUE, QueueOps.encode(new QueueCommand.Query.Details(JOBS))));
+        return QueueOps.DETAILS.decodeReply(applied(details).reply()).traffic().waiting();
+    }
+
+    @Test
     void theOnlyDeliveryOfAJobIsNotLeftToAHeldTake() {
         Idle worker = new Idle(true);
         script.call(new QueueCommand.SetOptions(JOBS, new QueueOptions(1, Optional.empty())));

@@ -122,6 +122,7 @@ enum Decoders {
     TRANSPORT("TransportCodec.decode", TransportCodec::decode, Stream.of("reply-transport")),
     CLOCKS("ClocksCodec.decode", ClocksCodec::decode, Stream.of("reply-clocks")),
     LOG_END("LogEndCodec.decode", LogEndCodec::decode, Stream.of("reply-log-end")),
+    WORKERS("WorkerListCodec.decode", WorkerListCodec::decode, Stream.of("reply-workers")),
     COPY("StatusCodec.decodeCopy", StatusCodec::decodeCopy, Stream.of("reply-copy", "reply-copy-writing")),
     /** Log entries as they are in the log. */
     ENTRY("LogEntryCodec.decode", LogEntryCodec::decode, GoldenEntriesTest.names()),

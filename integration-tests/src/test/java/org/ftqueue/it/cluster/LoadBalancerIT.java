@@ -120,6 +120,7 @@ class LoadBalancerIT {
             chat logout
             chat delete --as ann --yes
             chat create bea
+            worker list
             session list
             session close --idle 1h
             access show

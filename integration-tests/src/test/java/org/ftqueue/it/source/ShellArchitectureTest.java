@@ -66,7 +66,8 @@ class ShellArchitectureTest {
             commands("test"),
             commands("top"),
             commands("work", "command.work.route"),
-            commands("work.route")));
+            commands("work.route"),
+            commands("worker")));
 
     private static final JavaClasses SHELL = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

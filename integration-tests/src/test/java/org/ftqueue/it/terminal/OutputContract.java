@@ -90,6 +90,7 @@ final class OutputContract {
     static final Map<String, String> ELSEWHERE = Map.ofEntries(
             Map.entry("demo", "ReadmeIT"),
             Map.entry("work", "WorkCommandIT"),
+            Map.entry("worker list", "WorkerListIT"),
             Map.entry("test", "TemporaryClusterIT"),
             Map.entry("expect", "ExpectTest"),
             Map.entry("load start", "TemporaryClusterIT"),

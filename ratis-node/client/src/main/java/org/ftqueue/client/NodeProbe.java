@@ -9,6 +9,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Digest;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Membership;
@@ -35,6 +36,8 @@ import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.SpaceCodec;
 import org.ftqueue.wire.StatusCodec;
 import org.ftqueue.wire.TransportCodec;
+import org.ftqueue.wire.WorkerList;
+import org.ftqueue.wire.WorkerListCodec;
 
 /**
  * Asks one certain node something, on a connection of its own. Fails with {@link RejectedException} if there is no trust between
@@ -179,6 +182,27 @@ public final class NodeProbe {
                 timeout,
                 welcome -> new ClientFrame.AskLogEnd(CORRELATION),
                 (welcome, answer) -> LogEndCodec.decode(answer.reply()));
+    }
+
+    /**
+     * Asks a node for the workers that are connected to it, of one queue or of all that the caller may read.
+     *
+     * @return fails with {@link RejectedException} if the queue does not exist or may not be read, and with
+     *     {@link UnavailableException} if the node is older than FTQueue 0.9.0
+     */
+    public static CompletableFuture<WorkerList> workers(NodeAddress node, Optional<Label> queue, Duration timeout) {
+        return workers(ClientThreads.SOCKETS, node, queue, timeout);
+    }
+
+    /** The same, asked by a process that has event threads of its own. */
+    public static CompletableFuture<WorkerList> workers(
+            Sockets sockets, NodeAddress node, Optional<Label> queue, Duration timeout) {
+        return ask(
+                sockets,
+                node,
+                timeout,
+                welcome -> new ClientFrame.AskWorkers(CORRELATION, queue),
+                (welcome, answer) -> WorkerListCodec.decode(answer.reply()));
     }
 
     private static boolean knowsSqs(NodeFrame.Welcome welcome) {

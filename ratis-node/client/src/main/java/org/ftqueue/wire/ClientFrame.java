@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.HostAndPort;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.QueueRef;
@@ -122,6 +123,9 @@ public sealed interface ClientFrame {
 
     /** Asks for the index and the term of the last entry in the node's log. Nodes know it from 0.9.0 on. */
     record AskLogEnd(long correlation) implements ClientFrame {}
+
+    /** Asks for the workers that are connected to the node, of one queue or of all. Nodes know it from 0.9.0 on. */
+    record AskWorkers(long correlation, Optional<Label> queue) implements ClientFrame {}
 
     /** Asks the node to change something about the cluster. */
     record Change(long correlation, ClusterChange change) implements ClientFrame {}

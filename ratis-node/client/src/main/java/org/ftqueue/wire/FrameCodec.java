@@ -63,6 +63,7 @@ public final class FrameCodec {
     private static final int HOLD = 0x1B;
     private static final int SUBMIT_LAZY = 0x1C;
     private static final int ASK_LOG_END = 0x1D;
+    private static final int ASK_WORKERS = 0x1E;
     private static final int WELCOME = 0x81;
     private static final int ANSWER = 0x82;
     private static final int LEADER = 0x83;
@@ -130,6 +131,8 @@ public final class FrameCodec {
             header(out, ASK_CLOCKS).u64(ask.correlation());
         } else if (frame instanceof ClientFrame.AskLogEnd ask) {
             header(out, ASK_LOG_END).u64(ask.correlation());
+        } else if (frame instanceof ClientFrame.AskWorkers ask) {
+            QueueFields.optionalLabel(header(out, ASK_WORKERS).u64(ask.correlation()), ask.queue());
         } else if (frame instanceof ClientFrame.Change change) {
             ChangeCodec.write(header(out, CHANGE).u64(change.correlation()), change.change());
         } else if (frame instanceof ClientFrame.AskDigest ask) {
@@ -179,6 +182,7 @@ public final class FrameCodec {
             case ASK_TRANSPORT -> new ClientFrame.AskTransport(in.i64("correlation"));
             case ASK_CLOCKS -> new ClientFrame.AskClocks(in.i64("correlation"));
             case ASK_LOG_END -> new ClientFrame.AskLogEnd(in.i64("correlation"));
+            case ASK_WORKERS -> new ClientFrame.AskWorkers(in.i64("correlation"), QueueFields.optionalLabel(in));
             case CHANGE -> new ClientFrame.Change(in.i64("correlation"), ChangeCodec.read(in));
             case ASK_DIGEST -> new ClientFrame.AskDigest(in.i64("correlation"), in.count64("index"));
             case WATCH -> new ClientFrame.Watch(in.i64("correlation"), ChatCodec.login(in), in.count64("after"));

@@ -91,6 +91,7 @@ class GoldenFramesTest {
         frames.put("ask-transport", new ClientFrame.AskTransport(9));
         frames.put("ask-clocks", new ClientFrame.AskClocks(9));
         frames.put("ask-log-end", new ClientFrame.AskLogEnd(9));
+        frames.put("ask-workers", new ClientFrame.AskWorkers(9, Optional.of(Label.of("jobs"))));
         frames.put("change-members", new ClientFrame.Change(9, replacement()));
         frames.put(
                 "change-leader", new ClientFrame.Change(9, new ClusterChange.HandOver(Optional.of(new NodeId("n2")))));

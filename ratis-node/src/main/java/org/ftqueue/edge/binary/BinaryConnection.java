@@ -17,6 +17,7 @@ import org.ftqueue.edge.LargeAnswers;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.RequestRouter;
+import org.ftqueue.edge.WorkerConnection;
 import org.ftqueue.env.Connection;
 import org.ftqueue.env.OutputBudget;
 import org.ftqueue.ordering.Recipient;
@@ -84,6 +85,7 @@ final class BinaryConnection implements Connection.Handler {
     private LocalView local;
 
     private ItemAwaits awaits;
+    private WorkerConnection workers;
     private InboxPushes inboxes;
     private StateDownload download;
     private HelloExchange helloExchange;
@@ -137,6 +139,7 @@ final class BinaryConnection implements Connection.Handler {
         origin = caller;
         local = node.local().forCaller(caller.identity());
         awaits = new ItemAwaits(local);
+        workers = node.workers().connect(caller);
         inboxes = new InboxPushes(local, connection, this::known);
     }
 
@@ -197,6 +200,7 @@ final class BinaryConnection implements Connection.Handler {
         connections.remove(this);
         helloExchange.end();
         awaits.cancelAll();
+        workers.close();
         inboxes.cancelAll();
         download.end();
         if (relay != null) {
@@ -211,6 +215,9 @@ final class BinaryConnection implements Connection.Handler {
             return;
         }
         ClientFrame frame = FrameCodec.decodeClient(in);
+        if (welcomed) {
+            workers.received(frame);
+        }
         if (frame instanceof ClientFrame.Hello hello) {
             helloExchange.hello(hello);
         } else if (!welcomed) {
@@ -221,6 +228,7 @@ final class BinaryConnection implements Connection.Handler {
             relay(asked);
         } else if (isWork(frame) && node.drained()) {
             // Not answered, so that the client asks another node under the same number.
+            workers.close();
             leaveOnceAnswered();
         } else if (frame instanceof ClientFrame.Submit submit) {
             submit(submit);
@@ -264,6 +272,10 @@ final class BinaryConnection implements Connection.Handler {
             reply(ask.correlation(), new Outcome.Applied(Position.NONE, ClocksCodec.encode(node.clocks())));
         } else if (frame instanceof ClientFrame.AskLogEnd ask) {
             reply(ask.correlation(), logEnd());
+        } else if (frame instanceof ClientFrame.AskWorkers ask) {
+            Outcome answer = isSlow() ? SLOW_READER : node.workers().answer(local, ask.queue());
+            router.refusedIfDenied(origin, "workers", answer);
+            reply(ask.correlation(), answer);
         } else if (frame instanceof ClientFrame.AskSpace ask) {
             if (isAdmin(ask.correlation(), "space")) {
                 reply(ask.correlation(), new Outcome.Applied(Position.NONE, SpaceCodec.encode(node.space())));
@@ -390,7 +402,10 @@ final class BinaryConnection implements Connection.Handler {
         awaits.start(
                         await,
                         ticket -> soon(() -> FrameCodec.encode(out, new NodeFrame.Ready(await.correlation(), ticket))))
-                .ifPresent(refusal -> refuse(await.correlation(), "wait", refusal));
+                .ifPresent(refusal -> {
+                    workers.endWait(await.correlation());
+                    refuse(await.correlation(), "wait", refusal);
+                });
     }
 
     private void awaitEnd(ClientFrame.AwaitEnd await) {

@@ -11,6 +11,8 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.WaitState;
 import org.ftqueue.edge.Origin;
+import org.ftqueue.edge.WorkerConnection;
+import org.ftqueue.edge.WorkerRoster;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.grpc.v1.AwaitItemRequest;
 import org.ftqueue.grpc.v1.AwaitItemResponse;
@@ -20,6 +22,7 @@ final class ItemWaits {
     private static final long CHECK_MILLIS = 1_000;
 
     private final LocalView local;
+    private final WorkerRoster workers;
     private final OpenRequests requests;
     private final Set<Wait> open = ConcurrentHashMap.newKeySet();
 
@@ -27,10 +30,14 @@ final class ItemWaits {
     private volatile Status ending;
 
     private record Wait(
-            ServerCallStreamObserver<AwaitItemResponse> call, EventThread thread, LocalView.Waiter waiter) {}
+            ServerCallStreamObserver<AwaitItemResponse> call,
+            EventThread thread,
+            LocalView.Waiter waiter,
+            WorkerConnection worker) {}
 
-    ItemWaits(LocalView local, OpenRequests requests) {
+    ItemWaits(LocalView local, WorkerRoster workers, OpenRequests requests) {
         this.local = local;
+        this.workers = workers;
         this.requests = requests;
     }
 
@@ -61,7 +68,8 @@ final class ItemWaits {
             call.onError(status.withDescription(refusal.getMessage()).asRuntimeException());
             return;
         }
-        Wait wait = new Wait(call, thread, waiter);
+        Wait wait = new Wait(call, thread, waiter, workers.connect(origin));
+        wait.worker().beginWait(0, queue);
         open.add(wait);
         call.setOnCancelHandler(() -> end(wait));
         checkLater(wait, wake);
@@ -76,6 +84,7 @@ final class ItemWaits {
             if (!open.contains(wait)) {
                 return;
             }
+            wait.worker().heard();
             if (wait.waiter().check() == WaitState.RETRY) {
                 wake.run();
             } else {
@@ -87,6 +96,7 @@ final class ItemWaits {
     /** Returns whether it was open until now. */
     private boolean end(Wait wait) {
         wait.waiter().cancel();
+        wait.worker().close();
         return open.remove(wait);
     }
 

@@ -61,7 +61,7 @@ final class QueuesService extends QueuesGrpc.QueuesImplBase {
     QueuesService(NodeDirectory node, Calls calls) {
         this.node = node;
         this.calls = calls;
-        this.waits = new ItemWaits(node.local(), calls.requests());
+        this.waits = new ItemWaits(node.local(), node.workers(), calls.requests());
     }
 
     // ---- sessions

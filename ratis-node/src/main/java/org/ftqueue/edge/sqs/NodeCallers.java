@@ -18,6 +18,7 @@ import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.edge.ShownKey;
+import org.ftqueue.edge.WorkerConnection;
 import org.ftqueue.edge.binary.WaitFrames;
 import org.ftqueue.edge.sqs.action.SqsError;
 import org.ftqueue.edge.sqs.action.SqsException;
@@ -95,15 +96,18 @@ public final class NodeCallers implements SqsCallers {
     private final class Link implements InProcessNode {
         private final Origin origin;
         private final WaitFrames awaits;
+        private final WorkerConnection workers;
 
         Link(Identity caller) {
             // The session serves many connections, so it has no single address.
             this.origin = new Origin(caller, "the sqs port");
             this.awaits = new WaitFrames(node.local().forCaller(caller));
+            this.workers = node.workers().connect(origin);
         }
 
         @Override
         public void handle(ClientFrame frame, Consumer<NodeFrame> replies) {
+            workers.received(frame);
             if (frame instanceof ClientFrame.Submit submit) {
                 router.route(
                         withFingerprint(submit.envelope()),
@@ -118,6 +122,7 @@ public final class NodeCallers implements SqsCallers {
         @Override
         public void close() {
             awaits.cancelAll();
+            workers.close();
         }
     }
 

@@ -3,11 +3,14 @@ package org.ftqueue.statemachine.queue;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -21,6 +24,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueLeases;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
@@ -87,6 +91,7 @@ import org.ftqueue.statemachine.queue.store.Ties;
 import org.ftqueue.statemachine.queue.view.Claims;
 import org.ftqueue.statemachine.queue.view.ColdReader;
 import org.ftqueue.statemachine.queue.view.FrozenTotals;
+import org.ftqueue.statemachine.queue.view.LeaseHolders;
 import org.ftqueue.statemachine.queue.view.OutcomeCounts;
 import org.ftqueue.statemachine.queue.view.Queries;
 import org.ftqueue.statemachine.queue.view.QueueCounts;
@@ -605,7 +610,27 @@ public final class QueueStateMachine implements StateMachine {
         return () -> new QueueCounts(all, totals.pushed(), totals.poppedForRate());
     }
 
-    /** Likewise the outcomes. */
+    /** Freezes the queues, and returns what counts the leases in those of these queues that exist, on any thread. */
+    public Supplier<Map<QueueRef, QueueLeases>> leasesOf(Set<QueueRef> wanted) {
+        Map<Integer, QueueView> all = queues.freeze();
+        Map<QueueRef, QueueView> found = new LinkedHashMap<>();
+        for (QueueRef ref : wanted) {
+            idOf(ref).ifPresent(id -> found.put(ref, Objects.requireNonNull(all.get(id))));
+        }
+        return () -> {
+            Map<QueueRef, QueueLeases> leases = new LinkedHashMap<>();
+            found.forEach((ref, queue) -> leases.put(ref, LeaseHolders.of(queue)));
+            return leases;
+        };
+    }
+
+    /** Returns the holder of a lease; empty if the lease is not valid. */
+    public Optional<QueueLeases.Holder> holderOf(Lease lease) {
+        return Optional.ofNullable(queues.read(QueueRef.of(lease.queueId())))
+                .flatMap(queue -> LeaseHolders.of(queue, lease));
+    }
+
+    /** As {@link #counts}, for the outcomes. */
     public Supplier<OutcomeCounts> outcomeCounts() {
         Collection<QueueView> all = queues.freeze().values();
         return () -> new OutcomeCounts(all);

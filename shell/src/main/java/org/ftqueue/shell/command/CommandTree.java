@@ -45,6 +45,7 @@ import org.ftqueue.shell.command.sqs.SqsCommands;
 import org.ftqueue.shell.command.support.SupportDumpCommand;
 import org.ftqueue.shell.command.top.TopCommand;
 import org.ftqueue.shell.command.work.WorkCommand;
+import org.ftqueue.shell.command.worker.WorkerCommands;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.invocation.DashedWords;
@@ -81,6 +82,7 @@ final class CommandTree {
             new TopLevel("console", ConsoleCommand.class),
             new TopLevel("queue", QueueCommands.class),
             new TopLevel("work", WorkCommand.class),
+            new TopLevel("worker", WorkerCommands.class),
             new TopLevel("chat", ChatCommands.class),
             new TopLevel("cluster", ClusterCommands.class),
             new TopLevel("access", AccessCommands.class),

@@ -61,7 +61,8 @@ public final class ReadingCommands {
             "sequencer status",
             "session list",
             "status",
-            "version");
+            "version",
+            "worker list");
 
     /** Commands that only read in some of their forms. */
     private static final Map<String, Predicate<ParseResult>> SOMETIMES = Map.of(
