@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
@@ -172,10 +173,22 @@ class ConsoleJobsIT {
         page.await("#tasks a", "55");
         assertThat(page.run("return document.activeElement.textContent;")).isEqualTo("55");
 
+        QueueRef spare = create("spare");
+        var unused = client.takeItems(List.of(spare), 1, Duration.ofMinutes(10), Duration.ofMinutes(10), "web-1");
+        Awaitility.await().until(() -> client.details(spare).join().traffic().waiting() == 1);
         page.click("Workers");
+        assertThat(page.await("#workers .connection", "spare. Connected to n1 from 127.0.0.1:"))
+                .startsWith("idle");
         page.await("#workers .recent", "164 done, 55 failed");
         page.await("#workers .holder", "web-1 holds no item now");
         page.assertFitsEveryWindow("busy-worker");
+
+        client.close();
+        Awaitility.await().until(() -> {
+            page.click("#workers-refresh", "Refresh");
+            return page.await("#workers-news", " connected, ").startsWith("No worker");
+        });
+        assertThat(page.texts("#workers .holder")).noneMatch(heading -> heading.contains("holds no item"));
     }
 
     @Test

@@ -108,8 +108,7 @@ public final class ConsoleAccess {
 
     private void ask(HttpRequest request, Origin origin, Connection connection, Consumer<Page> answer) {
         try {
-            ItemPages.answer(
-                    new ConsoleCall(request, node.levels().cluster(), router, origin, connection.thread(), answer));
+            ItemPages.answer(new ConsoleCall(request, node, router, origin, connection.thread(), answer));
         } catch (IllegalArgumentException e) {
             answer.accept(Page.plain(Page.BAD_REQUEST, e.getMessage()));
         }

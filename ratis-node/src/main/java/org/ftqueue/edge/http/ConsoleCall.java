@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
@@ -11,6 +12,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.NodeSession;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.RequestRouter;
@@ -20,6 +22,7 @@ import org.ftqueue.wire.queue.QueueOps;
 /** One request of the console, which runs with the rights of its caller. Confined to the thread of its connection. */
 final class ConsoleCall {
     private final HttpRequest request;
+    private final NodeDirectory node;
     private final Level level;
     private final RequestRouter router;
     private final Origin origin;
@@ -30,18 +33,18 @@ final class ConsoleCall {
     /**
      * Creates a call without sending anything.
      *
-     * @param level  of the cluster, as far as this node knows
      * @param answer called once, by {@link #end}
      */
     ConsoleCall(
             HttpRequest request,
-            Level level,
+            NodeDirectory node,
             RequestRouter router,
             Origin origin,
             EventThread thread,
             Consumer<Page> answer) {
         this.request = request;
-        this.level = level;
+        this.node = node;
+        this.level = node.levels().cluster();
         this.router = router;
         this.origin = origin;
         this.thread = thread;
@@ -51,6 +54,18 @@ final class ConsoleCall {
 
     HttpRequest request() {
         return request;
+    }
+
+    NodeDirectory node() {
+        return node;
+    }
+
+    Identity caller() {
+        return origin.identity();
+    }
+
+    EventThread thread() {
+        return thread;
     }
 
     /** Returns whether the cluster is at level 7 or above. */
@@ -87,8 +102,13 @@ final class ConsoleCall {
 
     /** Answers the request: with the page for the reply if the outcome has one, and otherwise with the cause. */
     void end(Outcome outcome, Function<byte[], Page> page) {
+        end(outcome instanceof Outcome.Applied applied ? page.apply(applied.reply()) : failure(outcome));
+    }
+
+    /** Answers the request with this page. */
+    void end(Page page) {
         session.close();
-        answer.accept(outcome instanceof Outcome.Applied applied ? page.apply(applied.reply()) : failure(outcome));
+        answer.accept(page);
     }
 
     private static Page failure(Outcome outcome) {

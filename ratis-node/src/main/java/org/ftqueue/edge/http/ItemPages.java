@@ -53,6 +53,7 @@ final class ItemPages {
             post("/purge-group", GroupPages::purge),
             post("/move-group", GroupPages::move),
             get("/schedules", ItemPages::schedules),
+            get("/workers", WorkerPages::list),
             get("/item-status", ItemPages::status),
             get("/batches", BatchPages::list),
             get("/groups", GroupPages::list),

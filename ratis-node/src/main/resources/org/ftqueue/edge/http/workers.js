@@ -1,4 +1,4 @@
-// The view of workers: those that hold an item, with their items, and those that have finished one in the last minute.
+// The view of workers: those that are connected to any node, with their items, and then the items of other holders.
 import { href } from './address.js';
 import { bodyCell, cell, timeCell } from './items.js';
 import { progressBar, renewBars } from './progress.js';
@@ -22,11 +22,27 @@ const recentRow = ({ queue, perSecond, acknowledged, failed, idleMillis }) => ma
   make('a', { href: href({ queue }) }, named(queue)),
   `: ${rate(perSecond)} attempts/s, ${whole(acknowledged)} done, ${whole(failed)} failed; the last ended ${duration(idleMillis)} ago`));
 
-const group = ({ holder, items, recent }) => make('tbody', {},
+const STATE_BADGES = { idle: 'badge zero', busy: 'badge good', silent: 'badge bad' };
+
+const connectionRow = ({ state, queues, address, node, heardMillis }) => make('tr', {}, make('td', { colSpan: 6, className: 'connection' },
+  make('span', { className: STATE_BADGES[state] }, state), ' Takes from ',
+  ...queues.flatMap((queue, index) => [index ? ', ' : '', make('a', { href: href({ queue }) }, named(queue))]),
+  `. Connected to ${node} from `, named(address), `, last heard ${duration(heardMillis)} ago.`));
+
+const holding = count => count ? ` holds ${counted(count, 'item')}` : ' holds no item now';
+
+const group = ({ holder, items, recent, connected }) => make('tbody', {},
   make('tr', { className: 'holder' }, make('th', { scope: 'rowgroup', colSpan: 6 },
-    ...holderName(holder), make('span', { className: 'note' }, items.length ? ` holds ${counted(items.length, 'item')}` : ' holds no item now'))),
+    ...holderName(holder), make('span', { className: 'note' }, connected ? holding(holder.running) : `${holding(items.length)}, and has no known connection`))),
+  ...connected ? [connectionRow(holder)] : [],
   ...recent.map(recentRow),
   ...items.map(row));
+
+/** While access control is off, a lease may lack the identity of its worker. */
+const isHolder = (worker, holder) => (worker?.worker ?? '') === (holder?.worker ?? '') && (!holder?.identity || holder.identity === worker?.identity);
+
+const gapsOf = nodes => nodes.map(({ id, answered, complete }) => !answered ? ` The workers at ${id} are missing: that node does not answer, or is older than 0.9.0.`
+  : complete ? '' : ` ${id} has more workers than it can list.`).join('');
 
 const takenMillis = item => Date.parse(item.holder?.since) || 0;
 
@@ -43,20 +59,21 @@ const load = async signal => {
     busy.push(...workers.map(worker => ({ ...worker, queue })));
     isPart ||= leased > MOST_ITEMS_OF_QUEUE;
   }
-  const byHolder = new Map();
-  const entryOf = holder => {
-    const key = JSON.stringify([holder?.identity ?? '', holder?.worker ?? '']);
-    if (!byHolder.has(key)) byHolder.set(key, { holder, items: [], recent: [] });
-    return byHolder.get(key);
-  };
-  held.sort((one, other) => takenMillis(one) - takenMillis(other)).forEach(item => entryOf(item.holder).items.push(item));
-  busy.forEach(worker => entryOf(worker).recent.push(worker));
-  $('workers').append(...[...byHolder.values()].map(group));
-  $('workers').hidden = !byHolder.size;
+  const { nodes } = await get('workers', {}, signal);
+  const entries = nodes.flatMap(({ id: node, workers }) => workers.map(worker => ({ holder: { ...worker, node }, items: [], recent: [], connected: true })));
+  entries.sort((one, other) => (other.holder.state === 'silent') - (one.holder.state === 'silent') || one.holder.worker.localeCompare(other.holder.worker));
+  const connectedCount = entries.length;
+  const entryOf = holder => entries.find(entry => isHolder(entry.holder, holder));
+  for (const item of held.sort((one, other) => takenMillis(one) - takenMillis(other))) {
+    if (!entryOf(item.holder)) entries.push({ holder: item.holder, items: [], recent: [], connected: false });
+    entryOf(item.holder).items.push(item);
+  }
+  busy.forEach(worker => entryOf(worker)?.recent.push(worker));
+  $('workers').append(...entries.map(group));
+  $('workers').hidden = !entries.length;
   $('workers').tHead.hidden = !held.length;
-  say($('workers-news'), !byHolder.size ? 'No worker has held an item in the last minute, in the queues that you may read.'
-    : `${counted(byHolder.size, 'worker')} with ${counted(held.length, 'item')}, the longest held first. A worker is listed until it has been idle for a minute.`
-      + (isPart ? ` Only the first ${MOST_ITEMS_OF_QUEUE} items of the ${MOST_QUEUES} busiest queues are here; each queue lists all its own.` : ''));
+  say($('workers-news'), `${connectedCount ? counted(connectedCount, 'worker') : 'No worker'} connected, in the queues that you may read.${gapsOf(nodes)}`
+    + (isPart ? ` Only the first ${MOST_ITEMS_OF_QUEUE} items of the ${MOST_QUEUES} busiest queues are here; each queue lists all its own.` : ''));
 };
 
 export const workersView = {

@@ -11,17 +11,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Identity;
+import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.edge.FakeConnection;
 import org.ftqueue.edge.GuardedNode;
 import org.ftqueue.edge.KeyCheck;
+import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.RequestRouter;
+import org.ftqueue.edge.WorkerConnection;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
@@ -85,6 +91,28 @@ class ConsoleAccessTest {
 
     private String first(String queue) {
         return askWith(Rights.ALL, "GET", "/item?queue=" + queue).text();
+    }
+
+    @Test
+    void theListOfWorkersHasOnlyTheQueuesThatTheCallerMayRead() {
+        WorkerConnection both = node.workers().connect(new Origin(Identity.client("both"), "10.0.0.7:1"));
+        both.beginWait(1, QueueRef.of(1));
+        both.beginWait(2, QueueRef.of(2));
+        node.workers()
+                .connect(new Origin(Identity.client("hidden"), "10.0.0.8:1"))
+                .beginWait(1, QueueRef.of(1));
+        Rights take = Rights.of(Right.TAKE);
+        node.change(new AccessCommand.Grant(new AccessGrant(GuardedNode.named(take), Rights.of(Right.READ), "q2")));
+
+        assertThat(askWith(Rights.ALL, "GET", "/workers").text()).contains("[\"jobs\",\"q2\"]", "hidden");
+        assertThat(askWith(take, "GET", "/workers").text())
+                .contains("both", "[\"q2\"]")
+                .doesNotContain("jobs", "hidden");
+        LocalView caller = node.local().forCaller(Identity.client(GuardedNode.named(take)));
+        byte[] binary = ((Outcome.Applied) node.workers().answer(caller, Optional.empty())).reply();
+        assertThat(new String(binary, StandardCharsets.UTF_8))
+                .contains("both", "q2")
+                .doesNotContain("jobs", "hidden");
     }
 
     @ParameterizedTest
