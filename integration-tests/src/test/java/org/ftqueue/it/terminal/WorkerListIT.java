@@ -28,7 +28,8 @@ class WorkerListIT {
     static final Desk DESK = new Desk(SharedCluster.THREE_NODES);
 
     private static FtqClient connectTo(NodeId node) {
-        return FtqClient.connect(ClientOptions.of(List.of(DESK.cluster().address(node))).withOnlyThese());
+        return FtqClient.connect(
+                ClientOptions.of(List.of(DESK.cluster().address(node))).withOnlyThese());
     }
 
     /** Takes one job, or goes on waiting for it. */
