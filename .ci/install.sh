@@ -20,6 +20,7 @@ packages() {
   if chosen queues workers source; then wanted+=(node:nodejs npm:npm); fi
   if chosen queues packages; then wanted+=(promtool:prometheus); fi
   if chosen queues; then wanted+=(chromium python3-boto3 awscli python3-celery python3-pycurl); fi
+  if chosen shell workers; then wanted+=(jq:jq); fi
   if chosen workers; then wanted+=(php:php-cli); fi
   if chosen workers databases; then wanted+=(python3-{gevent,eventlet,django,gunicorn,click,psycopg2}); fi
   if chosen databases; then wanted+=(postgresql pgbouncer mariadb-server); fi

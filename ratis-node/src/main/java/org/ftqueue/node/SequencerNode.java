@@ -133,6 +133,7 @@ public final class SequencerNode implements AutoCloseable {
         this.log = new GroupLog(group.self());
         Replica replica = new Replica(background);
         replica.confineBugs(new BugGuard(new BugLog()::report));
+        replica.omitDiagnoses();
         OwnRequests requests = new OwnRequests(group);
         this.member = new SequencerMember(
                 group,

@@ -684,6 +684,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         traffic.standstills().mark(listing);
     }
 
+    /** For a node that never calls {@link #markTraffic}: its descriptions of queues have no diagnosis. */
+    public void omitDiagnoses() {
+        traffic.standstills().leaveUnused();
+    }
+
     @Override
     public void takeRefused(int queueId) {
         traffic.standstills().takeRefused(queueId);

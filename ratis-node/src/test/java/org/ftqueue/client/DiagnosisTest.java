@@ -103,6 +103,8 @@ class DiagnosisTest {
                         "a few failures",
                         "working",
                         stage -> stage.failEveryTenth().pushEvery(SECOND, PushOptions.NONE)),
+                quiet("a failure beside a long job with progress", "failing", Stage::failBesideProgress),
+                quiet("a job that went back until tomorrow", "failing", Stage::postpone),
                 quiet(
                         "more jobs than its worker does",
                         "behind",
@@ -253,6 +255,16 @@ class DiagnosisTest {
         stage.queues.limit("results", 9);
         stage.watch(6 * SECOND);
         assertThat(stage.diagnosis("admin").healthy()).isTrue();
+    }
+
+    @Test
+    void aNodeWithoutMarksGivesNoDiagnosis() {
+        Stage stage = new Stage().push(1);
+        stage.replica.omitDiagnoses();
+
+        assertThat(stage.replica.queueOverview(9).queues())
+                .isNotEmpty()
+                .allMatch(queue -> queue.details().traffic().diagnosis().isEmpty());
     }
 
     @Test
@@ -446,6 +458,16 @@ class DiagnosisTest {
                 }
                 delivery[0]++;
                 apply(new QueueCommand.TakeItems(new QueueCommand.Take(List.of(QUEUE), 1, MINUTE), "ann"));
+            });
+        }
+
+        void failBesideProgress() {
+            push(1).reportEvery(20 * SECOND).push(1).reject();
+        }
+
+        void postpone() {
+            push(1).work(JOBS.withDelays(Duration.ofDays(1), Duration.ofDays(1)), 10, item -> {
+                throw new IllegalStateException("not today");
             });
         }
 

@@ -55,6 +55,28 @@ class GroupCommandsIT {
     }
 
     @Test
+    void theStatusOfAJobSaysHowItsGroupHoldsItBack() {
+        String ordered = done("queue create ordered").strip();
+        done("queue push ordered 0 1 --group ann");
+        assertThat(done("queue status ordered " + ordered + "-1 -o json")).contains("\"waits\":null");
+        done("queue take ordered --lease 1h");
+        assertThat(done("queue status ordered " + ordered + "-1 -o table"))
+                .contains("behind job " + ordered + "-0 of group 'ann', which is leased");
+
+        String turns = done("queue create turns").strip();
+        done("queue set turns --fair on --group-max-leased 1");
+        done("queue push turns 0 1 --group ann");
+        done("queue take turns --lease 1h");
+        assertThat(done("queue status turns " + turns + "-1 -o json"))
+                .contains("\"waits\":\"group 'ann' has reached its limit of 1 leased\"");
+        done("group pause turns ann");
+        assertThat(done("queue status turns " + turns + "-1 -o table"))
+                .contains("group 'ann' is paused; run 'ftq group resume ");
+        done("queue push turns 2 --group bob");
+        assertThat(done("queue status turns " + turns + "-2 -o table")).doesNotContain("paused");
+    }
+
+    @Test
     void wrongInputGetsOneLineAndChangesNothing() {
         done("queue create plain");
         done("queue push plain a");

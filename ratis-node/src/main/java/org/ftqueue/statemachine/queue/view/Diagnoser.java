@@ -127,7 +127,7 @@ final class Diagnoser {
         long overdueMillis = Math.max(STUCK_MILLIS, Standstills.OVERDUE_FACTOR * times.usualMillis());
         boolean overdue = runMillis >= overdueMillis;
         boolean advances = reports && !overdue;
-        if (recent.failed() > 0 && recent.acknowledged() == 0) {
+        if (recent.failed() > 0 && recent.acknowledged() == 0 && !advances) {
             return failing();
         } else if (fails() && !advances && times.finishedMillis() >= overdueMillis) {
             return failing();
@@ -164,7 +164,7 @@ final class Diagnoser {
     }
 
     private boolean fails() {
-        return manyFail() || isStranded() || (facts.sample().lastFailure() != null && !finishes());
+        return manyFail() || isStranded() || (facts.sample().retries() && !finishes());
     }
 
     private boolean manyFail() {

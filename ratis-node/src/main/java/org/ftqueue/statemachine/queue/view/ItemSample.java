@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Iterator;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueuedItem.Holder;
@@ -13,7 +14,6 @@ import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.items.TrackedItemsView;
 import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.QueueView;
-import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredCheckpoints;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -32,18 +32,22 @@ final class ItemSample {
     private static final int MOST_UNREADY = 256;
     private static final int MOST_LEASES = 16;
 
+    /** Above the workers' longest default backoff. A job that was given a longer delay is simply not due yet. */
+    private static final long LONGEST_RETRY_MILLIS = TimeUnit.MINUTES.toMillis(15);
+
     private final QueueView queue;
-    private final ItemStore store;
+    private final QueueListing listing;
     private int leases;
     private @Nullable StoredItem firstLeased;
     private @Nullable StoredFailure lastFailure;
     private long refusedNumber = StoredItem.NO_NUMBER;
     private String refusal = "";
     private long reports;
+    private boolean retries;
 
-    ItemSample(QueueView queue, ItemStore store) {
+    ItemSample(QueueView queue, QueueListing listing) {
         this.queue = queue;
-        this.store = store;
+        this.listing = listing;
         TrackedItemsView tracked = queue.tracked();
         StoredItem ready = tracked.readyCount() == 0 ? null : tracked.firstReady();
         if (ready != null) {
@@ -80,7 +84,7 @@ final class ItemSample {
         if (item.isOnDisk() || !StoredCheckpoints.mayExist(item)) {
             return;
         }
-        CheckpointField field = StoredCheckpoints.of(item, store);
+        CheckpointField field = StoredCheckpoints.of(item, listing.store());
         Optional<String> told = field.progress().flatMap(progress -> ResultWait.refusal(progress, item.deliveries()));
         if (told.isEmpty()) {
             reports += field.checksum();
@@ -96,12 +100,19 @@ final class ItemSample {
         Turns turns = queue.turns();
         Label group = item.extras().group();
         boolean paused = turns != null && group != null && turns.paused().contains(group);
-        if (failure != null
-                && item.deliveries() > 0
-                && !paused
-                && (lastFailure == null || failure.atMillis() > lastFailure.atMillis())) {
+        if (failure == null || item.deliveries() == 0 || paused) {
+            return;
+        }
+        retries |= !isPostponed(item, failure);
+        if (lastFailure == null || failure.atMillis() > lastFailure.atMillis()) {
             lastFailure = failure;
         }
+    }
+
+    private boolean isPostponed(StoredItem item, StoredFailure failure) {
+        long leftMillis = TimeUnit.NANOSECONDS.toMillis(item.readyAtNanos() - listing.stampNanos());
+        return queue.tracked().stateOf(item) == ItemState.DELAYED
+                && (item.byTimeOfDay() || listing.dayMillis() + leftMillis - failure.atMillis() > LONGEST_RETRY_MILLIS);
     }
 
     /** Returns the leased item with the lowest number; null if the sample has none. */
@@ -126,6 +137,11 @@ final class ItemSample {
     @Nullable
     StoredFailure lastFailure() {
         return lastFailure;
+    }
+
+    /** Returns whether an item waits for a retry that comes soon after its failure. */
+    boolean retries() {
+        return retries;
     }
 
     /** Returns the number of the first item whose results are refused, or {@link StoredItem#NO_NUMBER}. */

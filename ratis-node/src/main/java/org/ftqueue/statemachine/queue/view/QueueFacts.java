@@ -16,7 +16,7 @@ import org.ftqueue.statemachine.queue.state.QueueView;
 record QueueFacts(QueueListing listing, QueueView queue, Next next, ItemSample sample) {
 
     QueueFacts(QueueListing listing, QueueView queue) {
-        this(listing, queue, ReadyItems.next(queue, listing.stampNanos()), new ItemSample(queue, listing.store()));
+        this(listing, queue, ReadyItems.next(queue, listing.stampNanos()), new ItemSample(queue, listing));
     }
 
     /** Returns whether a job should be finishing: it runs, has failed, or is ready and not held back on purpose by a rate or its group's pause. */
@@ -25,7 +25,7 @@ record QueueFacts(QueueListing listing, QueueView queue, Next next, ItemSample s
             return false;
         }
         boolean intended = next == Next.RATE || next == Next.GROUP_RATE || next == Next.GROUP_PAUSED;
-        return queue.leasedCount() > 0 || sample.lastFailure() != null || (queue.readyCount() > 0 && !intended);
+        return queue.leasedCount() > 0 || sample.retries() || (queue.readyCount() > 0 && !intended);
     }
 
     /** Returns whether no worker is expected. A dead-letter queue that names a further one is a stage of retries, and has workers. */

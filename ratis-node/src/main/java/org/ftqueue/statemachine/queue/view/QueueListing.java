@@ -104,6 +104,9 @@ public record QueueListing(
     /** The names of tasks and workers are only for a caller who may read the queue's items. */
     QueueDetails details(QueueView queue, Words words) {
         QueueTraffic seen = trafficOf(queue, words == Words.ALL);
+        if (traffic.standstills().isUnused()) {
+            return details(queue, seen);
+        }
         Diagnosis diagnosis = new Diagnoser(this, queue, seen).diagnosis(details(queue, seen), words);
         return details(queue, seen.withDiagnosis(Optional.of(diagnosis)));
     }

@@ -25,6 +25,8 @@ public final class Standstills {
     /** By queue id; replaced as a whole. */
     private volatile Map<Integer, Watch> watches = new TreeMap<>();
 
+    private volatile boolean unused;
+
     /** By queue id, when a take was last refused for lack of space. Guarded by this. */
     private final Map<Integer, Long> refusedTakes = new TreeMap<>();
 
@@ -76,6 +78,15 @@ public final class Standstills {
     /** Creates it with a monotonic clock in nanoseconds. */
     public Standstills(LongSupplier clock) {
         this.clock = clock;
+    }
+
+    /** Declares that this node will make no marks, and so can give no diagnosis. */
+    public void leaveUnused() {
+        unused = true;
+    }
+
+    boolean isUnused() {
+        return unused;
     }
 
     /** Looks at all queues. To be called every few seconds, by one thread at a time. */

@@ -34,6 +34,15 @@ final class DiagnosisOutput {
         return Visible.line(diagnosis.cause() + ": " + output.suggestions().completed(diagnosis.text()));
     }
 
+    /** Returns whether the diagnosis of its queue tells why this job has not finished. {@code groupHolds} if it has a {@link GroupWait}. */
+    static boolean explains(Diagnosis diagnosis, QueuedItem item, boolean groupHolds) {
+        if (diagnosis.healthy()) {
+            return item.state() == ItemState.READY && !groupHolds;
+        }
+        // The paused group may be another one.
+        return !diagnosis.cause().equals("groupPaused");
+    }
+
     /** Asks for the diagnosis of the queue in which a job has yet to finish; empty if it has ended, or there is no answer. Blocks. */
     static Optional<Diagnosis> of(QueuedItem item, Operations operations) {
         if (item.state() == ItemState.DONE || item.state() == ItemState.DEAD) {

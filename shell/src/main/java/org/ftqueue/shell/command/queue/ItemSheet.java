@@ -30,19 +30,21 @@ final class ItemSheet {
 
     /** Returns lines without control characters. Times are given in {@code zone}, and relative to {@code now}. */
     static List<String> of(QueuedItem item, Instant now, ZoneId zone) {
-        return of(item, Optional.empty(), now, zone);
+        return of(item, Optional.empty(), Optional.empty(), now, zone);
     }
 
-    /** The same, with the diagnosis of the item's queue. */
-    static List<String> of(QueuedItem item, Optional<String> diagnosis, Instant now, ZoneId zone) {
+    /** The same, with the item's {@link GroupWait} and the diagnosis of its queue. */
+    static List<String> of(
+            QueuedItem item, Optional<String> waits, Optional<String> diagnosis, Instant now, ZoneId zone) {
         ItemSheet sheet = new ItemSheet(now, zone);
-        sheet.describe(item, diagnosis);
+        sheet.describe(item, waits, diagnosis);
         return sheet.lines;
     }
 
-    private void describe(QueuedItem item, Optional<String> diagnosis) {
+    private void describe(QueuedItem item, Optional<String> waits, Optional<String> diagnosis) {
         add("id", item.id().toString());
         add("state", item.stateWord() + ", in '" + item.queue() + "'");
+        waits.ifPresent(found -> add("waits", found));
         diagnosis.ifPresent(found -> add("queue", found));
         item.group().ifPresent(group -> add("group", group.toString()));
         item.batch().ifPresent(batch -> add("batch", batch.toString()));

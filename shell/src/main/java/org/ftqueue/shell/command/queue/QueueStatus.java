@@ -33,7 +33,8 @@ import picocli.CommandLine.Mixin;
         customSynopsis = {"ftq queue status [OPTIONS] LABEL ID", "       ftq queue status [OPTIONS] --id N ID"},
         description = {
             "Show the state of one item, with its progress and checkpoints, or its result if it is done.",
-            "For an item that has not ended, 'queue' ('diagnosis' in JSON) says what holds its queue back.",
+            "For an item that has not ended, 'queue' ('diagnosis' in JSON) says what holds its queue back,",
+            "and 'waits' how its group does.",
             "A queue knows its done and cancelled items only with 'ftq queue set --keep-done'.",
             "--wait shows a progress bar on a terminal. It returns with exit code 0 when the item is done, dead",
             "or cancelled; at the timeout it shows the item, with exit code 3.",
@@ -99,17 +100,18 @@ final class QueueStatus extends ShellCommand implements DashedWords {
     private static void print(QueuedItem item, Operations operations, Output output) {
         switch (output.format()) {
             case TABLE -> {
-                // A healthy queue explains only why a job is still ready.
+                Optional<String> waits = GroupWait.of(item, operations).map(output.suggestions()::completed);
                 Optional<String> why = DiagnosisOutput.of(item, operations)
-                        .filter(found -> !found.healthy() || item.state() == ItemState.READY)
+                        .filter(found -> DiagnosisOutput.explains(found, item, waits.isPresent()))
                         .map(found -> DiagnosisOutput.line(found, output));
-                output.tell(String.join("\n", ItemSheet.of(item, why, Instant.now(), ZoneId.systemDefault())));
+                output.tell(String.join("\n", ItemSheet.of(item, waits, why, Instant.now(), ZoneId.systemDefault())));
             }
             case JSON ->
                 output.print(ItemColumns.of(output.format())
                         .column(
                                 Column.onlyJson("diagnosis"),
                                 same -> DiagnosisOutput.cell(DiagnosisOutput.of(same, operations)))
+                        .column(Column.onlyJson("waits"), same -> GroupWait.of(same, operations))
                         .one(item));
             case CSV -> output.print(ItemColumns.of(output.format()).one(item));
             case PLAIN ->

@@ -1,13 +1,13 @@
 package org.ftqueue.shell.command.queue;
 
-import org.ftqueue.api.QueueCommand;
-import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueCommand.Query.ListDetails;
+import org.ftqueue.api.QueueCommand.Query.ListQueues;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.client.Replies;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.wire.queue.QueueOps;
 
 /** Guards {@code queue destroy}. A healthy queue is usually empty, and its workers exit when it is gone. */
 final class WaitingWorkers {
@@ -35,13 +35,19 @@ final class WaitingWorkers {
         }
     }
 
-    /** Returns 0 if the queue cannot be read, or will be rejected as not empty. */
+    /** Returns 0 if the queue cannot be read, or will be rejected as not empty. Unlike a description, a listing counts as no denied request. */
     private static int count(QueueRef queue, boolean withItems, Operations operations) {
+        ListQueues one = queue instanceof QueueRef.ById byId
+                ? new ListQueues("*", byId.id() - 1, 1)
+                : new ListQueues(((QueueRef.ByLabel) queue).label().toString().replaceAll("[*?\\\\]", "\\\\$0"), 0, 1);
         try {
-            QueueDetails details = Replies.details(
-                    operations.readNow(new QueueCommand.Query.Details(queue)).applied());
-            long items = details.summary().size() + details.leased() + details.delayed();
-            return withItems || items == 0 ? details.traffic().waiting() : 0;
+            byte[] reply = operations.readNow(new ListDetails(one)).applied().reply();
+            return QueueOps.LIST_DETAILS.decodeReply(reply).queues().stream()
+                    .filter(found -> !(queue instanceof QueueRef.ById byId)
+                            || found.summary().id() == byId.id())
+                    .filter(found -> withItems || found.summary().size() + found.leased() + found.delayed() == 0)
+                    .mapToInt(found -> found.traffic().waiting())
+                    .sum();
         } catch (Failure failure) {
             if (failure.code() == ExitCode.REJECTED || failure.code() == ExitCode.AUTHENTICATION) {
                 return 0;

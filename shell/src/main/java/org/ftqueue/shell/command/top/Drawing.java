@@ -181,9 +181,7 @@ final class Drawing {
                 "pushes " + Figures.rate(overview.pushesPerSecond()) + "/s",
                 "pops " + Figures.rate(overview.popsPerSecond()) + "/s",
                 Figures.bytes(overview.bytes())));
-        long stuck = overview.rows().stream()
-                .filter(queue -> queue.diagnosis().filter(Diagnosis::isStuck).isPresent())
-                .count();
+        long stuck = overview.rows().stream().filter(QueueRow::isStuck).count();
         if (stuck > 0) {
             totals.add(1, "STUCK " + stuck);
         }

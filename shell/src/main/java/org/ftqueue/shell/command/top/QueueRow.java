@@ -33,6 +33,10 @@ record QueueRow(
         return held.flatMap(Held::diagnosis);
     }
 
+    boolean isStuck() {
+        return diagnosis().filter(Diagnosis::isStuck).isPresent();
+    }
+
     /** Returns one of the outcomes; empty if the node does not tell. */
     OptionalLong outcome(ToLongFunction<QueueOutcomes> number) {
         return held(all -> number.applyAsLong(all.outcomes()));

@@ -8,8 +8,13 @@ import org.ftqueue.shell.command.top.ListedQueues.Held;
 
 /** Which queues come first. */
 enum Sort {
-    /** Pushes and pops together. */
-    BUSY('b', "busiest", Comparator.comparingDouble(QueueRow::traffic).reversed()),
+    /** By pushes and pops together. A stuck queue has few, so those come first. */
+    BUSY(
+            'b',
+            "busiest",
+            Comparator.comparing(QueueRow::isStuck)
+                    .thenComparingDouble(QueueRow::traffic)
+                    .reversed()),
     SIZE('s', "largest", Comparator.comparingLong(QueueRow::size).reversed()),
     /** By the item that has been ready for longest. */
     AGE(

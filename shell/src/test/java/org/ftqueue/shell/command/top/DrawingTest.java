@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.shell.command.top.Drawing.View;
 import org.ftqueue.shell.environment.FullScreen.Emphasis;
@@ -100,6 +101,16 @@ class DrawingTest {
         Drawing far = new Drawing(OVERVIEW, new View(Sort.SIZE, 1_000, false, false, Duration.ofSeconds(1)), 80, 24);
         assertThat(far.offset()).isEqualTo(30 - far.queueRoom());
         assertThat(far.lines().get(22).text()).endsWith("queue-1");
+    }
+
+    @Test
+    void aStuckQueueComesBeforeTheBusiest() {
+        Diagnosis paused = new Diagnosis("paused", false, Diagnosis.STUCK_MILLIS, "", "");
+        OptionalDouble none = OptionalDouble.of(0);
+        var held = new ListedQueues.Held(0, 0, 0, 0, 0, QueueOutcomes.NONE, Map.of(), Optional.of(paused));
+        QueueRow stuck = new QueueRow(99, "stuck", 1, 1, none, none, none, Optional.of(held));
+
+        assertThat(OVERVIEW.rows()).allMatch(other -> Sort.BUSY.order().compare(stuck, other) < 0);
     }
 
     private static String firstQueue(View view) {

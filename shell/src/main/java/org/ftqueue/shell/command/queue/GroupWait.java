@@ -1,0 +1,67 @@
+package org.ftqueue.shell.command.queue;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ftqueue.api.GroupInfo;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.wire.SuggestedCommand;
+import org.ftqueue.wire.queue.GroupOps;
+import org.ftqueue.wire.queue.QueueOps;
+
+/** Finds how its group holds back one ready job. The diagnosis of the queue can miss that, since the other groups may be working. */
+record GroupWait(QueuedItem item, Label group, Operations operations) {
+
+    /** Returns one sentence; empty if the group does not hold the job back, or the cluster does not tell. Blocks. */
+    static Optional<String> of(QueuedItem item, Operations operations) {
+        return item.group()
+                .filter(any -> item.state() == ItemState.READY)
+                .flatMap(group -> new GroupWait(item, group, operations).sentence());
+    }
+
+    private Optional<String> sentence() {
+        Optional<GroupInfo.Page> fair = read(new Query.ListGroups(QueueRef.of(item.queue()), 1, Optional.of(group)))
+                .map(GroupOps.LIST_GROUPS::decodeReply);
+        return fair.isPresent()
+                ? fair.get().groups().stream().findFirst().flatMap(this::inFairQueue)
+                : inOrderedQueue();
+    }
+
+    private Optional<String> inFairQueue(GroupInfo info) {
+        if (info.paused()) {
+            return Optional.of(
+                    "group '" + group + "' is paused; run " + SuggestedCommand.of("group resume", item.queue(), group));
+        }
+        return info.heldBy().map(limit -> switch (limit) {
+            case MAX_LEASED -> "group '" + group + "' has reached its limit of " + info.maxLeased() + " leased";
+            case RATE -> "group '" + group + "' has reached its rate of " + info.rate();
+        });
+    }
+
+    /** The ids of moved jobs do not tell their order. */
+    private Optional<String> inOrderedQueue() {
+        return Stream.of(ItemState.LEASED, ItemState.DELAYED)
+                .map(state -> ItemFilter.ALL.in(state).inGroup(group))
+                .flatMap(filter ->
+                        read(new Query.Items(QueueRef.of(item.queue()), filter, Optional.empty(), 1, 0)).stream())
+                .flatMap(reply -> QueueOps.ITEMS.decodeReply(reply).items().stream())
+                .filter(other -> other.id().queueId() == item.id().queueId()
+                        && other.id().number() < item.id().number())
+                .findFirst()
+                .map(first -> "behind job " + first.id() + " of group '" + group + "', which is " + first.stateWord());
+    }
+
+    private Optional<byte[]> read(Query query) {
+        try {
+            return Optional.of(operations.readNow(query).applied().reply());
+        } catch (Failure notFairOrUnanswered) {
+            return Optional.empty();
+        }
+    }
+}
