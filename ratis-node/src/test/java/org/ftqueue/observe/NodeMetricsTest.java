@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.atomic.AtomicReference;
+import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.JobFigures;
 import org.ftqueue.api.Label;
@@ -53,7 +55,7 @@ class NodeMetricsTest {
                 4,
                 1_500,
                 QueueOptions.DEFAULT,
-                traffic,
+                traffic.withDiagnosis(Optional.of(new Diagnosis("paused", false, 61_000, "", ""))),
                 QueueSettings.DEFAULT.withPaused(true).withFairness(new Fairness(true, 0, Rate.NONE, 0)),
                 QueueOutcomes.NONE,
                 2);
@@ -74,7 +76,8 @@ class NodeMetricsTest {
                     20,
                     10,
                     traffic,
-                    new JobFigures(new QueueOutcomes(1, 2, 3, 4, 5, 6), 11, 7, 9, 8))));
+                    new JobFigures(new QueueOutcomes(1, 2, 3, 4, 5, 6), 11, 7, 9, 8),
+                    Map.of("noWorker", 90_000L))));
             String name = "queue=\"a \\\"b\\\\c\\\"\\nftqueue_live 0 <é>\"";
             assertThat(metrics.text().lines())
                     .contains(
@@ -89,6 +92,8 @@ class NodeMetricsTest {
                             "ftqueue_queue_oldest_paused_seconds{" + name + "} 1.0",
                             "ftqueue_queue_fullest_group_ratio{" + name + "} 0.75",
                             "ftqueue_queue_paused{" + name + "} 1.0",
+                            "ftqueue_queue_standstill_seconds{cause=\"paused\"," + name + "} 61.0",
+                            "ftqueue_queue_standstill_seconds{cause=\"noWorker\",queue=\"\"} 90.0",
                             "ftqueue_queue_pushed_items_total{" + name + "} 10.0",
                             "ftqueue_queue_popped_items_total{" + name + "} 5.0",
                             "ftqueue_queue_items{queue=\"\",state=\"ready\"} 5.0",

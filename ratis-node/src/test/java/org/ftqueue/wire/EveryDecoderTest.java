@@ -33,6 +33,7 @@ class EveryDecoderTest {
             "QueueOps.operationName",
             "QueueOps.find",
             "QueueOps.findNewest",
+            "OpIndex.findNewest",
             "ChatCodec.isKnown",
             "AccessCodec.operationName",
             "ChatCodec.operationName",

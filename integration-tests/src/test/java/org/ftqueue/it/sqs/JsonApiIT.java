@@ -231,6 +231,7 @@ class JsonApiIT {
             assertThat(job.remove(time).equals("null"))
                     .isEqualTo(printed.remove(time).equals("null"));
         }
+        printed.keySet().removeAll(Set.of("diagnosis", "waits"));
         assertThat(job).isEqualTo(printed);
         assertThat(job.get("state")).isEqualTo(state);
         return job;

@@ -24,7 +24,7 @@ import org.ftqueue.wire.SuggestedCommand;
 record DiagnosisText(QueueFacts facts, QueueDetails details, Standstills.Times times, boolean withNames) {
     private static final int QUOTED_CHARACTERS = 256;
     private static final Pattern STEP = Pattern.compile("operation \\d+ of \\d+: ");
-    private static final Pattern QUEUE = Pattern.compile("queue '(.+?)(?:'(?![\\p{L}\\d])|$)");
+    private static final Pattern QUEUE = Pattern.compile("queue '(.{1,255}?)(?:'(?![\\p{L}\\d])|$)");
 
     record Sentence(String finding, String remedy) {}
 
