@@ -53,7 +53,7 @@
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring.version>6.2.19</spring.version>
     <spring-boot-4.version>4.2.0</spring-boot-4.version>
-    <jackson-3.version>3.1.4</jackson-3.version>
+    <jackson-3.version>3.1.8</jackson-3.version>
     <!-- For the tests of the outbox. -->
     <hibernate.version>6.6.53.Final</hibernate.version>
     <h2.version>2.3.232</h2.version>
@@ -63,15 +63,15 @@
     <postgresql.version>42.7.15</postgresql.version>
     <mariadb.version>3.5.11</mariadb.version>
     <!-- Beside ours in benchmarks; no part of the product. -->
-    <jgroups.version>5.5.2.Final</jgroups.version>
-    <zookeeper.version>3.9.5</zookeeper.version>
-    <snappy.version>1.1.10.7</snappy.version>
-    <dropwizard-metrics.version>4.2.39</dropwizard-metrics.version>
+    <jgroups.version>5.5.7.Final</jgroups.version>
+    <zookeeper.version>3.9.6</zookeeper.version>
+    <snappy.version>1.1.10.12</snappy.version>
+    <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
     <amqp-client.version>5.38.0</amqp-client.version>
-    <jnats.version>2.21.1</jnats.version>
+    <jnats.version>2.21.5</jnats.version>
     <jobrunr.version>9.0.1</jobrunr.version>
     <hikari.version>7.0.2</hikari.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <jol.version>0.17</jol.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jacoco.version>0.8.16</jacoco.version>
@@ -433,7 +433,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.5.6</version>
           <configuration>
             <argLine>${test.jvm.options} ${test.jvm.locale} ${test.jvm.access} ${test.jvm.number} @{test.jvm.agent}</argLine>
             <environmentVariables>
@@ -459,7 +459,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.5.6</version>
           <configuration>
             <argLine>${test.jvm.options} ${test.jvm.locale} ${test.jvm.access} ${test.jvm.number}</argLine>
             <environmentVariables>
@@ -476,7 +476,7 @@
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
           <!-- Newer ones want a newer Maven than 3.8.7. -->
-          <version>3.10.2</version>
+          <version>3.10.3</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -570,7 +570,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.6.3</version>
         <executions>
           <execution>
             <goals>
