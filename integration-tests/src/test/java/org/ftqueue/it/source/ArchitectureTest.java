@@ -377,6 +377,19 @@ class ArchitectureTest {
                 .resideInAPackage("org.apache.ratis.."));
     }
 
+    /** A node checks the members in that class before it starts. */
+    @Test
+    void onlyOneClassReflectsOnRatis() {
+        check(noClasses()
+                .that()
+                .resideInAPackage("org.ftqueue.ordering.raft..")
+                .and()
+                .haveNameNotMatching(".*[.]RatisInternals([$].*)?")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("java[.]lang[.]reflect[.].*|.*[.]RaftStorageImpl"));
+    }
+
     /** Replicas with different limits would differ. */
     @Test
     void onlySimulationsLowerAFixedLimit() {

@@ -1,11 +1,9 @@
 package org.ftqueue.ordering.raft;
 
 import java.io.IOException;
-import java.lang.reflect.Field;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.raftlog.RaftLogIndex;
-import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
+import org.ftqueue.ordering.raft.rpc.RatisInternals;
 
 /**
  * Lets Ratis evict the segments that a restarted node has replayed.
@@ -16,25 +14,11 @@ import org.ftqueue.ordering.raft.disk.RaftDirectory;
  * the index; this class raises it by reflection, and goes when Ratis starts with the right value.
  */
 final class LogCacheLimit {
-    private final Field worker;
-    private final Field evictableIndex;
     private final long lastClosedIndex;
     private boolean raised;
 
-    /**
-     * Notes the closed segments, before Ratis opens the log.
-     *
-     * @throws IOException if this version of Ratis does not have the fields
-     */
+    /** Notes the closed segments, before Ratis opens the log. */
     LogCacheLimit(RaftDirectory directory) throws IOException {
-        try {
-            this.worker = SegmentedRaftLog.class.getDeclaredField("fileLogWorker");
-            this.evictableIndex = worker.getType().getDeclaredField("safeCacheEvictIndex");
-        } catch (NoSuchFieldException e) {
-            throw new IOException("the class path has another version of Ratis than 3.3.0; use that version", e);
-        }
-        worker.setAccessible(true);
-        evictableIndex.setAccessible(true);
         this.lastClosedIndex = directory.segments().stream()
                 .flatMapToLong(segment -> segment.last().stream())
                 .max()
@@ -50,10 +34,6 @@ final class LogCacheLimit {
             return;
         }
         raised = true;
-        try {
-            ((RaftLogIndex) evictableIndex.get(worker.get(log))).updateToMax(lastClosedIndex, change -> {});
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("the constructor made the fields accessible", e);
-        }
+        RatisInternals.allowEviction(log, lastClosedIndex);
     }
 }

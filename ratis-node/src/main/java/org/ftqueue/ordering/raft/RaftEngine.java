@@ -20,7 +20,6 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
@@ -60,6 +59,7 @@ import org.ftqueue.ordering.raft.disk.PurgedSegments;
 import org.ftqueue.ordering.raft.rpc.AppliedTerms;
 import org.ftqueue.ordering.raft.rpc.ForkGuard;
 import org.ftqueue.ordering.raft.rpc.PeerSecurity;
+import org.ftqueue.ordering.raft.rpc.RatisInternals;
 import org.ftqueue.ordering.raft.rpc.RecipientCheck;
 import org.ftqueue.ordering.raft.rpc.RoundTrips;
 import org.ftqueue.ordering.space.HeapBudget;
@@ -284,13 +284,14 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
 
     /** Opens the log, loads the newest snapshot and joins the group. */
     public void start() throws IOException {
+        RatisInternals.require(server.getDivision(group.getGroupId()));
         disk.open();
         server.start();
         clocks.start();
         terms.open(server.getDivision(group.getGroupId()));
         new PeriodicTask("store its terms", terms::store, events::warning)
                 .start(termsWriter, 0, ProgressWatch.LOOK_MILLIS);
-        submission.open((RaftClientAsynchronousProtocol) server.getDivision(group.getGroupId()));
+        submission.open(RatisInternals.requests(server.getDivision(group.getGroupId())));
         disk.begin(machine, this::purgeLog, () -> timer.execute(this::lookAfterPause));
         timer.scheduleWithFixedDelay(this::lookOrHalt, 0, LeaderServices.LOG_LOOK_MILLIS, TimeUnit.MILLISECONDS);
         new PeriodicTask("check its disk", this::lookAtDisk, events::warning)

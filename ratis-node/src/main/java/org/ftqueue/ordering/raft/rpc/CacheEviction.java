@@ -1,10 +1,7 @@
 package org.ftqueue.ordering.raft.rpc;
 
-import java.lang.reflect.Method;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
-import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 
 /**
  * Makes Ratis keep the limit of its log cache. Each thread that reads through the log has its own instance.
@@ -15,7 +12,6 @@ import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
  */
 public final class CacheEviction {
     private static final int CHECKS_PER_SEGMENT = 4;
-    private static final Method CHECK = findCheck();
 
     private final RaftServer.Division division;
     private final long stepBytes;
@@ -30,17 +26,6 @@ public final class CacheEviction {
         this.stepBytes = segmentBytes / CHECKS_PER_SEGMENT;
     }
 
-    private static Method findCheck() {
-        try {
-            Method check = SegmentedRaftLog.class.getDeclaredMethod("checkAndEvictCache");
-            check.setAccessible(true);
-            return check;
-        } catch (NoSuchMethodException e) {
-            throw new IllegalStateException(
-                    "the class path has another version of Ratis than 3.3.0; use that version", e);
-        }
-    }
-
     /** Counts bytes that were read from the log. */
     public void read(long bytes) {
         readBytes += bytes;
@@ -49,12 +34,7 @@ public final class CacheEviction {
     /** Evicts for the bytes counted so far, if the cache is above its limit. The caller must not hold the log's read lock. */
     public void evict() {
         for (; readBytes >= stepBytes; readBytes -= stepBytes) {
-            RaftLog log = division.getRaftLog();
-            try {
-                CHECK.invoke(log);
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("Ratis cannot evict segments from its log cache", e);
-            }
+            RatisInternals.evictFromCache(division.getRaftLog());
         }
     }
 }

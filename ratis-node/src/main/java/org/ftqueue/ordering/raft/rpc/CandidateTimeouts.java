@@ -1,7 +1,5 @@
 package org.ftqueue.ordering.raft.rpc;
 
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.DivisionProperties;
 import org.apache.ratis.server.RaftServer;
@@ -28,19 +26,7 @@ public final class CandidateTimeouts implements DivisionProperties {
 
     /** Makes the division use them from its next election on. Call it once. Takes the division's monitor. */
     public static void install(RaftServer.Division division, ElectionPace pace) {
-        try {
-            Field field = division.getClass().getDeclaredField("divisionProperties");
-            field.setAccessible(true);
-            synchronized (division) {
-                field.set(division, new CandidateTimeouts(division, pace));
-            }
-            // Ratis ignores that field during the first elections after a start, so these are declared over.
-            Method endFirstElection = division.getClass().getDeclaredMethod("setFirstElection", Object.class);
-            endFirstElection.setAccessible(true);
-            endFirstElection.invoke(division, "timeouts that follow the disk");
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Ratis did not take the timeouts for elections", e);
-        }
+        RatisInternals.setTimeouts(division, new CandidateTimeouts(division, pace));
     }
 
     @Override

@@ -1,11 +1,8 @@
 package org.ftqueue.ordering.raft.rpc;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.server.leader.FollowerInfo;
-import org.apache.ratis.server.leader.LeaderState;
 import org.ftqueue.observe.EventLog;
 
 /**
@@ -53,22 +50,5 @@ final class FollowerMemory {
                             + ": its disk has lost writes or was restored from an older copy."
                             + " It gets the entries again, but an election before that can lose items; replace such a disk with an empty one");
         }
-    }
-
-    /** Returns the leader's state for an appender of Ratis, which shows its replies to nothing else. */
-    LeaderState watching(LeaderState state) {
-        return (LeaderState) Proxy.newProxyInstance(
-                FollowerMemory.class.getClassLoader(),
-                new Class<?>[] {LeaderState.class},
-                (proxy, method, arguments) -> {
-                    if (method.getName().equals("onAppendEntriesReply")) {
-                        replied((AppendEntriesReplyProto) arguments[1]);
-                    }
-                    try {
-                        return method.invoke(state, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                });
     }
 }

@@ -2,12 +2,7 @@ package org.ftqueue.ordering.raft.rpc;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
-import java.util.Collection;
 import java.util.Iterator;
-import java.util.List;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -17,12 +12,6 @@ import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -31,8 +20,6 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.ftqueue.env.Clock;
 
@@ -82,10 +69,7 @@ public final class GrpcRpc implements RpcType {
                     .setCustomizer((port, types) -> customize(port))
                     .build();
             clients = new GrpcClients(server, security, services);
-            return (GrpcServices) Proxy.newProxyInstance(
-                    Factory.class.getClassLoader(),
-                    new Class<?>[] {GrpcServices.class},
-                    (proxy, method, arguments) -> invoke(services, method, arguments));
+            return new GrpcRaftRpc(services, clients, border, redial, self, security);
         }
 
         private NettyServerBuilder customize(NettyServerBuilder port) {
@@ -93,61 +77,6 @@ public final class GrpcRpc implements RpcType {
                 port.protocolNegotiator(new GrpcServerTls(security));
             }
             return port.addService(GrpcLine.service(added)).intercept(new GrpcCallCheck(self));
-        }
-
-        /** Ratis sends only the calls of elections through this interface; appenders have their own way. */
-        private Object invoke(GrpcServices services, Method method, Object[] arguments) throws Throwable {
-            Object argument = arguments == null ? null : arguments[0];
-            if (argument instanceof RequestVoteRequestProto request) {
-                border.member(request.getServerRequest()).ifPresent(clients::correct);
-                return border.askForVote(request, () -> requestVoteUntilInterrupted(request));
-            }
-            if (argument instanceof StartLeaderElectionRequestProto request) {
-                return clients.to(recipient(request.getServerRequest())).startLeaderElection(self.signed(request));
-            }
-            if (method.getName().equals("addRaftPeers")) {
-                Collection<?> peers = argument instanceof RaftPeer[] array ? List.of(array) : (Collection<?>) argument;
-                peers.forEach(peer -> clients.add((RaftPeer) peer));
-                return null;
-            }
-            try {
-                return method.invoke(services, arguments);
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            } finally {
-                if (method.getName().equals("close")) {
-                    clients.close();
-                }
-            }
-        }
-
-        /** Ratis' deadline for a call is fixed. A voter that has stored its vote meanwhile needs only one fsync for the repetition. */
-        private RequestVoteReplyProto requestVoteUntilInterrupted(RequestVoteRequestProto request) throws IOException {
-            while (true) {
-                try {
-                    return requestVote(request);
-                } catch (StatusRuntimeException e) {
-                    if (e.getStatus().getCode() != Status.Code.DEADLINE_EXCEEDED
-                            || Thread.currentThread().isInterrupted()) {
-                        throw e;
-                    }
-                }
-            }
-        }
-
-        private RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-            RaftPeerId voter = recipient(request.getServerRequest());
-            GrpcServicesImpl rpc = clients.to(voter);
-            try {
-                return redial.call(rpc.getProxies(), voter, () -> rpc.requestVote(self.signed(request)));
-            } catch (StatusRuntimeException e) {
-                GrpcClientTls.report(security, clients.peer(voter), e);
-                throw e;
-            }
-        }
-
-        private static RaftPeerId recipient(RaftRpcRequestProto header) {
-            return RaftPeerId.valueOf(header.getReplyId());
         }
 
         @Override
@@ -175,7 +104,7 @@ public final class GrpcRpc implements RpcType {
 
             SigningAppender(
                     RaftServer.Division leader, LeaderState state, FollowerInfo follower, FollowerMemory memory) {
-                super(leader, memory.watching(state), follower);
+                super(leader, new WatchedLeaderState(state, memory::replied), follower);
                 this.memory = memory;
                 catchUp = new CatchUp(this, leader.getInfo().getCurrentTerm(), added, self.events());
             }

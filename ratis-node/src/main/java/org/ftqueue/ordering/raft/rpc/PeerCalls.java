@@ -1,8 +1,6 @@
 package org.ftqueue.ordering.raft.rpc;
 
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -27,19 +25,7 @@ interface PeerCalls {
 
     /** Returns a view of the server in which these three requests come here, and all other calls go to the server. */
     default RaftServer before(RaftServer server) {
-        return (RaftServer) Proxy.newProxyInstance(
-                PeerCalls.class.getClassLoader(), new Class<?>[] {RaftServer.class}, (proxy, method, arguments) -> {
-                    try {
-                        return switch (method.getName()) {
-                            case "appendEntriesAsync" -> append((AppendEntriesRequestProto) arguments[0]);
-                            case "requestVote" -> vote((RequestVoteRequestProto) arguments[0]);
-                            case "installSnapshot" -> install((InstallSnapshotRequestProto) arguments[0]);
-                            default -> method.invoke(server, arguments);
-                        };
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                });
+        return new GuardedServer(server, this);
     }
 
     /**

@@ -13,7 +13,6 @@ import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.storage.FileChunkReader;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
-import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.statemachine.SnapshotInfo;
 
 /** Reads a snapshot file as requests for one follower. Unlike Ratis' iterator it can be closed in mid-transfer. Not thread-safe. */
@@ -82,7 +81,7 @@ final class SnapshotParts implements Closeable {
         InstallSnapshotRequestProto.Builder sent =
                 part.toBuilder().setLeaderTerm(term).clearLastRaftConfigurationLogEntryProto();
         if (part.getSnapshotChunk().getDone()) {
-            RaftConfiguration applied = ((RaftStorageImpl) leader.getRaftStorage()).readRaftConfiguration();
+            RaftConfiguration applied = RatisInternals.storedMembers(leader);
             // Ratis only logs a failure to write or read that file.
             RaftConfiguration members = applied == null ? leader.getRaftConf() : applied;
             sent.setLastRaftConfigurationLogEntryProto(

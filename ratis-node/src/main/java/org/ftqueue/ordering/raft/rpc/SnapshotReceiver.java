@@ -16,7 +16,6 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.util.FileUtils;
 import org.apache.ratis.util.IOUtils;
 import org.ftqueue.ordering.raft.disk.SnapshotFile;
@@ -175,7 +174,7 @@ final class SnapshotReceiver {
      */
     private static LogEntryProto membersToStore(RaftServer.Division division, LogEntryProto named, TermIndex end) {
         long index = Math.min(named.getIndex(), end.getIndex());
-        RaftConfiguration stored = ((RaftStorageImpl) division.getRaftStorage()).readRaftConfiguration();
+        RaftConfiguration stored = RatisInternals.storedMembers(division);
         return stored != null && stored.getLogEntryIndex() == index
                 ? LogProtoUtils.toLogEntryProto(stored, null, index)
                 : named.toBuilder().setIndex(index).build();

@@ -73,7 +73,7 @@ final class VotesAcrossChanges implements PeerCalls {
         synchronized (division) {
             pauseUnlessMember(division);
             if (division.getInfo().getLifeCycleState() == LifeCycle.State.STARTING) {
-                ElectionSwitches.startAsFollower(division);
+                RatisInternals.startAsFollower(division);
             }
         }
         // A node whose addition was discarded must keep waiting. A removed node asks the members, and then exits.
@@ -122,7 +122,7 @@ final class VotesAcrossChanges implements PeerCalls {
         }
         synchronized (division) {
             RaftConfiguration members = division.getRaftConf();
-            ElectionSwitches.pauseElections(division, !names(members, division.getId()));
+            RatisInternals.pauseElections(division, !names(members, division.getId()));
             adopted = members;
         }
     }
