@@ -1,5 +1,6 @@
 package org.ftqueue.client;
 
+import java.util.Objects;
 import java.util.Optional;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
@@ -9,11 +10,11 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.QueueOps;
 
 /** Executes the blocking calls of Python's once at once and without faults, since virtual time cannot pass while they block. */
 final class DirectSession {
     private static final Optional<Identity> CALLER = Optional.of(Identity.client("bob"));
-    private static final int LAST_COMMAND_OPCODE = 0x40;
 
     private final UnreliableCluster cluster;
 
@@ -23,7 +24,7 @@ final class DirectSession {
 
     /** Returns the frame of the answer to an encoded command or query. */
     byte[] execute(byte[] request) {
-        Envelope envelope = request[0] > LAST_COMMAND_OPCODE
+        Envelope envelope = Objects.requireNonNull(QueueOps.find(request)).isQuery()
                 ? Envelope.read(Machine.QUEUE, request)
                 : Envelope.command(Machine.QUEUE, new RequestId(open(), 1), 0, request);
         WireWriter frame = new WireWriter();

@@ -16,9 +16,6 @@ import org.ftqueue.wire.WireWriter;
  * @param <R> its reply; {@link Void} if that is empty
  */
 public final class Op<C, R> {
-    /** Opcodes from this one on are queries. */
-    static final int FIRST_QUERY = 0x41;
-
     /**
      * Identifies an operation.
      *
@@ -42,6 +39,7 @@ public final class Op<C, R> {
 
     private final Id id;
     private final Class<C> type;
+    private final boolean query;
     private final BiConsumer<WireWriter, C> write;
     private final BiFunction<WireReader, Level, C> read;
     private final Function<byte[], R> reply;
@@ -70,6 +68,7 @@ public final class Op<C, R> {
             Text<C> text) {
         this.id = id;
         this.type = type;
+        this.query = QueueCommand.Query.class.isAssignableFrom(type);
         this.write = write;
         this.read = read;
         this.reply = reply;
@@ -102,9 +101,9 @@ public final class Op<C, R> {
         return type;
     }
 
-    /** Returns whether it only reads. */
+    /** Returns whether it only reads. Its record decides that, and its opcode does not. */
     public boolean isQuery() {
-        return id.opcode() >= FIRST_QUERY;
+        return query;
     }
 
     /** Returns whether these bytes begin with its opcode. */

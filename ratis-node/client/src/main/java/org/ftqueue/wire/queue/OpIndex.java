@@ -58,7 +58,7 @@ public final class OpIndex {
         this.tables = tables;
         for (Table table : TABLES.subList(0, tables)) {
             for (Op<?, ?> op : table.rows()) {
-                if (byOpcode[op.opcode()] != null || op.isQuery() != Query.class.isAssignableFrom(op.type())) {
+                if (byOpcode[op.opcode()] != null) {
                     throw new IllegalStateException("opcode " + op.opcode() + " is not free for " + op);
                 }
                 byOpcode[op.opcode()] = op;
