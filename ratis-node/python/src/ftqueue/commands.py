@@ -32,6 +32,9 @@ _ATTRIBUTE_NAME = re.compile(r"[A-Za-z0-9_.-]{1,256}")
 _ITEM_ID = re.compile(r"([0-9]{1,10})-([0-9]{1,18})(?:\.([0-9a-fA-F]{1,8}))?")
 _MAX_RESULT_BYTES = 64 << 10
 _RELEASE, _UNCOUNTED, _REJECT = 1, 2, 3
+#: An opcode alone does not tell whether its operation is a query, so each new query needs a place here.
+_QUERIES = frozenset(range(0x41, 0x54))
+_UP_TO_LEVEL_2 = frozenset((*range(0x10), *range(0x41, 0x48)))
 
 
 @dataclass(slots=True)
@@ -48,12 +51,12 @@ class Command(Generic[T]):
     @property
     def is_query(self) -> bool:
         """Whether it changes nothing."""
-        return self.encoded[0] > 0x40
+        return self.encoded[0] in _QUERIES
 
     def needs_level_3(self) -> bool:
         """Tells whether it, or a step of it, is unknown to FTQueue 0.2.0."""
         steps = _replies.bodies(self.encoded[1:]) if self.encoded[:1] == b"\x0e" else [self.encoded]
-        return any(0x10 <= step[0] <= 0x40 or step[0] >= 0x48 for step in steps if step)
+        return any(step[0] not in _UP_TO_LEVEL_2 for step in steps if step)
 
     def __repr__(self) -> str:
         return f"<command 0x{self.encoded[:1].hex()} of {len(self.encoded)} bytes>"
@@ -397,6 +400,19 @@ def add_schedule(
 def remove_schedule(name: str) -> Command[None]:
     """Removes a schedule. Rejected with NO_SUCH_SCHEDULE if there is none of this name."""
     return Command(b"\x21" + _label(name, "name"), _replies.nothing)
+
+
+def pause_schedule(name: str) -> Command[bool]:
+    """Stops the pushes of a schedule until it is resumed, even if it is added again or replaced. Needs level 8.
+
+    Returns False if it was paused already. Rejected with NO_SUCH_SCHEDULE if there is none of this name.
+    """
+    return Command(b"\x54" + _label(name, "name"), _replies.changed)
+
+
+def resume_schedule(name: str) -> Command[bool]:
+    """Lets a schedule push again from its next due time, without catching up. Returns False if it was not paused. Needs level 8."""
+    return Command(b"\x55" + _label(name, "name"), _replies.changed)
 
 
 def schedule_page(after: str = "") -> Command[tuple[list[Schedule], bool]]:

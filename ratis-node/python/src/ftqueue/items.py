@@ -60,6 +60,8 @@ class Schedule(_ScheduleFields):
 
     #: Not an element of the tuple, since programs unpack that.
     options: ScheduleOptions = ScheduleOptions()
+    #: Not an element of the tuple either. A paused schedule has no `next_times`.
+    paused: bool = False
 
 
 class Pushed(NamedTuple):

@@ -135,6 +135,10 @@ class GoldenTest(unittest.TestCase):
         every = commands.add_schedule("tick", "jobs", b"", every=300, replace=True)
         self.assertEqual(every.encoded, golden("command-replace-schedule"))
         self.assertEqual(commands.remove_schedule("report").encoded, golden("command-remove-schedule"))
+        for command, name in ((commands.pause_schedule, "pause"), (commands.resume_schedule, "resume")):
+            self.assertEqual((command("report").encoded, command("report").is_query), (golden(f"command-{name}-schedule"), False))
+        for name, paused in (("reply-schedules", [False, False]), ("reply-schedules-paused", [True])):
+            self.assertEqual([each.paused for each in commands.schedule_page().decode(golden(name))[0]], paused)
         self.assertEqual(commands.schedule_page("report").encoded, golden("query-schedules"))
         (report, tick), more = _replies.schedule_page(golden("reply-schedules"))
         self.assertEqual(report[:9], ("report", "jobs", b"42", "0 9 * * 1-5", "Europe/Berlin", None, "ann", 7, 0))

@@ -7,7 +7,7 @@ of its attributes. `declared` has the digest of the definition, followed by thos
 - A new definition takes effect at once.
 - A replaced one returns only when its successor is no longer confirmed, as after a rollback.
 - One for another queue waits in the same way, since the name may belong to another application.
-- A schedule that is neither declared here nor confirmed elsewhere is removed.
+- A schedule that is neither declared here nor confirmed elsewhere is removed. A paused one stays, or it could return without its pause.
 
 Workers count their own rounds, so neither a wrong clock nor an outage of the cluster ages a schedule.
 """
@@ -125,7 +125,8 @@ class Schedules:
             raise refusal
         for name, (_, rounds) in self._seen.items():
             abandoned = (rounds >= ABANDONED_AFTER_ROUNDS or self._overrule) and name not in self._declared
-            if abandoned and stored[name].label in self._queues and self._change(name, commands.remove_schedule(name)):
+            removable = stored[name].label in self._queues and not stored[name].paused
+            if abandoned and removable and self._change(name, commands.remove_schedule(name)):
                 log.info("the periodic task %s is removed, since no worker declares it any more", name)
 
     def _update(self, periodic: Periodic, stored: Schedule | None, first: bool) -> None:

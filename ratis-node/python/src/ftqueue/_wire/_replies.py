@@ -83,6 +83,7 @@ def _schedule(reader: Reader) -> Schedule:
     push = Reader(times.get(4, b"\x00")).tags()
     attributes, ttl = _attributes(Reader(push.get(4, b""))), _span(push.get(6, b""))
     schedule.options = ScheduleOptions(attributes, ttl, group=_text(push, 7), unique=_text(push, 8))
+    schedule.paused = 5 in last
     return schedule
 
 

@@ -117,6 +117,8 @@ final class BinaryMessages {
                                 "s", Timetable.cron("0 9 1 1 *", "UTC"), Label.of("no such queue"), new byte[1]),
                         false),
                 new QueueCommand.RemoveSchedule("s"),
+                new QueueCommand.PauseSchedule("s"),
+                new QueueCommand.ResumeSchedule("s"),
                 new QueueCommand.AcknowledgeWith(NO_LEASE, Item.of("result")),
                 new QueueCommand.AcknowledgeUnkept(NO_LEASE),
                 new QueueCommand.Push(

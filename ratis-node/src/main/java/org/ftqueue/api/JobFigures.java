@@ -5,7 +5,7 @@ package org.ftqueue.api;
  *
  * @param outcomes          since the node was ready, also below level 4; {@code done} is the number of items that are kept now
  * @param uncountedReturns  items that were given back without using up a delivery, since the node was ready
- * @param failingSchedules  schedules whose last push was rejected
+ * @param failingSchedules  schedules that are not paused, and whose last push was rejected
  * @param unfinishedBatches batches that are open, closed or blocked
  */
 public record JobFigures(

@@ -36,6 +36,8 @@ final class AuditedCommands {
             "set-limits",
             "sqs-clear",
             "remove-schedule",
+            "pause-schedule",
+            "resume-schedule",
             "remove-batch",
             "delete",
             "cancel",

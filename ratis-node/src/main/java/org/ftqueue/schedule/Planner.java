@@ -34,6 +34,9 @@ public final class Planner {
         Map<String, Plan> current = new HashMap<>();
         List<Step> steps = new ArrayList<>();
         for (StoredSchedule schedule : schedules) {
+            if (schedule.paused()) {
+                continue;
+            }
             Plan plan = plan(schedule, plans.get(schedule.definition().name()));
             current.put(schedule.definition().name(), plan);
             Step step = step(plan, Math.max(0, Math.min(nowMillis, LAST_MILLIS)));

@@ -11,6 +11,7 @@ import org.ftqueue.api.ScheduleInfo;
  * @param creator    whose right to push it uses; {@link Identity#UNKNOWN} if access control was off
  * @param addedNanos replicated time at which it was added or replaced
  * @param fromFile   whether a file of definitions has declared it; a replacement keeps that
+ * @param paused     whether it skips its due times; a replacement keeps that too
  */
 public record StoredSchedule(
         ScheduleDefinition definition,
@@ -20,11 +21,13 @@ public record StoredSchedule(
         long pushes,
         long failures,
         Optional<ScheduleInfo.Run> last,
-        boolean fromFile) {
+        boolean fromFile,
+        boolean paused) {
 
     /** Returns whether the step was planned for this state, and has no due time that is done. */
     public boolean accepts(Step step) {
-        return step.addedNanos() == addedNanos
+        return !paused
+                && step.addedNanos() == addedNanos
                 && step.fromCursorMillis() == progress.cursorMillis()
                 && step.run().stream().allMatch(run -> progress.doneWithin(run.toMillis(), run.toMillis()) == null);
     }
@@ -44,6 +47,26 @@ public record StoredSchedule(
                 pushes + (pushed ? 1 : 0),
                 failures + (result.isPresent() && !pushed ? 1 : 0),
                 result.or(() -> last),
-                fromFile);
+                fromFile,
+                paused);
+    }
+
+    /** Returns the schedule paused. */
+    public StoredSchedule pause() {
+        return new StoredSchedule(definition, creator, addedNanos, progress, pushes, failures, last, fromFile, true);
+    }
+
+    /**
+     * Returns the schedule resumed at this time of day, in milliseconds since 1970. Only the cursor skips the pause: if its times
+     * counted as done, a resume under a clock that is years ahead would stop the schedule for years.
+     */
+    public StoredSchedule resumeAt(long nowMillis) {
+        Progress skipped = new Progress(nowMillis, progress.done());
+        return new StoredSchedule(definition, creator, addedNanos, skipped, pushes, failures, last, fromFile, false);
+    }
+
+    /** Returns whether it runs, and its last push was rejected. */
+    public boolean isFailing() {
+        return !paused && last.filter(run -> run.item().isEmpty()).isPresent();
     }
 }

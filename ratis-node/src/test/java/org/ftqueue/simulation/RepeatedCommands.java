@@ -86,6 +86,8 @@ final class RepeatedCommands {
         plain(round -> new QueueCommand.AddSchedule(
                 new ScheduleDefinition("s" + round, new Timetable.Every(86_400_000), LABEL, BODY), false));
         plain(round -> new QueueCommand.RemoveSchedule("s" + round));
+        plain(round -> new QueueCommand.PauseSchedule("s" + round));
+        plain(round -> new QueueCommand.ResumeSchedule("s" + round));
         plain(round -> new QueueCommand.DeleteItems(
                 JOBS,
                 IntStream.range(5 * round, 5 * round + 5)

@@ -83,6 +83,7 @@ final class WaysOut {
             requireSpaceFor(SETTLEMENTS.get(i).apply(leases.get(i), largest));
         }
         requireSpaceFor(new QueueCommand.RemoveBatch(LABEL));
+        requireSpaceFor(new QueueCommand.PauseSchedule("ways-out"));
         requireSpaceFor(new QueueCommand.RemoveSchedule("ways-out"));
         requireSpaceFor(new PurgeGroup(QueueRef.of(largest), LABEL, GroupStep.FIRST));
         requireSpaceFor(new ResumeGroup(QueueRef.of(largest), LABEL));

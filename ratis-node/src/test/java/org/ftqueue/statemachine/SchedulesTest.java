@@ -41,7 +41,9 @@ import org.ftqueue.api.Timetable;
 import org.ftqueue.schedule.Planner;
 import org.ftqueue.schedule.Progress;
 import org.ftqueue.schedule.Step;
+import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ScheduleOps;
 import org.junit.jupiter.api.Test;
 
 /** A replica and the planner of its leader, with a clock that the test sets. It starts on Friday, 2027-01-15 at 08:00 UTC. */
@@ -382,6 +384,89 @@ class SchedulesTest {
         cluster.now = START.plus(ofDays(2));
         lead(ofHours(1));
         assertThat(pushedHours()).containsExactly(1L, 2L, 48L, 49L);
+    }
+
+    private long pause() {
+        return cluster.call(ScheduleOps.PAUSE_SCHEDULE, new QueueCommand.PauseSchedule("report"));
+    }
+
+    private long resume() {
+        return cluster.call(ScheduleOps.RESUME_SCHEDULE, new QueueCommand.ResumeSchedule("report"));
+    }
+
+    @Test
+    void aPausedOnePushesNothingAndDoesNotCatchUp() {
+        cluster = ItemRig.at(Level.EIGHTH);
+        add(HOURLY);
+        lead(ofHours(1));
+        cluster.after(ofHours(1));
+        List<Step> plannedBefore = steps();
+
+        assertThat(List.of(pause(), pause())).containsExactly(1L, 0L);
+        order(plannedBefore);
+        lead(ofMinutes(150));
+        assertThat(listed().get(0)).matches(info -> info.paused() && info.next().isEmpty());
+
+        assertThat(List.of(resume(), resume())).containsExactly(1L, 0L);
+        order(plannedBefore);
+        assertThat(listed().get(0).next()).startsWith(START.plus(ofHours(5)));
+        lead(ofHours(2));
+        assertThat(plannedBefore).hasSize(1);
+        assertThat(pushedHours()).containsExactly(1L, 5L, 6L);
+    }
+
+    @Test
+    void thePauseOutlastsReplacementsARestartAndARestoreButNotARemoval() throws IOException {
+        cluster = ItemRig.at(Level.EIGHTH);
+        add(HOURLY);
+        lead(ofHours(1));
+        pause();
+
+        assertThat(add(HOURLY)).isZero();
+        cluster.apply(new AddSchedule(schedule("report", HOURLY, "y"), true));
+        elect(ofHours(1));
+        cluster.apply(new AddSchedule(schedule("report", AT_NINE, "y"), true, true));
+        cluster = ItemRig.restored(cluster.rig.snapshot());
+        cluster.now = START.plus(ofDays(2));
+        lead(ofHours(2));
+        assertThat(listed().get(0).paused()).isTrue();
+        assertThat(pushedHours()).containsExactly(1L);
+
+        cluster.apply(new RemoveSchedule("report"));
+        cluster.assertRefuses(new QueueCommand.ResumeSchedule("report"), Reason.NO_SUCH_SCHEDULE, "'report'");
+        add(HOURLY);
+        assertThat(listed().get(0).paused()).isFalse();
+    }
+
+    @Test
+    void aWrongClockAtAPauseOrAResumeDoesNotStopIt() throws IOException {
+        cluster = ItemRig.at(Level.EIGHTH);
+        add(HOURLY);
+        elect(ofDays(3_650));
+        lead(Duration.ZERO);
+        pause();
+        elect(ofDays(-3_650).plusMinutes(150));
+        resume();
+        lead(ofHours(1));
+        assertThat(pushedHours()).containsExactly(87_600L, 3L);
+
+        pause();
+        elect(ofDays(400));
+        resume();
+        elect(ofDays(-400));
+        lead(ofHours(1));
+        assertThat(pushedHours()).containsExactly(87_600L, 3L, 4L);
+    }
+
+    @Test
+    void aPausedOneDoesNotCountAsFailing() {
+        cluster = ItemRig.at(Level.EIGHTH);
+        add(HOURLY);
+        cluster.apply(new QueueCommand.Destroy(JOBS, false));
+        lead(ofHours(1));
+        assertThat(cluster.rig.queues.storedSchedules()).allMatch(StoredSchedule::isFailing);
+        pause();
+        assertThat(cluster.rig.queues.storedSchedules()).noneMatch(StoredSchedule::isFailing);
     }
 
     @Test

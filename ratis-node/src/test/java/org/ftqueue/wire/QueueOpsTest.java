@@ -53,6 +53,7 @@ class QueueOpsTest {
     void releasedLevelsGetNoNewOpcodes() {
         assertThat(opcodesOf(Level.FIRST)).containsExactly(1, 2, 3, 4, 5, 6, 0x41, 0x42, 0x43, 0x44, 0x45);
         assertThat(opcodesOf(Level.SECOND)).containsExactly(7, 8, 9, 10, 11, 12, 13, 14, 15, 0x46, 0x47);
+        assertThat(opcodesOf(Level.SEVENTH)).containsExactly(0x2f, 0x36, 0x37, 0x3e, 0x53);
     }
 
     private static List<Integer> opcodesOf(Level level) {

@@ -155,7 +155,16 @@ final class QueueContract {
                                 "",
                                 "yearly\tevery 366d\tscheduled\t[-0-9]+T00:00:00Z\t-\t-\n",
                                 "position schedules[] name when queue next last result cron zone everyMillis item creator"
-                                        + " pushes failures lastItemId lastFailure nextTimes unique ttlMillis group attributes")
+                                        + " pushes failures lastItemId lastFailure nextTimes unique ttlMillis group attributes paused")
+                        .after("queue create scheduled", "schedule add " + yearly)
+                        .undoneBy("schedule remove yearly"),
+                answering("schedule pause", "yearly", "", "name paused changed position requestId")
+                        .after("queue create scheduled", "schedule add " + yearly)
+                        .undoneBy("schedule remove yearly"),
+                answering("schedule resume", "yearly", "", "name paused changed position requestId")
+                        .after("queue create scheduled", "schedule add " + yearly)
+                        .undoneBy("schedule remove yearly"),
+                answering("schedule run", "yearly", "[0-9]+-[0-9]+\n", "name queue id pushed position requestId")
                         .after("queue create scheduled", "schedule add " + yearly)
                         .undoneBy("schedule remove yearly"),
                 answering("schedule remove", "yearly", "", "name position requestId")

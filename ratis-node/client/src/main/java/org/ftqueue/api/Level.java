@@ -35,11 +35,14 @@ public record Level(int number, String since) {
     /** The level of FTQueue 0.7.0; {@code changes.md} lists what it changes. */
     public static final Level SEVENTH = new Level(7, "0.7.0");
 
+    /** The level of FTQueue 0.9.0; {@code changes.md} lists what it changes. */
+    public static final Level EIGHTH = new Level(8, "0.9.0");
+
     /** What this version can do. */
-    public static final Level NEWEST = SEVENTH;
+    public static final Level NEWEST = EIGHTH;
 
     /** All levels that this version knows, in ascending order. */
-    public static final List<Level> KNOWN = List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH);
+    public static final List<Level> KNOWN = List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH);
 
     private static final int HIGHEST = 0xFFFF;
 

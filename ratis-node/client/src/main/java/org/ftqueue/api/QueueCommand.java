@@ -475,6 +475,26 @@ public sealed interface QueueCommand {
         }
     }
 
+    /**
+     * Stops the pushes of a schedule until {@link ResumeSchedule}; a replacement keeps the pause. Answer: 1, or 0 if it was paused
+     * already, or {@link Reason#NO_SUCH_SCHEDULE}. From level 8 on.
+     */
+    record PauseSchedule(String name) implements QueueCommand {
+        public PauseSchedule {
+            ScheduleDefinition.checkName(name);
+        }
+    }
+
+    /**
+     * Lets a schedule push again from its next due time; the due times of the pause are skipped. Answer: 1, or 0 if it was not paused,
+     * or {@link Reason#NO_SUCH_SCHEDULE}. From level 8 on.
+     */
+    record ResumeSchedule(String name) implements QueueCommand {
+        public ResumeSchedule {
+            ScheduleDefinition.checkName(name);
+        }
+    }
+
     // ---- from level 4 on: results and batches
 
     /**

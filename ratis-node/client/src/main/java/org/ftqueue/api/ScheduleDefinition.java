@@ -1,6 +1,8 @@
 package org.ftqueue.api;
 
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
@@ -51,7 +53,14 @@ public record ScheduleDefinition(String name, Timetable timetable, Label queue, 
         return new ScheduleDefinition(name, timetable, queue, item, options.uniqueBy(Label.of("schedule:" + name)));
     }
 
-    static void checkName(String name) {
+    /** Returns the push of one run: the item with its options, and with the attributes that name the schedule and this due time. */
+    public QueueCommand.Push pushFor(Instant due) {
+        PushOptions ofRun = options.withAttribute(NAME_ATTRIBUTE, name).withAttribute(DUE_ATTRIBUTE, due.toString());
+        return new QueueCommand.Push(QueueRef.of(queue), List.of(item), ofRun);
+    }
+
+    /** Throws {@link IllegalArgumentException} unless a schedule can have this name. */
+    public static void checkName(String name) {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException("the name of a schedule has 1 to " + MAX_NAME_LENGTH
                     + " characters out of A-Z, a-z, 0-9, '_', '.' and '-', such as daily-report");

@@ -10,9 +10,10 @@ import java.util.Optional;
  * @param creator  whose right to push it uses; empty if it was added while access control was off
  * @param pushes   how many items it has pushed
  * @param failures at how many due times its push was rejected
- * @param next     the next {@link #NEXT_TIMES} due times; none if the node that answers does not know the zone
+ * @param next     the next {@link #NEXT_TIMES} due times; none if it is paused, or if the node that answers does not know the zone
  * @param last     empty before the first due time
  * @param fromFile whether a file of definitions has declared it
+ * @param paused   whether it skips its due times until it is resumed
  */
 public record ScheduleInfo(
         ScheduleDefinition definition,
@@ -21,13 +22,26 @@ public record ScheduleInfo(
         long failures,
         List<Instant> next,
         Optional<Run> last,
-        boolean fromFile) {
+        boolean fromFile,
+        boolean paused) {
 
     /** How many due times a listing has for each schedule. */
     public static final int NEXT_TIMES = 3;
 
     public ScheduleInfo {
         next = List.copyOf(next);
+    }
+
+    /** A schedule that is not paused. */
+    public ScheduleInfo(
+            ScheduleDefinition definition,
+            String creator,
+            long pushes,
+            long failures,
+            List<Instant> next,
+            Optional<Run> last,
+            boolean fromFile) {
+        this(definition, creator, pushes, failures, next, last, fromFile, false);
     }
 
     /** A schedule that no file has declared. */

@@ -25,11 +25,17 @@ public final class SqsCommands {
     /** Most tags of a queue. */
     public static final int MAX_TAGS = 50;
 
-    /** Longest visibility timeout. */
+    /** Longest visibility timeout of a queue or a receive, as at Amazon. Below level 8, also of a change. */
     public static final int MAX_VISIBILITY_SECONDS = 43_200;
 
-    /** Longest delay of a message. */
+    /** Longest delay of a message at Amazon, and below level 8. */
     public static final int MAX_DELAY_SECONDS = 900;
+
+    /** Longest visibility timeout of a change from level 8 on: that of any lease. */
+    public static final int MAX_LONG_VISIBILITY_SECONDS = (int) (Lease.MAX_MILLIS / 1_000);
+
+    /** Longest delay of a message from level 8 on: that of any push. */
+    public static final int MAX_LONG_DELAY_SECONDS = (int) (PushOptions.MAX_MILLIS / 1_000);
 
     /** Most messages that a task moves in a second. */
     public static final int MAX_MOVE_RATE = 500;
@@ -198,7 +204,12 @@ public final class SqsCommands {
                     attributes.storedBytes(),
                     0,
                     large.isEmpty() ? MAX_ATTRIBUTE_BYTES : MAX_ATTRIBUTE_BYTES_BESIDE_LARGE);
-            require("the delay", delaySeconds, OF_QUEUE, MAX_DELAY_SECONDS);
+            require("the delay", delaySeconds, OF_QUEUE, MAX_LONG_DELAY_SECONDS);
+        }
+
+        /** Returns whether its delay exceeds Amazon's bound, and so needs level 8. */
+        public boolean waitsLong() {
+            return delaySeconds > MAX_DELAY_SECONDS;
         }
     }
 
@@ -280,7 +291,12 @@ public final class SqsCommands {
         public static final int UNDO = -2;
 
         public Change {
-            require("the visibility timeout", seconds, UNDO, MAX_VISIBILITY_SECONDS);
+            require("the visibility timeout", seconds, UNDO, MAX_LONG_VISIBILITY_SECONDS);
+        }
+
+        /** Returns whether its timeout exceeds Amazon's bound, and so needs level 8. */
+        public boolean waitsLong() {
+            return seconds > MAX_VISIBILITY_SECONDS;
         }
     }
 

@@ -22,7 +22,9 @@ public final class SqsReplies {
         /** The lease is of another queue or cluster. */
         FOREIGN_LEASE,
         /** The lease is over. */
-        LEASE_LOST
+        LEASE_LOST,
+        /** The retention period would delete the message before a wait beyond Amazon's bounds ends. From level 8 on. */
+        OUTLASTS_RETENTION
     }
 
     /**

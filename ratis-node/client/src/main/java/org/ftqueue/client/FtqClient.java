@@ -45,6 +45,7 @@ import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.Op;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
+import org.ftqueue.wire.queue.ScheduleOps;
 
 /**
  * A client of a cluster, with one session at a time.
@@ -477,6 +478,19 @@ public final class FtqClient implements AutoCloseable {
     /** Removes a schedule. The items that it has pushed stay. */
     public CompletableFuture<Void> removeSchedule(String name) {
         return call(QueueOps.REMOVE_SCHEDULE, new QueueCommand.RemoveSchedule(name));
+    }
+
+    /**
+     * Stops the pushes of a schedule until it is resumed, even if it is added again or replaced. Returns false if it was paused
+     * already. From level 8 on.
+     */
+    public CompletableFuture<Boolean> pauseSchedule(String name) {
+        return call(ScheduleOps.PAUSE_SCHEDULE, new QueueCommand.PauseSchedule(name), changed -> changed > 0);
+    }
+
+    /** Lets a schedule push again from its next due time, without catching up. Returns false if it was not paused. From level 8 on. */
+    public CompletableFuture<Boolean> resumeSchedule(String name) {
+        return call(ScheduleOps.RESUME_SCHEDULE, new QueueCommand.ResumeSchedule(name), changed -> changed > 0);
     }
 
     /** Lists the schedules of all queues that the caller may read, in the order of their names. */

@@ -142,6 +142,8 @@ class GoldenQueueTest {
         commands.put("command-add-schedule", new QueueCommand.AddSchedule(REPORT, false));
         commands.put("command-replace-schedule", new QueueCommand.AddSchedule(TICK, true));
         commands.put("command-remove-schedule", new QueueCommand.RemoveSchedule("report"));
+        commands.put("command-pause-schedule", new QueueCommand.PauseSchedule("report"));
+        commands.put("command-resume-schedule", new QueueCommand.ResumeSchedule("report"));
         commands.putAll(commandsOfSqs());
         commands.putAll(GoldenJobsTest.commands());
         commands.putAll(GoldenGroupsTest.commands());
@@ -461,6 +463,12 @@ class GoldenQueueTest {
         assertGolden(
                 "reply-schedules",
                 new ScheduleInfo.Page(List.of(report, tick), true),
+                ScheduleCodec::page,
+                ScheduleCodec::decodePage);
+        ScheduleInfo paused = new ScheduleInfo(TICK, "", 0, 0, List.of(), Optional.empty(), false, true);
+        assertGolden(
+                "reply-schedules-paused",
+                new ScheduleInfo.Page(List.of(paused), false),
                 ScheduleCodec::page,
                 ScheduleCodec::decodePage);
     }

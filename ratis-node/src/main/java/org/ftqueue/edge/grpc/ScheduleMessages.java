@@ -70,7 +70,8 @@ final class ScheduleMessages {
                 .setSchedule(schedule(info.definition()))
                 .setCreator(info.creator())
                 .setPushes(info.pushes())
-                .setFailures(info.failures());
+                .setFailures(info.failures())
+                .setPaused(info.paused());
         PushOptions options = info.definition().options();
         if (!options.equals(PushOptions.NONE)) {
             state.getOptionsBuilder()

@@ -57,6 +57,7 @@ import org.ftqueue.grpc.v1.OpenBatchInGroupRequest;
 import org.ftqueue.grpc.v1.OpenBatchRequest;
 import org.ftqueue.grpc.v1.PauseGroupRequest;
 import org.ftqueue.grpc.v1.PauseRequest;
+import org.ftqueue.grpc.v1.PauseScheduleRequest;
 import org.ftqueue.grpc.v1.PurgeGroupRequest;
 import org.ftqueue.grpc.v1.PushItemsRequest;
 import org.ftqueue.grpc.v1.PushItemsResponse;
@@ -345,6 +346,22 @@ final class WorkService extends WorkGrpc.WorkImplBase {
                 call,
                 () -> Requests.command(request.getCommand(), new QueueCommand.RemoveSchedule(request.getName())),
                 outcome -> Responses.of(outcome, RemoveScheduleResponse.getDefaultInstance()));
+    }
+
+    @Override
+    public void pauseSchedule(PauseScheduleRequest request, StreamObserver<ChangedResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), new QueueCommand.PauseSchedule(request.getName())),
+                ItemResponses::changed);
+    }
+
+    @Override
+    public void resumeSchedule(PauseScheduleRequest request, StreamObserver<ChangedResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), new QueueCommand.ResumeSchedule(request.getName())),
+                ItemResponses::changed);
     }
 
     @Override

@@ -53,6 +53,8 @@ final class ItemPages {
             post("/purge-group", GroupPages::purge),
             post("/move-group", GroupPages::move),
             get("/schedules", ItemPages::schedules),
+            post("/pause-schedule", call -> change(call, new QueueCommand.PauseSchedule(scheduleName(call)))),
+            post("/resume-schedule", call -> change(call, new QueueCommand.ResumeSchedule(scheduleName(call)))),
             get("/workers", WorkerPages::list),
             get("/item-status", ItemPages::status),
             get("/batches", BatchPages::list),
@@ -155,6 +157,10 @@ final class ItemPages {
         Query.ListSchedules list =
                 new Query.ListSchedules(call.request().optional("from").orElse(""));
         read(call, QueueOps.LIST_SCHEDULES, list, page -> ScheduleJson.of(page, PREVIEW_BYTES));
+    }
+
+    private static String scheduleName(ConsoleCall call) {
+        return call.request().parameter("name");
     }
 
     // ---- items

@@ -29,6 +29,7 @@ final class ScheduleJson {
         json.writeStringField("name", info.definition().name());
         json.writeStringField("when", info.definition().timetable().toString());
         json.writeStringField("queue", info.definition().queue().toString());
+        json.writeBooleanField("paused", info.paused());
         json.writeArrayFieldStart("next");
         for (Instant time : info.next()) {
             json.writeString(time.toString());

@@ -29,6 +29,9 @@ final class ScheduleFormat {
     private static final int PUSHED = 1;
     private static final int FAILED = 2;
 
+    /** Precedes the form of the last result, from level 8 on. */
+    private static final int PAUSED = 3;
+
     private static final int MAX_FAILURE_BYTES = 4 << 10;
 
     private ScheduleFormat() {}
@@ -51,6 +54,9 @@ final class ScheduleFormat {
             }
             out.writeLong(schedule.pushes());
             out.writeLong(schedule.failures());
+            if (schedule.paused()) {
+                out.writeByte(PAUSED);
+            }
             if (schedule.last().isPresent()) {
                 write(out, schedule.last().get());
             } else {
@@ -95,15 +101,20 @@ final class ScheduleFormat {
         for (int left = SnapshotFormat.readCount(in, "spans of time", Progress.MAX_SPANS); left > 0; left--) {
             done.add(new Progress.Span(in.readLong(), in.readLong()));
         }
+        long pushes = in.readLong();
+        long failures = in.readLong();
+        int form = in.readUnsignedByte();
+        boolean paused = form == PAUSED;
         return new StoredSchedule(
                 added.schedule(),
                 creator,
                 addedNanos,
                 new Progress(cursorMillis, done),
-                in.readLong(),
-                in.readLong(),
-                run(in),
-                added.fromFile());
+                pushes,
+                failures,
+                run(paused ? in.readUnsignedByte() : form, in),
+                added.fromFile(),
+                paused);
     }
 
     private static AddSchedule command(byte[] command) throws IOException {
@@ -117,8 +128,7 @@ final class ScheduleFormat {
         }
     }
 
-    private static Optional<ScheduleInfo.Run> run(DataInputStream in) throws IOException {
-        int form = in.readUnsignedByte();
+    private static Optional<ScheduleInfo.Run> run(int form, DataInputStream in) throws IOException {
         return switch (form) {
             case NONE -> Optional.empty();
             case PUSHED ->

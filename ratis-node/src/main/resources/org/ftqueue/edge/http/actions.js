@@ -232,6 +232,11 @@ export const setGroupPaused = (queue, group, paused) => run(async () => {
   return `${paused ? 'Paused' : 'Resumed'} group '${visible(group)}'.`;
 });
 
+export const setSchedulePaused = (name, paused) => run(async () => {
+  await post(paused ? 'pause-schedule' : 'resume-schedule', { name });
+  return paused ? `Paused schedule '${name}'.` : `Resumed schedule '${name}'. It does not catch up.`;
+});
+
 /** Sends the steps of a purge or a move of one group, if the user confirms the question. */
 const inSteps = (question, path, values, participle) => {
   if (running || !confirm(question)) return;

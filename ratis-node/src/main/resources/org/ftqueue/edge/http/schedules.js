@@ -1,4 +1,5 @@
 // The view of schedules: when each is due next, and what came of its last due time.
+import { setSchedulePaused } from './actions.js';
 import { href } from './address.js';
 import { bodyCell, cell, timeCell } from './items.js';
 import { get, reportIn, upgradeNote } from './requests.js';
@@ -12,16 +13,21 @@ const options = ({ unique, ttlMillis, group, attributes }) => [
   ...Object.entries(attributes).map(([name, value]) => `${name}=${value}`),
 ].filter(Boolean).map(text => make('div', { className: 'clamped zero' }, visible(text)));
 
-const row = schedule => make('tr', {},
+const pauseButton = ({ name, paused }) => make('button', {
+  type: 'button', className: 'change', onclick: () => setSchedulePaused(name, !paused),
+}, paused ? 'Resume' : 'Pause');
+
+const row = (schedule, canPause) => make('tr', {},
   make('th', { scope: 'row', className: 'name', title: schedule.name }, schedule.name),
   cell('name', '', make('code', { title: schedule.when }, schedule.when)),
   cell('name', 'to ', make('a', { href: href({ queue: schedule.queue }) }, named(schedule.queue))),
-  timeCell('next ', schedule.next[0]),
+  schedule.paused ? cell('', '', make('span', { className: 'badge' }, 'paused')) : timeCell('next ', schedule.next[0]),
   timeCell('last ', schedule.lastDue),
   cell('text', '', ...result(schedule)),
-  bodyCell(schedule, ...options(schedule)));
+  bodyCell(schedule, ...options(schedule)),
+  cell('buttons', '', canPause ? pauseButton(schedule) : ''));
 
-const load = async signal => {
+const load = async (signal, canPause) => {
   say($('schedules-news'), 'Asking the node …');
   const all = [];
   let from = null;
@@ -30,9 +36,9 @@ const load = async signal => {
     all.push(...page.schedules);
     from = page.next;
   } while (from);
-  $('schedules').tBodies[0].replaceChildren(...all.map(row));
+  $('schedules').tBodies[0].replaceChildren(...all.map(schedule => row(schedule, canPause)));
   $('schedules').hidden = !all.length;
-  const failing = all.filter(schedule => schedule.lastFailure).length;
+  const failing = all.filter(schedule => schedule.lastFailure && !schedule.paused).length;
   say($('schedules-news'), !all.length ? "No schedule pushes to a queue that you may read. 'ftq schedule add' adds one."
     : `${counted(all.length, 'schedule')}.${failing ? ` The last push of ${failing} failed.` : ''}`);
 };
@@ -43,6 +49,6 @@ export const schedulesView = {
   open(place, figures, signal) {
     $('schedules').hidden = true;
     say($('schedules-news'), upgradeNote(figures, 'Schedules need'));
-    if (figures.level >= 3) load(signal).catch(reportIn($('schedules-news')));
+    if (figures.level >= 3) load(signal, figures.level >= 8).catch(reportIn($('schedules-news')));
   },
 };

@@ -97,6 +97,8 @@ class GrpcAccessTest {
             Map.entry("ForgetKey", "queue { id: 1 } key: 'k'"),
             Map.entry("AddSchedule", "schedule { name: 's' queue: 'jobs' every_millis: 1000 }"),
             Map.entry("RemoveSchedule", "name: 'report'"),
+            Map.entry("PauseSchedule", "name: 'report'"),
+            Map.entry("ResumeSchedule", "name: 'report'"),
             Map.entry("ListSchedules", ""),
             Map.entry("ChangeQueue", "queue { id: 1 } max_deliveries: 9"),
             Map.entry("ChangeLimits", "max_queues: 99"),

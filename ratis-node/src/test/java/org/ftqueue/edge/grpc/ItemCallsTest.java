@@ -290,6 +290,10 @@ class ItemCallsTest {
         assertThat(answer(add.replace("0 9", "0 8"))).startsWith("SCHEDULE_EXISTS");
         assertThat(answer("ListSchedules cursor: ''"))
                 .contains("cron: '0 9 * * *' zone: 'Europe/Berlin'", "every_millis: 3600000");
+        assertThat(answer("PauseSchedule name: 'report'")).isEqualTo("changed: true");
+        assertThat(answer("ListSchedules ")).containsOnlyOnce("paused: true");
+        assertThat(answer("ResumeSchedule name: 'report'")).isEqualTo("changed: true");
+        assertThat(answer("ListSchedules ")).doesNotContain("paused");
         assertThat(answer("RemoveSchedule name: 'report'")).isEmpty();
         assertThat(answer("RemoveSchedule name: 'report'")).startsWith("NO_SUCH_SCHEDULE");
         assertThat(answer(add.replace("Europe/", ""))).startsWith("MALFORMED").contains("like Europe/Berlin");

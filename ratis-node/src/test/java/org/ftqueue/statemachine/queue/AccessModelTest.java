@@ -33,6 +33,7 @@ class AccessModelTest {
                 .contains("Items", "Items denied", "DeleteItems", "DeleteItems denied", "RetryItems denied")
                 .contains("GiveBack denied", "Pause denied", "Resume denied", "ForgetKey denied", "Configure denied")
                 .contains("AddSchedule", "AddSchedule denied", "RemoveSchedule", "RemoveSchedule denied")
+                .contains("PauseSchedule", "PauseSchedule denied", "ResumeSchedule", "ResumeSchedule denied")
                 .contains("OpenBatch denied", "CloseBatch denied", "RemoveBatch denied", "ShowBatch denied")
                 .contains("member denied", "follow-up", "follow-up denied", "follow-up allowed again")
                 .contains("SetGroup denied", "UnsetGroup denied", "ListGroups", "ListGroups denied")

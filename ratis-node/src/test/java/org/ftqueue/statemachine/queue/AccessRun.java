@@ -359,6 +359,10 @@ final class AccessRun {
                                     caller,
                                     new QueueCommand.RemoveSchedule(
                                             add.schedule().name())));
+        } else if (command instanceof QueueCommand.PauseSchedule pause) {
+            return may(caller, new QueueCommand.RemoveSchedule(pause.name()));
+        } else if (command instanceof QueueCommand.ResumeSchedule resume) {
+            return may(caller, new QueueCommand.RemoveSchedule(resume.name()));
         } else if (command instanceof QueueCommand.RemoveSchedule remove) {
             return open.storedSchedules().stream()
                     .filter(each -> each.definition().name().equals(remove.name()))

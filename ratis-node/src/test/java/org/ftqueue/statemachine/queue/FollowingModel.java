@@ -64,6 +64,9 @@ public final class FollowingModel {
     /** By the name of a unique schedule, the item of its last run. */
     private final Map<String, ItemId> lastRuns = new TreeMap<>();
 
+    /** By the name of a schedule that has had no step since its resume, the time of day of that resume. */
+    private final Map<String, Long> resumedAtMillis = new TreeMap<>();
+
     /** By queue id, the number of held-back items at which the leader has stopped the search; 0 once it may go on. */
     private final Map<Integer, Long> searchLimits = new TreeMap<>();
 
@@ -140,9 +143,13 @@ public final class FollowingModel {
             if (old == null
                     || !old.definition().timetable().equals(add.schedule().timetable())) {
                 lastRuns.remove(add.schedule().name());
+                resumedAtMillis.remove(add.schedule().name());
             }
         } else if (step instanceof QueueCommand.RemoveSchedule remove) {
             schedules.remove(remove.name());
+            resumedAtMillis.remove(remove.name());
+        } else if (step instanceof QueueCommand.ResumeSchedule resume && QueueReplies.decodeNumber(reply) == 1) {
+            resumedAtMillis.put(resume.name(), state.dayMillis);
         }
     }
 
@@ -234,7 +241,16 @@ public final class FollowingModel {
     /** Follows a step that the leader has ordered, and requires that no due time runs twice. */
     public void scheduled(Step step) {
         Added added = schedules.get(step.name());
-        if (added != null && added.nanos() == step.addedNanos() && step.run().isPresent()) {
+        boolean plannedBeforePause =
+                resumedAtMillis.getOrDefault(step.name(), step.fromCursorMillis()) != step.fromCursorMillis();
+        if (added == null
+                || added.nanos() != step.addedNanos()
+                || model.pausedSchedules.contains(step.name())
+                || plannedBeforePause) {
+            return;
+        }
+        resumedAtMillis.remove(step.name());
+        if (step.run().isPresent()) {
             Instant due = Instant.ofEpochMilli(step.run().get().toMillis());
             require(added.runs().add(due), step, "is ordered twice");
             PushOptions options = added.definition()

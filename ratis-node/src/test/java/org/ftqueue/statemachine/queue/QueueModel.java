@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.ftqueue.api.GivenBack;
@@ -76,6 +77,8 @@ public final class QueueModel {
 
     /** No leader runs them here; {@code SchedulesTest} does. */
     private final Map<String, ScheduleDefinition> schedules = new TreeMap<>();
+
+    final Set<String> pausedSchedules = new TreeSet<>();
 
     /** Of the ids that are given now. */
     int era;
@@ -223,9 +226,16 @@ public final class QueueModel {
                     ? Expected.refusal(Reason.NOT_YET)
                     : on(QueueRef.of(add.schedule().queue()), queue -> add(add.schedule(), add.replace()));
         } else if (command instanceof QueueCommand.RemoveSchedule remove) {
-            return schedules.remove(remove.name()) != null
-                    ? Expected.NOTHING
-                    : Expected.refusal(state.dayMillis == 0 ? Reason.NOT_YET : Reason.NO_SUCH_SCHEDULE);
+            pausedSchedules.remove(remove.name());
+            return schedules.remove(remove.name()) != null ? Expected.NOTHING : noSchedule();
+        } else if (command instanceof QueueCommand.PauseSchedule pause) {
+            return schedules.containsKey(pause.name())
+                    ? Expected.number(pausedSchedules.add(pause.name()) ? 1 : 0)
+                    : noSchedule();
+        } else if (command instanceof QueueCommand.ResumeSchedule resume) {
+            return schedules.containsKey(resume.name())
+                    ? Expected.number(pausedSchedules.remove(resume.name()) ? 1 : 0)
+                    : noSchedule();
         } else if (command instanceof QueueCommand.OpenBatch open) {
             return state.batches.open(open.batch());
         } else if (command instanceof QueueCommand.CloseBatch close) {
@@ -272,6 +282,10 @@ public final class QueueModel {
         ModelQueue queue = state.find(QueueRef.of(label));
         queue = queue == null ? state.create(label, QueueOptions.DEFAULT) : queue;
         return queue == null ? Expected.refusal(Reason.LIMIT_EXCEEDED) : Expected.number(queue.id);
+    }
+
+    private Expected noSchedule() {
+        return Expected.refusal(state.dayMillis == 0 ? Reason.NOT_YET : Reason.NO_SUCH_SCHEDULE);
     }
 
     private Expected add(ScheduleDefinition schedule, boolean replace) {

@@ -125,6 +125,7 @@ class QueueModelTest {
                         "AddSchedule NO_SUCH_QUEUE",
                         "AddSchedule NOT_YET")
                 .contains("RemoveSchedule", "RemoveSchedule NO_SUCH_SCHEDULE")
+                .contains("PauseSchedule", "PauseSchedule NO_SUCH_SCHEDULE", "ResumeSchedule")
                 .contains("DeleteItems ready", "DeleteItems leased", "DeleteItems delayed", "DeleteItems dead")
                 .contains("RetryItems ready", "RetryItems leased", "RetryItems delayed", "RetryItems dead")
                 .contains("DeleteItems none", "RetryItems none", "RetryItems LIMIT_EXCEEDED")

@@ -54,6 +54,8 @@ public final class RandomCommands {
             List.of(Rate.NONE, Rate.NONE, Rate.NONE, new Rate(1, 1_000), new Rate(7, 1_000), new Rate(100, 3_000));
 
     private final Random random;
+    private int scheduleCommands;
+    private String lastAdded = "s0";
     private final int labels;
     private final RandomJobs jobs;
     private final RandomFairness fairness;
@@ -177,7 +179,26 @@ public final class RandomCommands {
     /** Any command that a cluster at this level knows. */
     public QueueCommand command(Level level) {
         QueueCommand command = withWholeValues(level);
+        if (level.isAtLeast(Level.EIGHTH)) {
+            command = sometimesPausing(command);
+        }
         return level.isAtLeast(Level.SEVENTH) ? sometimesSingle(command) : command;
+    }
+
+    /** Turns some commands on schedules into a pause or a resume. It draws nothing, so a seed's other commands stay. */
+    private QueueCommand sometimesPausing(QueueCommand command) {
+        boolean onSchedule =
+                command instanceof QueueCommand.AddSchedule || command instanceof QueueCommand.RemoveSchedule;
+        if (!onSchedule) {
+            return command;
+        }
+        int turn = scheduleCommands++ % 7;
+        if (turn == 2 || turn == 5) {
+            return turn == 2 ? new QueueCommand.PauseSchedule(lastAdded) : new QueueCommand.ResumeSchedule(lastAdded);
+        } else if (turn < 2 && command instanceof QueueCommand.AddSchedule add) {
+            lastAdded = add.schedule().name();
+        }
+        return command;
     }
 
     /** Turns some changes of all limits or both options into a change of a part of them. */

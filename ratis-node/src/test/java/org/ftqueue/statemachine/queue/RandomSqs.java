@@ -41,6 +41,7 @@ public final class RandomSqs {
     private int serial;
     private boolean fourth;
     private boolean seventh;
+    private boolean eighth;
 
     public RandomSqs(Random random) {
         this.random = random;
@@ -49,6 +50,7 @@ public final class RandomSqs {
     public QueueCommand command(Level level) {
         fourth = level.isAtLeast(Level.FOURTH);
         seventh = level.isAtLeast(Level.SEVENTH);
+        eighth = level.isAtLeast(Level.EIGHTH);
         if (!earlier.isEmpty() && random.nextInt(6) == 0) {
             return recent(earlier);
         }
@@ -104,8 +106,13 @@ public final class RandomSqs {
                                 .map(each -> new Change(
                                         each.epoch(),
                                         each.lease(),
-                                        random.nextBoolean() ? Change.DELETE : random.nextInt(3)))
+                                        random.nextBoolean() ? Change.DELETE : sometimesLong(random.nextInt(3))))
                                 .toList());
+    }
+
+    /** Turns some waits of 2 s into a day, which is beyond Amazon's bounds. */
+    private int sometimesLong(int seconds) {
+        return eighth && seconds == 2 && serial % 2 == 0 ? 86_400 : seconds;
     }
 
     private QueueCommand setQueue(String token) {
@@ -139,7 +146,7 @@ public final class RandomSqs {
                 body,
                 random.nextBoolean() ? Attributes.NONE : Attributes.NONE.with("a", "b"),
                 body.length + large.stream().mapToInt(LargeAttribute::size).sum(),
-                random.nextInt(8) == 0 ? 2 : -1,
+                random.nextInt(8) == 0 ? (fifo ? 2 : sometimesLong(2)) : -1,
                 fifo ? Optional.of(Label.of("g" + random.nextInt(2))) : Optional.empty(),
                 fifo ? "d" + serial / (1 + random.nextInt(2)) : "",
                 random.nextInt(10) == 0,

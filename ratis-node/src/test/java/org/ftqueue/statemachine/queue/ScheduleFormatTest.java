@@ -58,6 +58,7 @@ class ScheduleFormatTest {
                         7,
                         0,
                         Optional.of(new Run(due, Optional.of(ItemId.parse("3-1042")), "")),
+                        false,
                         false));
         assertThat(schedules.get(1).last()).contains(new Run(due, Optional.empty(), "full"));
         assertThat(QueueModelTest.write(out -> {
@@ -74,13 +75,25 @@ class ScheduleFormatTest {
                 .hasMessageStartingWith("tag 5 is unknown");
         QueueCommand.AddSchedule add = (QueueCommand.AddSchedule) QueueOps.decodeCommand(command, Level.SEVENTH);
         List<StoredSchedule> marked = List.of(new StoredSchedule(
-                add.schedule(), Identity.UNKNOWN, 0, Progress.startingAt(TIME), 0, 0, Optional.empty(), true));
+                add.schedule(), Identity.UNKNOWN, 0, Progress.startingAt(TIME), 0, 0, Optional.empty(), true, false));
         byte[] snapshot = QueueModelTest.write(out -> {
             ScheduleFormat.write(out, marked);
             out.writeInt(0);
         });
         assertThat(snapshot).containsSequence(Arrays.copyOfRange(command, 2, command.length));
         assertThat(read(snapshot)).isEqualTo(marked);
+
+        List<StoredSchedule> paused = List.of(marked.get(0).pause());
+        byte[] withPause = QueueModelTest.write(out -> {
+            ScheduleFormat.write(out, paused);
+            out.writeInt(0);
+        });
+        int lastResult = snapshot.length - 1 - Integer.BYTES;
+        assertThat(withPause)
+                .hasSize(snapshot.length + 1)
+                .startsWith(Arrays.copyOf(snapshot, lastResult))
+                .endsWith(3, 0, 0, 0, 0, 0);
+        assertThat(read(withPause)).isEqualTo(paused);
     }
 
     @Test

@@ -66,6 +66,7 @@ class SqsPropertyTest {
         assertThat(seen)
                 .contains("SqsReceive waits for a load", "several of a group", "repeated receive", "expired")
                 .contains("SqsDelete waits for a load", "deleted in another queue", "not deleted", "large attribute")
+                .contains("long wait DONE", "long wait OUTLASTS_RETENTION")
                 .containsAll(Stream.of(QueueCommand.Sqs.class.getPermittedSubclasses())
                         .map(Class::getSimpleName)
                         .toList());
@@ -166,6 +167,9 @@ class SqsPropertyTest {
                 assertThat(gone).allMatch(item -> item.queue().equals(clear.queue()));
             } else if (command instanceof SqsSettle settle) {
                 List<Status> statuses = SqsOps.SETTLE.decodeReply(reply);
+                IntStream.range(0, statuses.size())
+                        .filter(i -> settle.changes().get(i).waitsLong())
+                        .forEach(i -> seen.add("long wait " + statuses.get(i)));
                 assertThat(gone)
                         .extracting(QueuedItem::id)
                         .containsExactlyInAnyOrderElementsOf(IntStream.range(0, statuses.size())
@@ -192,6 +196,12 @@ class SqsPropertyTest {
                         .contains(new Receipt(Status.DONE, Optional.of(added.id())));
                 assertThat(((SqsSend) command).token().isEmpty() || sentWithToken.add(Arrays.toString(added.body())))
                         .isTrue();
+            }
+            if (command instanceof SqsSend send) {
+                List<Receipt> receipts = SqsOps.SEND.decodeReply(reply).receipts();
+                IntStream.range(0, receipts.size())
+                        .filter(i -> send.messages().get(i).waitsLong())
+                        .forEach(i -> seen.add("long wait " + receipts.get(i).status()));
             }
             if (command instanceof SqsReceive) {
                 SqsOps.RECEIVE.decodeReply(reply).deliveries().forEach(this::checkAttributes);

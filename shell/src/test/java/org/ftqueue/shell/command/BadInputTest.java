@@ -106,6 +106,8 @@ class BadInputTest {
             2 | --every has no time zone | schedule add s --every 1d --zone UTC q x
             2 | 1 second to 366 days | schedule add s --every 10ms q x
             2 | such as daily-report | schedule remove a/b
+            2 | such as daily-report | schedule pause a/b
+            2 | such as daily-report | schedule run a/b
             2 | use one of them | queue set q --drop-expired --keep-expired
             2 | which queue? | queue size --connect h:1
             2 | are given; use only one of them | queue size q --id 1 --connect h:1

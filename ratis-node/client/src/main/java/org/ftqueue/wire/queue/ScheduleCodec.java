@@ -35,6 +35,9 @@ public final class ScheduleCodec {
     private static final int LAST_ITEM = 2;
     private static final int LAST_FAILURE = 3;
     private static final int LISTED_FROM_FILE = 4;
+    private static final int PAUSED = 5;
+
+    private static final String FROM_FILE_FLAG = "from-file flag";
 
     private ScheduleCodec() {}
 
@@ -49,7 +52,7 @@ public final class ScheduleCodec {
         int lastTag = level.isAtLeast(Level.SEVENTH) ? FROM_FILE : level.isAtLeast(Level.FOURTH) ? OPTIONS : EVERY;
         Head head = Head.read(in);
         Tags tags = Tags.ofCommand(in, lastTag);
-        return new AddSchedule(definition(head, tags), replace, hasMark(tags, FROM_FILE));
+        return new AddSchedule(definition(head, tags), replace, hasMark(tags, FROM_FILE, FROM_FILE_FLAG));
     }
 
     static String text(AddSchedule add, boolean payload) {
@@ -114,6 +117,7 @@ public final class ScheduleCodec {
             info.next().forEach(time -> out.u64(time.toEpochMilli()));
             info.last().ifPresent(run -> write(out, run));
             putMark(out, LISTED_FROM_FILE, info.fromFile());
+            putMark(out, PAUSED, info.paused());
             Tags.end(out);
         }
         return out.toByteArray();
@@ -145,24 +149,32 @@ public final class ScheduleCodec {
         long pushes = in.count64("pushes");
         long failures = in.count64("failures");
         List<Instant> next = in.list(in.u8("number of times"), ScheduleCodec::time);
-        Tags tags = Tags.ofReply(in, LISTED_FROM_FILE);
+        Tags tags = Tags.ofReply(in, PAUSED);
         Optional<ItemId> item = tags.get(LAST_ITEM, "item id", ItemCodec::id);
         String failure = getText(tags, LAST_FAILURE, "failure").orElse("");
         Optional<ScheduleInfo.Run> last = tags.get(LAST_DUE, "due time", ScheduleCodec::time)
                 .map(due -> new ScheduleInfo.Run(due, item, failure));
-        return new ScheduleInfo(definition, creator, pushes, failures, next, last, hasMark(tags, LISTED_FROM_FILE));
+        return new ScheduleInfo(
+                definition,
+                creator,
+                pushes,
+                failures,
+                next,
+                last,
+                hasMark(tags, LISTED_FROM_FILE, FROM_FILE_FLAG),
+                hasMark(tags, PAUSED, "paused flag"));
     }
 
-    private static void putMark(WireWriter out, int tag, boolean fromFile) {
-        if (fromFile) {
+    private static void putMark(WireWriter out, int tag, boolean set) {
+        if (set) {
             Tags.put(out, tag, OptionRow.Kind.SWITCH, true);
         }
     }
 
-    private static boolean hasMark(Tags tags, int tag) {
-        Optional<Boolean> mark = tags.get(tag, "from-file flag", in -> in.flag("from-file flag"));
+    private static boolean hasMark(Tags tags, int tag, String field) {
+        Optional<Boolean> mark = tags.get(tag, field, in -> in.flag(field));
         if (!mark.orElse(true)) {
-            throw new WireException("the from-file flag is 0; leave it out");
+            throw new WireException("the " + field + " is 0; leave it out");
         }
         return mark.isPresent();
     }

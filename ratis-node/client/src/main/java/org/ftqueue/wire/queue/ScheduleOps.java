@@ -1,14 +1,16 @@
 package org.ftqueue.wire.queue;
 
+import static org.ftqueue.api.Level.EIGHTH;
 import static org.ftqueue.api.Level.THIRD;
 import static org.ftqueue.wire.queue.Growth.Kind.CLEARS;
+import static org.ftqueue.wire.queue.Growth.Kind.KEEPS;
 import static org.ftqueue.wire.queue.Growth.always;
 
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.ScheduleInfo;
 
-/** The operations that add, remove and list schedules. Thread-safe. */
+/** The operations that add, remove, pause and list schedules. Thread-safe. */
 public final class ScheduleOps {
     static final Rows ROWS = new Rows();
 
@@ -29,6 +31,24 @@ public final class ScheduleOps {
             Rows.NOTHING,
             always(CLEARS, 0),
             (remove, payload) -> "'" + remove.name() + "'");
+
+    public static final Op<QueueCommand.PauseSchedule, Long> PAUSE_SCHEDULE = ROWS.command(
+            new Op.Id(0x54, "pause-schedule", EIGHTH),
+            QueueCommand.PauseSchedule.class,
+            (out, pause) -> out.text8(pause.name()),
+            in -> new QueueCommand.PauseSchedule(in.text8("name")),
+            Rows.NUMBER,
+            always(KEEPS, 0),
+            (pause, payload) -> "'" + pause.name() + "'");
+
+    public static final Op<QueueCommand.ResumeSchedule, Long> RESUME_SCHEDULE = ROWS.command(
+            new Op.Id(0x55, "resume-schedule", EIGHTH),
+            QueueCommand.ResumeSchedule.class,
+            (out, resume) -> out.text8(resume.name()),
+            in -> new QueueCommand.ResumeSchedule(in.text8("name")),
+            Rows.NUMBER,
+            always(KEEPS, 0),
+            (resume, payload) -> "'" + resume.name() + "'");
 
     public static final Op<Query.ListSchedules, ScheduleInfo.Page> LIST_SCHEDULES = ROWS.query(
             new Op.Id(0x4d, "schedules", THIRD),

@@ -6,12 +6,15 @@ import static org.ftqueue.wire.QueueFields.optionalLabel;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.ftqueue.api.Attributes;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.SqsCommands.Change;
 import org.ftqueue.api.SqsCommands.Handle;
 import org.ftqueue.api.SqsCommands.Message;
@@ -89,7 +92,8 @@ public final class SqsOps {
             id(0x2c, "sqs-settle"),
             SqsSettle.class,
             SqsOps::writeSettle,
-            in -> new SqsSettle(label(in), in.text8("token"), in.list(in.u8("change count"), SqsOps::readChange)),
+            (in, level) -> new SqsSettle(
+                    label(in), in.text8("token"), in.list(in.u8("change count"), each -> readChange(each, level))),
             SqsCodec::decodeStatuses,
             Growth.always(Growth.Kind.KEEPS, 0),
             (settle, payload) -> text(settle) + ": "
@@ -183,7 +187,7 @@ public final class SqsOps {
                 id,
                 SqsSend.class,
                 (out, send) -> writeSend(out, send, withLarge),
-                in -> readSend(in, withLarge),
+                (in, level) -> readSend(in, withLarge, level),
                 SqsCodec::decodeStored,
                 SqsOps::growth,
                 (send, payload) -> PushTable.plainText(
@@ -297,11 +301,11 @@ public final class SqsOps {
         out.u8(send.halvings());
     }
 
-    private static SqsSend readSend(WireReader in, boolean withLarge) {
+    private static SqsSend readSend(WireReader in, boolean withLarge, Level level) {
         SqsSend send = new SqsSend(
                 label(in),
                 in.text8("token"),
-                in.list(in.u8("message count"), each -> readMessage(each, withLarge)),
+                in.list(in.u8("message count"), each -> readMessage(each, withLarge, level)),
                 in.u8("halvings"));
         if (withLarge && !hasLargeAttributes(send)) {
             throw new WireException("no message has large attributes; use the opcode without them");
@@ -309,16 +313,36 @@ public final class SqsOps {
         return send;
     }
 
-    private static Message readMessage(WireReader in, boolean withLarge) {
-        return new Message(
-                in.bytes32("body", Item.MAX_BYTES),
-                ItemCodec.attributes(new WireReader(in.bytes16("attributes"))),
-                in.i32("size"),
-                in.i32("delay"),
+    private static Message readMessage(WireReader in, boolean withLarge, Level level) {
+        byte[] body = in.bytes32("body", Item.MAX_BYTES);
+        Attributes attributes = ItemCodec.attributes(new WireReader(in.bytes16("attributes")));
+        int size = in.i32("size");
+        int delay = in.i32("delay");
+        boolean allowed = allows(level, delay, SqsCommands.OF_QUEUE, SqsCommands.MAX_DELAY_SECONDS);
+        // Earlier versions report a wrong delay only if the rest of the message is valid.
+        Message message = new Message(
+                body,
+                attributes,
+                size,
+                allowed ? delay : 0,
                 optionalLabel(in),
                 in.text8("deduplication id"),
                 in.flag("id from content"),
                 withLarge ? SqsItemFields.read(in) : List.of());
+        if (!allowed) {
+            throw outOfBounds("the delay", delay, SqsCommands.OF_QUEUE, SqsCommands.MAX_DELAY_SECONDS);
+        }
+        return message;
+    }
+
+    /** Below level 8, Amazon's bounds hold. From then on, only those of the command's record do. */
+    private static boolean allows(Level level, int seconds, int least, int mostAtAmazon) {
+        return level.isAtLeast(Level.EIGHTH) || (seconds >= least && seconds <= mostAtAmazon);
+    }
+
+    /** Has the words of earlier versions, since replicas store and compare them. */
+    private static WireException outOfBounds(String what, int seconds, int least, int most) {
+        return new WireException(what + " must be from " + least + " to " + most + ", not " + seconds);
     }
 
     private static void writeSettle(WireWriter out, SqsSettle settle) {
@@ -328,8 +352,14 @@ public final class SqsOps {
         }
     }
 
-    private static Change readChange(WireReader in) {
-        return new Change(in.i64("epoch"), QueueFields.lease(in), in.i32("seconds"));
+    private static Change readChange(WireReader in, Level level) {
+        long epoch = in.i64("epoch");
+        Lease lease = QueueFields.lease(in);
+        int seconds = in.i32("seconds");
+        if (!allows(level, seconds, Change.UNDO, SqsCommands.MAX_VISIBILITY_SECONDS)) {
+            throw outOfBounds("the visibility timeout", seconds, Change.UNDO, SqsCommands.MAX_VISIBILITY_SECONDS);
+        }
+        return new Change(epoch, lease, seconds);
     }
 
     private static void writeDelete(WireWriter out, SqsDelete delete) {

@@ -131,6 +131,9 @@ record Entries<E, R>(
             case LEASE_LOST ->
                 INVALID_PARAMETER.because(
                         "the receipt handle has expired: the message was deleted, moved or received again");
+            case OUTLASTS_RETENTION ->
+                INVALID_PARAMETER.because(
+                        "the queue's MessageRetentionPeriod would delete the message before this wait ends; shorten the wait, or raise or remove that attribute");
         };
         if (error != null) {
             throw error;

@@ -20,6 +20,7 @@ import org.ftqueue.api.SqsCommands.Message;
 import org.ftqueue.api.SqsCommands.SqsSend;
 import org.ftqueue.api.SqsReplies.Receipt;
 import org.ftqueue.api.SqsReplies.Status;
+import org.ftqueue.api.SqsReplies.Stored;
 import org.ftqueue.wire.MessageIds;
 import org.ftqueue.wire.queue.SqsOps;
 
@@ -35,10 +36,10 @@ final class Sends {
     static Entries<?, ?> of(Call call) {
         Label queue = call.queue();
         boolean fifo = QueueNames.isFifo(queue);
-        return new Entries<Outgoing, Result>(
+        return new Entries<Outgoing, Optional<Result>>(
                 entry -> parse(entry, fifo, call.request()),
                 entries -> send(call, queue, entries),
-                (entry, result) -> answer(entry, result, fifo));
+                (entry, result) -> answer(entry, result.orElseThrow(() -> needsUpgrade(entry.message())), fifo));
     }
 
     private static Outgoing parse(Parameters entry, boolean fifo, SqsRequest request) {
@@ -87,7 +88,12 @@ final class Sends {
     }
 
     private static int delay(Parameters entry) {
-        return entry.number("DelaySeconds", 0, SqsCommands.MAX_DELAY_SECONDS).orElse(SqsCommands.OF_QUEUE);
+        return entry.number("DelaySeconds", 0, SqsCommands.MAX_LONG_DELAY_SECONDS)
+                .orElse(SqsCommands.OF_QUEUE);
+    }
+
+    private static SqsException needsUpgrade(Message message) {
+        return LongWaits.needsUpgrade("DelaySeconds", message.delaySeconds(), SqsCommands.MAX_DELAY_SECONDS);
     }
 
     private static Message ofStandard(
@@ -125,33 +131,31 @@ final class Sends {
                 all.large());
     }
 
-    private static CompletableFuture<List<Result>> send(Call call, Label queue, List<Outgoing> entries) {
-        SqsSend send = Call.bounded(
-                BATCH_TOO_LONG,
-                () -> new SqsSend(
-                        queue,
-                        call.token(),
-                        entries.stream().map(Outgoing::message).toList()));
-        return requireDeduplicationIds(call, send)
-                .thenCompose(checked -> call.submit(SqsOps.SEND, send))
-                .thenApply(stored -> {
-                    if (stored.receipts().stream()
-                            .allMatch(receipt -> receipt.status() == Status.NO_DEDUPLICATION_ID)) {
-                        Entries.requireDone(Status.NO_DEDUPLICATION_ID);
-                    }
-                    return stored.receipts().stream()
-                            .map(receipt -> new Result(stored.salt(), receipt))
-                            .toList();
-                });
+    private static CompletableFuture<List<Optional<Result>>> send(Call call, Label queue, List<Outgoing> entries) {
+        List<Message> all = entries.stream().map(Outgoing::message).toList();
+        LongWaits<Message, Result> sends = new LongWaits<>(
+                Message::waitsLong,
+                messages -> Call.bounded(BATCH_TOO_LONG, () -> new SqsSend(queue, call.token(), messages)),
+                reply -> results(SqsOps.SEND.decodeReply(reply)));
+        return requireDeduplicationIds(call, queue, all).thenCompose(checked -> sends.submit(call, all));
+    }
+
+    private static List<Result> results(Stored stored) {
+        if (stored.receipts().stream().allMatch(receipt -> receipt.status() == Status.NO_DEDUPLICATION_ID)) {
+            Entries.requireDone(Status.NO_DEDUPLICATION_ID);
+        }
+        return stored.receipts().stream()
+                .map(receipt -> new Result(stored.salt(), receipt))
+                .toList();
     }
 
     /** Fails for a batch of which the cluster would store only the messages with an id. Other batches cost no query. */
-    private static CompletableFuture<Void> requireDeduplicationIds(Call call, SqsSend send) {
-        long lacking = send.messages().stream().filter(Message::idFromContent).count();
-        if (lacking == 0 || lacking == send.messages().size()) {
+    private static CompletableFuture<Void> requireDeduplicationIds(Call call, Label label, List<Message> messages) {
+        long lacking = messages.stream().filter(Message::idFromContent).count();
+        if (lacking == 0 || lacking == messages.size()) {
             return CompletableFuture.completedFuture(null);
         }
-        return call.describe(send.queue()).thenAccept(queue -> {
+        return call.describe(label).thenAccept(queue -> {
             if (!Boolean.parseBoolean(SqsAttribute.CONTENT_BASED_DEDUPLICATION.in(
                     queue.definition().attributes()))) {
                 Entries.requireDone(Status.NO_DEDUPLICATION_ID);

@@ -78,8 +78,16 @@ final class Settlements {
 
     static Entries<?, ?> changesOfVisibility(Call call) {
         Label queue = call.queue();
-        return new Entries<Change, Status>(
-                Settlements::change, changes -> settle(call, queue, changes), (change, status) -> answer(status));
+        LongWaits<Change, Status> settles = new LongWaits<>(
+                Change::waitsLong, changes -> new SqsSettle(queue, "", changes), SqsOps.SETTLE::decodeReply);
+        return new Entries<Change, Optional<Status>>(
+                Settlements::change,
+                changes -> settles.submit(call, changes),
+                (change, status) -> answer(status.orElseThrow(() -> needsUpgrade(change))));
+    }
+
+    private static SqsException needsUpgrade(Change change) {
+        return LongWaits.needsUpgrade("VisibilityTimeout", change.seconds(), SqsCommands.MAX_VISIBILITY_SECONDS);
     }
 
     private static CompletableFuture<List<Status>> settle(Call call, Label queue, List<Change> changes) {
@@ -93,7 +101,7 @@ final class Settlements {
 
     private static Change change(Parameters entry) {
         entry.required("VisibilityTimeout");
-        int seconds = entry.number("VisibilityTimeout", 0, SqsCommands.MAX_VISIBILITY_SECONDS)
+        int seconds = entry.number("VisibilityTimeout", 0, SqsCommands.MAX_LONG_VISIBILITY_SECONDS)
                 .orElseThrow();
         Handle handle = parse(entry);
         return new Change(handle.epoch(), handle.lease(), seconds);

@@ -12,7 +12,6 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.Pushed;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.AddSchedule;
-import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.QueueCommand.PushForIds;
 import org.ftqueue.api.QueueCommand.RemoveSchedule;
 import org.ftqueue.api.QueueRef;
@@ -35,6 +34,7 @@ import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ScheduleOps;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -69,18 +69,26 @@ public final class ScheduledPushes {
                 new Handler<>(QueueOps.ADD_SCHEDULE, this::lacking, this::add),
                 new Handler<>(
                         QueueOps.REMOVE_SCHEDULE,
-                        (access, remove) -> lackingToRemove(access, remove.name()),
-                        (call, remove) -> remove(remove)));
+                        (access, remove) -> lackingToManage(access, remove.name()),
+                        (call, remove) -> remove(remove)),
+                new Handler<>(
+                        ScheduleOps.PAUSE_SCHEDULE,
+                        (access, pause) -> lackingToManage(access, pause.name()),
+                        (call, pause) -> setPaused(pause.name(), true)),
+                new Handler<>(
+                        ScheduleOps.RESUME_SCHEDULE,
+                        (access, resume) -> lackingToManage(access, resume.name()),
+                        (call, resume) -> setPaused(resume.name(), false)));
     }
 
     private @Nullable String lacking(QueueAccess access, AddSchedule add) {
         QueueRef queue = QueueRef.of(add.schedule().queue());
         return QueueAccess.both(
                 QueueAccess.both(access.needs(Right.MANAGE, queue), access.needs(Right.PUSH, queue)),
-                add.replace() ? lackingToRemove(access, add.schedule().name()) : null);
+                add.replace() ? lackingToManage(access, add.schedule().name()) : null);
     }
 
-    private @Nullable String lackingToRemove(QueueAccess access, String name) {
+    private @Nullable String lackingToManage(QueueAccess access, String name) {
         StoredSchedule old = byName.get(name);
         // The label is not named: the listing hides it from this caller too.
         return old == null
@@ -118,6 +126,7 @@ public final class ScheduledPushes {
         }
         Identity creator = call.caller().identity();
         boolean fromFile = add.fromFile() || (old != null && old.fromFile());
+        boolean paused = old != null && old.paused();
         // With the same times, a replacement neither skips nor repeats one.
         put(
                 old != null && old.definition().timetable().equals(definition.timetable())
@@ -129,7 +138,8 @@ public final class ScheduledPushes {
                                 old.pushes(),
                                 old.failures(),
                                 old.last(),
-                                fromFile)
+                                fromFile,
+                                paused)
                         : new StoredSchedule(
                                 definition,
                                 creator,
@@ -138,7 +148,8 @@ public final class ScheduledPushes {
                                 0,
                                 0,
                                 Optional.empty(),
-                                fromFile));
+                                fromFile,
+                                paused));
         return Result.number(1);
     }
 
@@ -152,15 +163,29 @@ public final class ScheduledPushes {
     private Result remove(RemoveSchedule remove) {
         StoredSchedule old = byName.get(remove.name());
         if (old == null) {
-            return lacksTimeOfDay()
-                    ? NO_TIME_OF_DAY
-                    : new Result.Rejected(
-                            Reason.NO_SUCH_SCHEDULE,
-                            "there is no schedule '" + remove.name() + "'; 'ftq schedule list' shows them");
+            return missing(remove.name());
         }
         byName = byName.minus(remove.name());
         count(old, -1);
         return Result.DONE;
+    }
+
+    private Result setPaused(String name, boolean paused) {
+        StoredSchedule old = byName.get(name);
+        if (old == null) {
+            return missing(name);
+        } else if (old.paused() == paused) {
+            return Result.number(0);
+        }
+        put(paused ? old.pause() : old.resumeAt(queues.timeOfDay().millis()));
+        return Result.number(1);
+    }
+
+    private Result missing(String name) {
+        return lacksTimeOfDay()
+                ? NO_TIME_OF_DAY
+                : new Result.Rejected(
+                        Reason.NO_SUCH_SCHEDULE, "there is no schedule '" + name + "'; 'ftq schedule list' shows them");
     }
 
     /** Returns a reply that {@code page} computes later from the schedules whose names follow this one. */
@@ -190,9 +215,7 @@ public final class ScheduledPushes {
         if (result instanceof Result.Rejected refusal) {
             String failure = refusal.hint() + " (" + refusal.reason() + ")";
             put(schedule.after(step, Optional.of(new ScheduleInfo.Run(due, Optional.empty(), failure))));
-            boolean failedBefore =
-                    schedule.last().filter(last -> last.item().isEmpty()).isPresent();
-            return Result.number(failedBefore ? 0 : refusal.reason().code());
+            return Result.number(schedule.isFailing() ? 0 : refusal.reason().code());
         }
         Pushed pushed = QueueOps.PUSH_FOR_IDS.decodeReply(((Result.Bytes) result).bytes());
         ScheduleInfo.Run run =
@@ -232,12 +255,7 @@ public final class ScheduledPushes {
     }
 
     private Result push(ScheduleDefinition definition, Instant due, Handler.Call call) {
-        PushOptions options = definition
-                .options()
-                .withAttribute(ScheduleDefinition.NAME_ATTRIBUTE, definition.name())
-                .withAttribute(ScheduleDefinition.DUE_ATTRIBUTE, due.toString());
-        PushForIds push =
-                new PushForIds(new Push(QueueRef.of(definition.queue()), List.of(definition.item()), options));
+        PushForIds push = new PushForIds(definition.pushFor(due));
         return handlers.execute(handlers.of(push), call, push);
     }
 

@@ -188,6 +188,8 @@ public final class SqsReceives {
         for (Change change : settle.changes()) {
             if (change.epoch() != memory.epoch() || change.lease().queueId() != queue.id()) {
                 statuses.add(Status.FOREIGN_LEASE);
+            } else if (outlastsRetention(call, queue, change)) {
+                statuses.add(Status.OUTLASTS_RETENTION);
             } else {
                 statuses.add(
                         retryMayHold || apply(call, change) instanceof Result.Rejected
@@ -196,6 +198,12 @@ public final class SqsReceives {
             }
         }
         return new Result.Bytes(SqsCodec.statuses(statuses));
+    }
+
+    private boolean outlastsRetention(Handler.Call call, QueueView queue, Change change) {
+        return change.waitsLong()
+                && queues.held(change.lease()) != null
+                && queue.sqs().expiresWithin(change.lease().item(), call.stampNanos(), change.seconds());
     }
 
     /** Returns whether no other attempt has the leases that begin with this one. If one has, counts this attempt out. */

@@ -66,10 +66,11 @@ public final class SqsSends {
         long first = queue.pushed();
         int stored = 0;
         Map<Label, Receipt> blocked = new TreeMap<>();
+        int preceding = 0;
         for (Message message : send.messages()) {
-            int bit = 1 << receipts.size();
+            int bit = bitOf(send.messages(), receipts.size());
             long before = queue.pushed();
-            Receipt receipt = Optional.ofNullable(earlier(queue, attempts, bit))
+            Receipt receipt = Optional.ofNullable(earlier(queue, attempts, bit, preceding))
                     .or(() -> message.group().map(blocked::get))
                     .orElseGet(() -> store(call, queue, message, send.halvings()));
             if (receipt.status() == Status.QUEUE_FULL || receipt.status() == Status.TOO_MANY_IDS) {
@@ -78,12 +79,27 @@ public final class SqsSends {
             }
             receipts.add(receipt);
             stored |= queue.pushed() > before ? bit : 0;
+            preceding |= bit;
         }
         if (key != null && stored != 0) {
             memory.sends().put(key.plus(attempts.size()), first, token.detail(stored), call.stampNanos());
             memory.sends().trim(send.halvings());
         }
         return new Result.Bytes(SqsCodec.stored(new Stored(memory.salt(), receipts)));
+    }
+
+    /**
+     * Returns the bit of the message at this place. Messages with a long delay get the highest bits: below level 8 a listener leaves
+     * them out, and a retry after the upgrade must find the others under the same bits.
+     */
+    private static int bitOf(List<Message> messages, int place) {
+        boolean waitsLong = messages.get(place).waitsLong();
+        int lower = 0;
+        for (int other = 0; other < messages.size(); other++) {
+            boolean sameKind = messages.get(other).waitsLong() == waitsLong;
+            lower += (sameKind ? other < place : waitsLong) ? 1 : 0;
+        }
+        return 1 << lower;
     }
 
     /** Returns whether earlier attempts have stored all messages of this send. */
@@ -117,10 +133,11 @@ public final class SqsSends {
         return rows;
     }
 
-    private static @Nullable Receipt earlier(QueueView queue, List<RecentKeys.Row> attempts, int bit) {
+    /** {@code preceding} has the bits of the messages before this one. */
+    private static @Nullable Receipt earlier(QueueView queue, List<RecentKeys.Row> attempts, int bit, int preceding) {
         for (RecentKeys.Row attempt : attempts) {
             if ((attempt.detail() & bit) != 0) {
-                return done(queue, attempt.value() + Integer.bitCount(attempt.detail() & (bit - 1)));
+                return done(queue, attempt.value() + Integer.bitCount(attempt.detail() & preceding));
             }
         }
         return null;
@@ -130,6 +147,9 @@ public final class SqsSends {
         SqsQueue sqs = queue.sqs();
         if (message.size() > sqs.number(SqsAttribute.MAXIMUM_MESSAGE_SIZE)) {
             return failed(Status.TOO_LARGE);
+        } else if (message.waitsLong()
+                && sqs.expiresWithin(queue.pushed(), call.stampNanos(), message.delaySeconds())) {
+            return failed(Status.OUTLASTS_RETENTION);
         } else if (message.deduplicationId().isEmpty()) {
             return push(call, queue, message);
         } else if (message.idFromContent()

@@ -50,6 +50,19 @@ public record Retention(List<Mark> marks, long expiredBelow, long dueNanos) {
         return (marks.isEmpty() ? stampNanos : marks.get(0).nanos()) + periodNanos;
     }
 
+    /** Returns the replicated time from which the item with this number can expire. It may be one that arrives at {@code stampNanos}. */
+    long expiryNanos(long number, long stampNanos, long periodNanos) {
+        if (number < expiredBelow) {
+            return stampNanos;
+        }
+        return periodNanos
+                + marks.stream()
+                        .filter(mark -> number < mark.pushed())
+                        .mapToLong(Mark::nanos)
+                        .findFirst()
+                        .orElse(stampNanos);
+    }
+
     public Retention dueAt(long nanos) {
         return new Retention(marks, expiredBelow, nanos);
     }

@@ -75,6 +75,14 @@ public record SqsQueue(Definition definition, long purgedBelow, Retention retent
         return TimeUnit.SECONDS.toMillis(seconds == SqsCommands.OF_QUEUE ? number(otherwise) : seconds);
     }
 
+    /** Returns whether the retention period can delete the item with this number within so many seconds after {@code stampNanos}. */
+    public boolean expiresWithin(long number, long stampNanos, int seconds) {
+        long periodNanos = TimeUnit.SECONDS.toNanos(number(SqsAttribute.RETENTION_PERIOD));
+        return retention.dueNanos() != Deadline.NEVER
+                && retention.expiryNanos(number, stampNanos, periodNanos)
+                        <= stampNanos + TimeUnit.SECONDS.toNanos(seconds);
+    }
+
     public SqsQueue with(Definition other) {
         return of(other, purgedBelow, retention, moves);
     }

@@ -42,10 +42,7 @@ public record FrozenTotals(
     /** Returns the figures, with the items in these queues of done items. */
     JobFigures jobs(Collection<QueueView> done) {
         long kept = done.stream().mapToLong(DoneItems::countIn).sum();
-        long failing = schedules.stream()
-                .flatMap(schedule -> schedule.last().stream())
-                .filter(run -> run.item().isEmpty())
-                .count();
+        long failing = schedules.stream().filter(StoredSchedule::isFailing).count();
         return new JobFigures(
                 new QueueOutcomes(
                         outcomes.acknowledged(),

@@ -36,9 +36,10 @@ record ScheduleListing(Collection<StoredSchedule> schedules, Permissions caller,
                 schedule.creator().name(),
                 schedule.pushes(),
                 schedule.failures(),
-                nextTimes(schedule),
+                schedule.paused() ? List.of() : nextTimes(schedule),
                 schedule.last(),
-                schedule.fromFile());
+                schedule.fromFile(),
+                schedule.paused());
     }
 
     /** The first is in the past while the schedule is overdue. */

@@ -29,6 +29,11 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
         int count = untouched.size();
         for (ScheduleDefinition wanted : file.schedules().values()) {
             ScheduleInfo now = cluster.schedules().get(wanted.name());
+            if (now != null && now.paused()) {
+                plan.notes()
+                        .add("schedule '" + wanted.name() + "' stays paused; to end that, run: ftq schedule resume "
+                                + ShellWord.operands(wanted.name()));
+            }
             if (now == null) {
                 count++;
                 declare(Change.Action.ADD, Map.of(), wanted);
@@ -64,7 +69,7 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
                 untouched.remove(omitted.name());
             } else {
                 plan.notes()
-                        .add("schedule '" + omitted.name() + "' is not in the file, and keeps running"
+                        .add("schedule '" + omitted.name() + "' is not in the file, and " + stays(other)
                                 + (other.fromFile() ? "; --prune removes it" : ", since no file has declared it"));
                 successorOf(omitted)
                         .ifPresent(next -> plan.warnings()
@@ -113,12 +118,15 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
     private void noteWithoutScope(Collection<ScheduleInfo> untouched) {
         untouched.stream()
                 .filter(ScheduleInfo::fromFile)
-                .map(ScheduleInfo::definition)
-                .filter(other -> file.queues().containsKey(other.queue())
-                        && !file.schedules().containsKey(other.name()))
+                .filter(other -> file.queues().containsKey(other.definition().queue())
+                        && !file.schedules().containsKey(other.definition().name()))
                 .forEach(other -> plan.notes()
-                        .add("schedule '" + other.name()
-                                + "' is not in the file, and keeps running; with a scope, --prune removes it"));
+                        .add("schedule '" + other.definition().name() + "' is not in the file, and " + stays(other)
+                                + "; with a scope, --prune removes it"));
+    }
+
+    private static String stays(ScheduleInfo schedule) {
+        return schedule.paused() ? "stays paused" : "keeps running";
     }
 
     private void replace(ScheduleInfo now, ScheduleDefinition wanted) {
@@ -171,6 +179,11 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
         new HarmWarnings(file, cluster, plan).removes(schedule);
         plan.require(cluster, Right.MANAGE, schedule.queue());
         plan.send(phase, change, new QueueCommand.RemoveSchedule(schedule.name()));
+        if (cluster.schedules().get(schedule.name()).paused()) {
+            plan.warnings()
+                    .add("--prune removes the paused schedule '" + schedule.name()
+                            + "'; a schedule that takes its place is not paused");
+        }
         successorOf(schedule)
                 .ifPresent(other -> plan.warnings()
                         .add("schedule '" + other.name() + "' replaces '" + schedule.name()

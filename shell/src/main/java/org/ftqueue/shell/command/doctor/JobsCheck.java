@@ -146,7 +146,10 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
     }
 
     private List<Finding> schedules(List<ScheduleInfo> all) {
-        List<Finding> failing = all.stream()
+        List<ScheduleInfo> running =
+                all.stream().filter(schedule -> !schedule.paused()).toList();
+        String paused = running.size() == all.size() ? "" : "; " + (all.size() - running.size()) + " paused";
+        List<Finding> failing = running.stream()
                 .flatMap(schedule -> schedule
                         .last()
                         .filter(run -> run.item().isEmpty())
@@ -158,7 +161,7 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
                         .stream())
                 .toList();
         return failing.isEmpty() && !all.isEmpty()
-                ? List.of(ok("schedules", "none of " + all.size() + " fails"))
+                ? List.of(ok("schedules", "none of " + all.size() + " fails" + paused))
                 : firstOf(failing, "schedules", "cannot push", "'ftq schedule list' shows all");
     }
 

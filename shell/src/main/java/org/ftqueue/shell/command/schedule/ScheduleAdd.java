@@ -9,6 +9,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.AddSchedule;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.schedule.DueTimes;
 import org.ftqueue.schedule.Zones;
@@ -123,11 +124,24 @@ final class ScheduleAdd extends ShellCommand implements DashedWords {
         if (!changed) {
             shell.output().remark("nothing changed: schedule '" + name + "' exists already");
         } else if (shell.output().forPeople()) {
+            String due = "is next due at " + ScheduleList.inZone(timetable, times.next(System.currentTimeMillis()));
+            boolean paused = replace && isPaused(operations);
             shell.output()
-                    .remark("schedule '" + name + "' is next due at "
-                            + ScheduleList.inZone(timetable, times.next(System.currentTimeMillis())));
+                    .remark("schedule '" + name + "' " + (paused ? "stays paused, until 'ftq schedule resume'" : due));
         }
         return operations.print(done, Field.onlyData("name", name), Field.onlyData("changed", changed));
+    }
+
+    /** The change is done, so a failed read must not fail the command. */
+    private boolean isPaused(Operations operations) {
+        try {
+            return new ScheduleSearch(name)
+                    .find(operations::glance)
+                    .filter(ScheduleInfo::paused)
+                    .isPresent();
+        } catch (Failure unanswered) {
+            return false;
+        }
     }
 
     private Timetable timetable() {

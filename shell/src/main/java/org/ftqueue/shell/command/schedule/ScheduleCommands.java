@@ -17,5 +17,12 @@ import picocli.CommandLine.Command;
             "  ftq schedule add report --cron '0 9 * * MON-FRI' --zone Europe/Berlin jobs daily",
             "  ftq schedule list"
         })
-@Subcommands({ScheduleAdd.class, ScheduleList.class, ScheduleRemove.class})
+@Subcommands({
+    ScheduleAdd.class,
+    ScheduleList.class,
+    SchedulePause.class,
+    ScheduleResume.class,
+    ScheduleRun.class,
+    ScheduleRemove.class
+})
 public final class ScheduleCommands extends CommandGroup {}

@@ -32,38 +32,50 @@ import picocli.CommandLine.Command;
         name = "list",
         description = {
             "List schedules with their next due times and their last results.",
-            "Times are in the zone of each schedule. JSON has the next three.",
+            "Times are in the zone of each schedule. JSON has the next three. A paused schedule has none.",
             "Plain output has six columns, separated by tabs: name, when, queue, next, last, result."
         },
         footer = {"", "Examples:", "  ftq schedule list", "  ftq schedule list -o json"})
 final class ScheduleList extends ShellCommand {
     private static final int LONGEST_FLAGS = 200;
 
-    private static final Table<ScheduleInfo> TABLE = new Table<ScheduleInfo>()
-            .column(Column.everywhere("name"), info -> info.definition().name())
-            .column(Column.everywhere("when").rank(1), info -> info.definition().timetable())
-            .column(Column.everywhere("queue"), info -> info.definition().queue())
-            .column(Column.everywhere("next"), info -> next(info).stream().findFirst())
-            .column(Column.everywhere("last").rank(2), info -> info.last().map(run -> inZone(info, run.due())))
-            .column(Column.everywhere("result"), info -> info.last().map(ScheduleList::result))
-            .column(Column.onlyData("cron"), info -> cron(info).map(Timetable.Cron::expression))
-            .column(Column.onlyData("zone"), info -> cron(info).map(Timetable.Cron::zone))
-            .column(Column.onlyData("everyMillis"), ScheduleList::everyMillis)
-            .column(Column.onlyData("item"), info -> info.definition().item())
-            .column(Column.onlyData("creator"), info -> unlessEmpty(info.creator()))
-            .column(Column.onlyData("pushes"), ScheduleInfo::pushes)
-            .column(Column.onlyData("failures"), ScheduleInfo::failures)
-            .column(Column.onlyData("lastItemId"), info -> info.last().flatMap(Run::item))
-            .column(Column.onlyData("lastFailure"), info -> info.last().flatMap(run -> unlessEmpty(run.failure())))
-            .column(Column.onlyJson("nextTimes"), info -> new Cell.Names(next(info)))
-            .column(Column.onlyData("unique"), info -> options(info).unique().isPresent())
-            .column(
-                    Column.onlyData("ttlMillis"),
-                    info -> Optional.of(options(info).ttlMillis()).filter(millis -> millis > 0))
-            .column(Column.onlyData("group"), info -> options(info).group())
-            .column(
-                    Column.onlyData("attributes"),
-                    info -> ItemColumns.attributes(options(info).attributes()));
+    /** Programs find only times in the column {@code next}, and the pause in a column of its own. */
+    private static Table<ScheduleInfo> table(boolean forPeople) {
+        return new Table<ScheduleInfo>()
+                .column(Column.everywhere("name"), info -> info.definition().name())
+                .column(
+                        Column.everywhere("when").rank(1),
+                        info -> info.definition().timetable())
+                .column(Column.everywhere("queue"), info -> info.definition().queue())
+                .column(
+                        Column.everywhere("next"),
+                        info -> forPeople && info.paused()
+                                ? Optional.of("paused")
+                                : next(info).stream().findFirst())
+                .column(Column.everywhere("last").rank(2), info -> info.last().map(run -> inZone(info, run.due())))
+                .column(Column.everywhere("result"), info -> info.last().map(ScheduleList::result))
+                .column(Column.onlyData("cron"), info -> cron(info).map(Timetable.Cron::expression))
+                .column(Column.onlyData("zone"), info -> cron(info).map(Timetable.Cron::zone))
+                .column(Column.onlyData("everyMillis"), ScheduleList::everyMillis)
+                .column(Column.onlyData("item"), info -> info.definition().item())
+                .column(Column.onlyData("creator"), info -> unlessEmpty(info.creator()))
+                .column(Column.onlyData("pushes"), ScheduleInfo::pushes)
+                .column(Column.onlyData("failures"), ScheduleInfo::failures)
+                .column(Column.onlyData("lastItemId"), info -> info.last().flatMap(Run::item))
+                .column(Column.onlyData("lastFailure"), info -> info.last().flatMap(run -> unlessEmpty(run.failure())))
+                .column(Column.onlyJson("nextTimes"), info -> new Cell.Names(next(info)))
+                .column(
+                        Column.onlyData("unique"),
+                        info -> options(info).unique().isPresent())
+                .column(
+                        Column.onlyData("ttlMillis"),
+                        info -> Optional.of(options(info).ttlMillis()).filter(millis -> millis > 0))
+                .column(Column.onlyData("group"), info -> options(info).group())
+                .column(
+                        Column.onlyData("attributes"),
+                        info -> ItemColumns.attributes(options(info).attributes()))
+                .column(Column.onlyData("paused"), ScheduleInfo::paused);
+    }
 
     @Override
     protected ExitCode run(Invocation shell) {
@@ -79,7 +91,7 @@ final class ScheduleList extends ShellCommand {
             all.addAll(page.schedules());
             next = page.next();
         } while (next.isPresent());
-        ExitCode code = shell.print(TABLE.of("schedules", all, done.position()));
+        ExitCode code = shell.print(table(shell.output().forPeople()).of("schedules", all, done.position()));
         if (shell.output().forPeople()) {
             all.forEach(info -> unlessEmpty(flags(options(info)))
                     .ifPresent(flags -> shell.output().remark(info.definition().name() + " pushes with " + flags)));
