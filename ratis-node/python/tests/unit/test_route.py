@@ -1,8 +1,10 @@
 """Which node the client talks to."""
 
+import socket
 import uuid
 from unittest import mock
 
+import ftqueue
 from ftqueue import Reason, RejectedError, UnavailableError, commands
 from ftqueue._connection import _dispatcher, _route
 from ftqueue._wire import _codec
@@ -34,6 +36,15 @@ class RouteTest(WithFakeNodes):
         client.push("q", "a")
         self.n1.stop()
         self.assertIn(self.serving(client), ("n2", "n3"))
+
+    def test_a_silent_first_address_of_a_name_is_passed_over(self):
+        port = int(self.n1.address.rpartition(":")[2])
+        # With its backlog full, a listener leaves further connections unanswered.
+        with socket.create_server(("127.0.0.1", 0), backlog=0) as silent, socket.create_connection(silent.getsockname()):
+            found = [(socket.AF_INET, socket.SOCK_STREAM, 0, "", each) for each in (silent.getsockname(), ("127.0.0.1", port))]
+            with mock.patch("socket.getaddrinfo", return_value=found), ftqueue.connect(f"localhost:{port}", timeout=LIMIT) as client:
+                self.assertEqual(self.serving(client), "n1")
+        self.assertEqual(len(self.fake.commands()), 1)
 
     def test_no_request_waits_for_a_paused_node_or_a_silent_reported_address(self):
         self.n1.greeting = b""

@@ -1,6 +1,7 @@
 """One connection to one node."""
 
 import asyncio
+import re
 import selectors
 import socket
 import ssl
@@ -16,6 +17,9 @@ from ..errors import Reason
 from ._forks import ForkGuard
 from ._green import GreenSelector
 from ._settings import Settings, split_address
+
+_NEXT_ADDRESS_SECONDS = 0.25  # RFC 8305
+_NUMERIC_HOST = re.compile(r"[0-9.]+|[^:]*:.*")
 
 
 class LinkError(Exception):
@@ -71,7 +75,10 @@ class Link(asyncio.Protocol):
     async def _connect(self, settings: Settings) -> None:
         tls = settings.tls
         context = tls.context() if tls else None
-        await asyncio.get_running_loop().create_connection(lambda: self, *split_address(self.address), ssl=context)
+        host, port = split_address(self.address)
+        # Without a delay, a silent address would use up the timeout of each attempt. Only one of the connections gets any data.
+        delay = None if _NUMERIC_HOST.fullmatch(host) else _NEXT_ADDRESS_SECONDS
+        await asyncio.get_running_loop().create_connection(lambda: self, host, port, ssl=context, happy_eyeballs_delay=delay)
         if self.closed:
             raise LinkError(f"{self.address} closed the connection")
         self.access_key = tls.current_key() if tls else ""

@@ -1,13 +1,12 @@
 package org.ftqueue.node;
 
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.ftqueue.client.MemberProbe;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.env.HostConnector;
 import org.ftqueue.ordering.sequencer.SequencerMember;
 import org.ftqueue.wire.datagram.Packet;
 
@@ -43,17 +42,8 @@ final class GroupContact {
             return "the group at " + where + " runs an earlier release, which cannot change its members";
         }
         return "no member of a sequencer group answers at " + where
-                + (speaksTcp(contact)
+                + (HostConnector.accepts(contact.host(), contact.port(), TCP_MILLIS)
                         ? ": what listens there speaks TCP, as the nodes of a Raft cluster do"
                         : " over UDP");
-    }
-
-    private static boolean speaksTcp(NodeAddress contact) {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(contact.host(), contact.port()), TCP_MILLIS);
-            return true;
-        } catch (IOException nobody) {
-            return false;
-        }
     }
 }

@@ -1,11 +1,9 @@
 package org.ftqueue.offline;
 
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.util.List;
 import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.Member;
+import org.ftqueue.env.HostConnector;
 
 /**
  * Finds the members that still run. A lock shows that for a data directory, but not for a copy of it, which then lacks what its node has
@@ -16,19 +14,13 @@ final class RunningMembers {
 
     private RunningMembers() {}
 
-    /** Returns the members whose Raft address accepts a connection. Sends nothing, and blocks for up to 2 s for each member. */
+    /** Returns the members whose Raft address accepts a connection. Sends nothing, and blocks for up to 2 s for each name and address. */
     static List<Member> among(List<Member> members) {
         return members.stream()
-                .filter(member -> accepts(HostAndPort.parse(member.endpoints().raft())))
+                .filter(member -> {
+                    HostAndPort raft = HostAndPort.parse(member.endpoints().raft());
+                    return HostConnector.accepts(raft.host(), raft.port(), CONNECT_MILLIS);
+                })
                 .toList();
-    }
-
-    private static boolean accepts(HostAndPort address) {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
-            return true;
-        } catch (IOException stoppedOrUnreachable) {
-            return false;
-        }
     }
 }

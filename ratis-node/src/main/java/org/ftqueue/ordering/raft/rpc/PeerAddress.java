@@ -2,12 +2,11 @@ package org.ftqueue.ordering.raft.rpc;
 
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.channels.SocketChannel;
 import org.ftqueue.api.HostAndPort;
+import org.ftqueue.env.HostConnector;
 import org.ftqueue.env.LinkFaults;
 import org.ftqueue.env.NameResolver;
 
@@ -22,30 +21,8 @@ final class PeerAddress {
 
     static SocketChannel connect(String address, int millis) throws IOException {
         LinkFaults.ofProcess().delayOpening(address, millis);
-        return connect(NameResolver.system(), address, millis);
-    }
-
-    /**
-     * Connects to the first address behind the name that takes connections.
-     *
-     * @param millis  for the name, unless it is known, and again for each address
-     * @throws ConnectException if each of them refuses
-     */
-    static SocketChannel connect(NameResolver names, String address, int millis) throws IOException {
         HostAndPort node = HostAndPort.parse(address);
-        IOException failure = null;
-        for (InetAddress host : names.await(node.host(), millis)) {
-            SocketChannel channel = SocketChannel.open();
-            try {
-                channel.socket().connect(new InetSocketAddress(host, node.port()), millis);
-                return channel;
-            } catch (IOException e) {
-                channel.close();
-                names.failed(node.host(), host);
-                failure = failure == null || failure instanceof ConnectException ? e : failure;
-            }
-        }
-        throw failure;
+        return HostConnector.connect(NameResolver.system(), node.host(), node.port(), millis);
     }
 
     /**

@@ -4,7 +4,6 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.StandardSocketOptions;
 import java.net.UnknownHostException;
@@ -25,6 +24,8 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.ftqueue.api.Item;
 import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.env.HostConnector;
+import org.ftqueue.env.NameResolver;
 
 /**
  * Sends requests to the route: each at most once, through no proxy, and without following a redirect. Each has a new connection, since a
@@ -40,12 +41,18 @@ final class RouteClient implements AutoCloseable {
     private static final byte[] PROBE = Item.of("{\"probe\":true}");
 
     private final RouteAddress address;
+    private final NameResolver names;
     private final AnswerReader.Memory answers = new AnswerReader.Memory(ANSWER_BUDGET_BYTES, LARGE_ANSWERS_AT_ONCE);
     private final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(
             1, DaemonThreads.named("route-timers"), new ThreadPoolExecutor.DiscardPolicy());
 
     RouteClient(RouteAddress address) {
+        this(address, NameResolver.system());
+    }
+
+    RouteClient(RouteAddress address, NameResolver names) {
         this.address = address;
+        this.names = names;
         timers.setRemoveOnCancelPolicy(true);
     }
 
@@ -60,8 +67,8 @@ final class RouteClient implements AutoCloseable {
      * @param sent runs when the request is written
      */
     Exchange post(byte[] job, Map<String, String> headers, Runnable sent) throws InterruptedException {
-        try (SocketChannel channel = SocketChannel.open()) {
-            return exchange(connect(channel), address.head(job.length, true, headers), job, answers, sent);
+        try (SocketChannel channel = connect()) {
+            return exchange(prepare(channel), address.head(job.length, true, headers), job, answers, sent);
         } catch (IOException e) {
             return unsent(e);
         }
@@ -69,8 +76,8 @@ final class RouteClient implements AutoCloseable {
 
     /** Blocks for at most {@link #PROBE_TIMEOUT} after it has connected. */
     Exchange probe(boolean withSecret) throws InterruptedException {
-        try (SocketChannel channel = SocketChannel.open()) {
-            Socket socket = connect(channel);
+        try (SocketChannel channel = connect()) {
+            Socket socket = prepare(channel);
             long startNanos = System.nanoTime();
             Future<?> timeout = after(PROBE_TIMEOUT, () -> abort(channel));
             Exchange probe = exchange(
@@ -88,12 +95,14 @@ final class RouteClient implements AutoCloseable {
         }
     }
 
-    @SuppressWarnings("AddressSelection") // The first address is the one that the system prefers.
-    private Socket connect(SocketChannel channel) throws IOException {
+    private SocketChannel connect() throws IOException {
+        return HostConnector.connect(names, address.host(), address.port(), CONNECT_TIMEOUT_MILLIS);
+    }
+
+    private Socket prepare(SocketChannel channel) throws IOException {
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         // Closing then resets the connection. Otherwise each job could leave a port in TIME_WAIT for a minute.
         channel.setOption(StandardSocketOptions.SO_LINGER, 0);
-        channel.socket().connect(new InetSocketAddress(address.host(), address.port()), CONNECT_TIMEOUT_MILLIS);
         if (!address.isHttps()) {
             return channel.socket();
         }
@@ -155,8 +164,9 @@ final class RouteClient implements AutoCloseable {
     }
 
     private static Exchange unsent(IOException why) {
-        String text =
-                why instanceof UnknownHostException ? "its host name is unknown" : "no connection to the application";
+        String text = why.getCause() instanceof UnknownHostException
+                ? "its host name is unknown"
+                : "no connection to the application";
         return Exchange.unanswered(
                 Exchange.Kind.UNSENT,
                 why instanceof SSLException ? "the TLS handshake failed: " + why.getMessage() : text);

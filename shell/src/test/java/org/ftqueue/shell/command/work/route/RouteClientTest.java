@@ -17,6 +17,7 @@ import org.ftqueue.FreePorts;
 import org.ftqueue.api.Item;
 import org.ftqueue.client.RemoteWork.Keeps;
 import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.env.NameResolver;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,13 +91,17 @@ class RouteClientTest {
     }
 
     @Test
-    void noConnectionIsReusedThoughTheServerLeavesItOpen() throws Exception {
+    void theSecondAddressOfANameIsReachedAndNoConnectionIsReused() throws Exception {
+        NameResolver names = new NameResolver(
+                host -> new InetAddress[] {InetAddress.getAllByName("::1")[0], InetAddress.getLoopbackAddress()});
         try (ServerSocket server = new ServerSocket(FreePorts.take(), 1, InetAddress.getLoopbackAddress());
-                RouteClient client = new RouteClient(RouteAddress.of(
-                        "http://localhost:" + server.getLocalPort(),
-                        false,
-                        List.of(),
-                        Map.of(RouteAddress.VARIABLE, "s")))) {
+                RouteClient client = new RouteClient(
+                        RouteAddress.of(
+                                "http://localhost:" + server.getLocalPort(),
+                                false,
+                                List.of(),
+                                Map.of(RouteAddress.VARIABLE, "s")),
+                        names)) {
             for (int i = 0; i < 2; i++) {
                 FutureTask<Exchange> request = new FutureTask<>(() -> client.post(Item.of("{}"), Map.of(), () -> {}));
                 DaemonThreads.start("request", request);

@@ -1,4 +1,4 @@
-package org.ftqueue.ordering.raft.rpc;
+package org.ftqueue.env;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,14 +10,12 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
-import org.ftqueue.env.FakeNameService;
-import org.ftqueue.env.NameResolver;
 import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(Waits.TEST_SECONDS)
-class PeerAddressTest {
+class HostConnectorTest {
     private static final int MILLIS = 10_000;
 
     private final FakeNameService service = new FakeNameService();
@@ -25,15 +23,15 @@ class PeerAddressTest {
 
     @Test
     void aNodeIsReachedByNameWhenTheNameServiceIsGone() throws IOException {
-        InetAddress host = InetAddress.getByName("127.0.0.1");
+        InetAddress host = InetAddress.getLoopbackAddress();
         try (ServerSocket listening = new ServerSocket(0, 5, host)) {
-            String address = "n1.test:" + listening.getLocalPort();
-            service.answer(InetAddress.getByName("::1"), host);
-            PeerAddress.connect(names, address, MILLIS).close();
+            int port = listening.getLocalPort();
+            service.answer(InetAddress.getAllByName("::1")[0], host);
+            HostConnector.connect(names, "n1.test", port, MILLIS).close();
 
             service.hang();
 
-            try (SocketChannel channel = PeerAddress.connect(names, address, MILLIS)) {
+            try (SocketChannel channel = HostConnector.connect(names, "n1.test", port, MILLIS)) {
                 assertThat(channel.getRemoteAddress()).isEqualTo(new InetSocketAddress(host, listening.getLocalPort()));
             }
             assertThat(names.known("n1.test")).first().isEqualTo(host);
@@ -42,11 +40,11 @@ class PeerAddressTest {
 
     @Test
     void whatEveryAddressRefusesIsRefused() throws IOException {
-        service.answer(InetAddress.getByName("127.0.0.1"), InetAddress.getByName("::1"));
+        service.answer(InetAddress.getLoopbackAddress(), InetAddress.getAllByName("::1")[0]);
 
         try (Socket notListening = new Socket()) {
             notListening.bind(null);
-            assertThatThrownBy(() -> PeerAddress.connect(names, "n1.test:" + notListening.getLocalPort(), MILLIS))
+            assertThatThrownBy(() -> HostConnector.connect(names, "n1.test", notListening.getLocalPort(), MILLIS))
                     .isInstanceOf(ConnectException.class);
         }
     }
