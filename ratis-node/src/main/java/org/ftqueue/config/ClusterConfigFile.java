@@ -49,7 +49,11 @@ public final class ClusterConfigFile {
      * @throws ConfigException with every mistake in them
      */
     public static ClusterConfig changed(ClusterConfig config, List<String> flags) {
-        return parse("cluster.yaml", write(config), Path.of(""), new Overrides(flags, Map.of()))
+        // The text has every value, so it would pin a maximum that only follows the minimum.
+        RaftConfig raft = config.raft();
+        boolean follows = raft.electionTimeoutMaxMillis()
+                == ConfigRecords.defaultElectionMaxMillis(raft.electionTimeoutMinMillis());
+        return parse("cluster.yaml", write(config, !follows), Path.of(""), new Overrides(flags, Map.of()))
                 .config();
     }
 
@@ -59,6 +63,10 @@ public final class ClusterConfigFile {
 
     /** The file's text; reading it gives the same configuration again. */
     public static String write(ClusterConfig config) {
+        return write(config, true);
+    }
+
+    private static String write(ClusterConfig config, boolean withElectionMax) {
         StringBuilder out = new StringBuilder();
         line(out, "", ConfigKeys.CLUSTER, config.name());
         line(out, "", ConfigKeys.DATA, quoted(config.data().toString()));
@@ -93,7 +101,9 @@ public final class ClusterConfigFile {
         RaftConfig raft = config.raft();
         out.append("raft:\n");
         line(out, "  ", ConfigKeys.ELECTION_MIN, raft.electionTimeoutMinMillis());
-        line(out, "  ", ConfigKeys.ELECTION_MAX, raft.electionTimeoutMaxMillis());
+        if (withElectionMax) {
+            line(out, "  ", ConfigKeys.ELECTION_MAX, raft.electionTimeoutMaxMillis());
+        }
         line(out, "  ", ConfigKeys.IN_FLIGHT, raft.entriesInFlight());
         line(out, "  ", ConfigKeys.SNAPSHOT_ENTRIES, raft.snapshotEveryEntries());
         line(out, "  ", ConfigKeys.SNAPSHOT_MEBIBYTES, raft.snapshotEveryMebibytes());

@@ -146,10 +146,13 @@ final class ConfigRecords {
         }
     }
 
+    static int defaultElectionMaxMillis(int minMillis) {
+        return Math.max(RaftConfig.DEFAULT.electionTimeoutMaxMillis(), 2 * minMillis);
+    }
+
     private RaftConfig raft() {
         int min = settings.read(ConfigKeys.ELECTION_MIN);
-        int max = settings.read(
-                ConfigKeys.ELECTION_MAX, "", Math.max(RaftConfig.DEFAULT.electionTimeoutMaxMillis(), 2 * min));
+        int max = settings.read(ConfigKeys.ELECTION_MAX, "", defaultElectionMaxMillis(min));
         if (max <= min) {
             settings.reject(
                     ConfigKeys.ELECTION_MAX.path(),

@@ -58,6 +58,19 @@ class ClusterConfigFileTest {
         return thrown.mistakes();
     }
 
+    @ParameterizedTest
+    @CsvSource({"600,2000", "5000,5000"})
+    void aChangedMinimumMovesOnlyAMaximumThatFollowsIt(int before, int after) {
+        String yaml = LEAST + "raft: {electionTimeoutMaxMillis: " + before + "}\n";
+        ClusterConfig config =
+                ClusterConfigFile.parse("f", yaml, Path.of(""), Overrides.NONE).config();
+
+        assertThat(ClusterConfigFile.changed(config, List.of("raft.electionTimeoutMinMillis=1000"))
+                        .raft()
+                        .electionTimeoutMaxMillis())
+                .isEqualTo(after);
+    }
+
     @Test
     void aFileIsItsRecords() {
         OptionalInt none = OptionalInt.empty();
