@@ -152,8 +152,8 @@ final class ChunkTransfers implements AutoCloseable {
 
     /** Returns how far the log may be purged. A follower that catches up keeps log only while there are chunks, whose copying takes long, and while the disk has space for it. */
     long purgeLimit(long through) {
-        long limit = pins.purgeLimit(through);
-        return isLowOnSpace() || storage.chunks().isEmpty() ? through : limit;
+        long limit = storage.chunks().isEmpty() ? pins.shortPurgeLimit(through) : pins.purgeLimit(through);
+        return isLowOnSpace() ? through : limit;
     }
 
     /** Returns what the disks of the followers allow. */

@@ -60,8 +60,12 @@ public final class LogPins {
             return nowNanos - progressNanos > STALL_NANOS;
         }
 
+        /**
+         * The follower's last entry stays. Ratis names it as the previous one of the next append, and sends another snapshot if
+         * neither the log nor the newest snapshot has it (RATIS-2500).
+         */
         long lastUnneeded() {
-            return Math.max(snapshotIndex, appender.getFollower().getMatchIndex());
+            return Math.max(snapshotIndex, appender.getFollower().getMatchIndex()) - 1;
         }
 
         /** Returns whether the follower has the snapshot, and the log beyond this index. */
@@ -94,6 +98,15 @@ public final class LogPins {
         long now = clock.monotonicNanos();
         boolean released = pins.values().removeIf(pin -> pin.isStalled(now));
         return released && wantedThrough >= 0 ? OptionalLong.of(wantedThrough) : OptionalLong.empty();
+    }
+
+    /**
+     * As {@link #purgeLimit}, but keeps at most one entry more than this node needs: enough for a follower whose snapshot ends at
+     * {@code through}.
+     */
+    public long shortPurgeLimit(long through) {
+        long limit = purgeLimit(through);
+        return limit == through - 1 ? limit : through;
     }
 
     /**

@@ -31,6 +31,11 @@ class LogPinsTest {
                     default -> true;
                 }),
                 100);
+        assertThat(pins.purgeLimit(100))
+                .as("Ratis needs the snapshot's last entry")
+                .isEqualTo(99);
+        assertThat(pins.shortPurgeLimit(100)).isEqualTo(99);
+        assertThat(pins.shortPurgeLimit(101)).isEqualTo(101);
         assertThat(after(0)).isEmpty();
         assertThat(after(600)).as("it copies chunks").isEmpty();
         for (matchIndex = 100; matchIndex < 103; matchIndex++) {
@@ -38,7 +43,7 @@ class LogPinsTest {
             assertThat(after(30)).isEmpty();
         }
         matchIndex = 102;
-        assertThat(pins.purgeLimit(500)).isEqualTo(102);
+        assertThat(pins.purgeLimit(500)).isEqualTo(101);
 
         assertThat(after(1)).hasValue(500);
 
