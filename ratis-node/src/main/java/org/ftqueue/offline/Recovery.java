@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +25,7 @@ import org.ftqueue.env.FileErrors;
 import org.ftqueue.env.FileTree;
 import org.ftqueue.node.DirectoryLock;
 import org.ftqueue.node.HaltFile;
+import org.ftqueue.node.HaltReport;
 import org.ftqueue.node.NodeIdentity;
 import org.ftqueue.node.NodeStartException;
 import org.ftqueue.node.RecoveryLeftovers;
@@ -77,6 +80,15 @@ public final class Recovery implements AutoCloseable {
      * @param lostChunks that it needs, and of which no survivor has a good copy
      */
     public record Recovered(UUID clusterId, long index, Path kept, List<ChunkName> lostChunks) {}
+
+    /** An entry fails in the replay. The message is one line, with the index and the remedy. */
+    public static final class FailingEntryException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        FailingEntryException(String message) {
+            super(message);
+        }
+    }
 
     /** Makes the state of the new cluster. */
     interface Steps {
@@ -299,8 +311,55 @@ public final class Recovery implements AutoCloseable {
         return replay(chunks, Long.MAX_VALUE, SnapshotFile::isIntact);
     }
 
+    /**
+     * Replays the newest log, and changes nothing. This finds an entry at which the nodes end without a {@link HaltFile}.
+     *
+     * @throws FailingEntryException if an entry meets a bug or exhausts the heap
+     * @throws IOException one line, if the state cannot be rebuilt for another reason
+     */
+    public void tryReplay() throws IOException {
+        replay(new ReplayedChunks());
+    }
+
     Replica replay(Chunks chunks, long before, Predicate<SnapshotFile> usable) throws IOException {
+        AtomicReference<BrokenState> broken = new AtomicReference<>();
+        try {
+            return replay(chunks, before, usable, broken::set);
+        } catch (OutOfMemoryError full) {
+            // The half-changed state is garbage now.
+            BrokenState entry = broken.get();
+            if (entry == null) {
+                throw new IOException(HeapBeforeEntry.tooSmall());
+            }
+            HaltReport report = new HaltReport(entry);
+            throw new FailingEntryException("entry " + entry.index() + " exhausts the heap in " + report.work()
+                    + " (queues: " + report.queues() + "), though " + requireAmpleHeap(entry.index(), usable)
+                    + "; if the nodes run out of memory at each start, give '--before " + entry.index() + "'");
+        }
+    }
+
+    /**
+     * Replays the log up to an entry that has run out of memory, and returns the heap that the entry had. The caller holds no state.
+     *
+     * @throws IOException if that heap is too small to blame the entry
+     */
+    HeapBeforeEntry requireAmpleHeap(long index, Predicate<SnapshotFile> usable) throws IOException {
+        try {
+            HeapBeforeEntry heap = HeapBeforeEntry.holding(replay(new ReplayedChunks(), index, usable, broken -> {}));
+            if (heap.isAmple()) {
+                return heap;
+            }
+        } catch (OutOfMemoryError evenEarlier) {
+            // The same remedy applies.
+        }
+        throw new IOException(HeapBeforeEntry.tooSmall());
+    }
+
+    private Replica replay(
+            Chunks chunks, long before, Predicate<SnapshotFile> usable, Consumer<BrokenState> outOfMemory)
+            throws IOException {
         Replica state = new Replica(task -> {}, () -> 0, chunks);
+        state.reserveHeapForFailure();
         // The nodes have survived and reported the reads that throw.
         state.confineBugs(new BugGuard((work, bug) -> {}));
         try {
@@ -315,16 +374,19 @@ public final class Recovery implements AutoCloseable {
                             usable);
         } catch (IOException e) {
             throw newest().damage().isPresent() ? unusable(newest().directory(), e) : e;
+        } catch (OutOfMemoryError e) {
+            state.broken().ifPresent(outOfMemory);
+            throw e;
         } catch (RuntimeException | StackOverflowError | AssertionError | ExceptionInInitializerError e) {
             BrokenState broken = state.broken().filter(BrokenState::isBug).orElse(null);
             if (broken == null) {
                 throw e;
             }
             String bug = " meets a bug in FTQueue (" + StackTraces.origin(e) + "); use a version without the bug";
-            throw new IOException(
-                    broken.index() == BrokenState.NO_ENTRY
-                            ? "reading the snapshot" + bug
-                            : "entry " + broken.index() + bug + ", or give '--before " + broken.index() + "'");
+            throw broken.index() == BrokenState.NO_ENTRY
+                    ? new IOException("reading the snapshot" + bug)
+                    : new FailingEntryException(
+                            "entry " + broken.index() + bug + ", or give '--before " + broken.index() + "'");
         }
         return state;
     }

@@ -120,6 +120,10 @@ public final class RecoveryPlan {
         OrderedEntry entry = dropped.first();
         doubts.addAll(dropped.doubts());
         failure = bugAt(entry, replay(new ReplayedChunks()));
+        if (failure.filter(broken -> broken.cause() instanceof OutOfMemoryError).isPresent()) {
+            lines.add("Entry " + index + " exhausts the heap, though " + recovery.requireAmpleHeap(index, this::loads)
+                    + ".");
+        }
         lines.add("The new cluster starts from the state before entry " + index + ", in "
                 + recovery.newest().directory() + ".");
         failure.ifPresentOrElse(
@@ -205,12 +209,13 @@ public final class RecoveryPlan {
 
     /** Once the failure is known, the state lacks the session or schedule that has caused it. */
     private Replica replay(Chunks chunks) throws IOException {
-        Replica state = recovery.replay(
-                chunks,
-                changes.before().orElse(Long.MAX_VALUE),
-                snapshot -> readable.computeIfAbsent(snapshot, SnapshotTrial::loads));
+        Replica state = recovery.replay(chunks, changes.before().orElse(Long.MAX_VALUE), this::loads);
         failure.flatMap(BrokenState::request).ifPresent(state::endSourceOf);
         return state;
+    }
+
+    private boolean loads(SnapshotFile snapshot) {
+        return readable.computeIfAbsent(snapshot, SnapshotTrial::loads);
     }
 
     /** Returns lines about the emptied queues. */

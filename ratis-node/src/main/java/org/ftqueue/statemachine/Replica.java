@@ -63,6 +63,9 @@ import org.ftqueue.statemachine.queue.view.QueueListing;
  * alone and never influences the state.
  */
 public final class Replica implements ReplicatedStateMachine, LocalView {
+    private static final int HEAP_RESERVE_BYTES = 4 << 20;
+    private static final byte[] NO_RESERVE = {};
+
     private static final int DIGESTS_REMEMBERED = 64;
     private static final String BEHIND =
             "this node was restarted, and does not know the current rights until it has caught up with a leader";
@@ -93,6 +96,10 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
 
     private volatile BugGuard bugs = BugGuard.NONE;
     private volatile Optional<BrokenState> broken = Optional.empty();
+
+    @SuppressWarnings("unused") // It only takes space.
+    private byte[] heapReserve = NO_RESERVE;
+
     private long awaitedIndex = Long.MAX_VALUE;
     private Runnable atAwaitedIndex = () -> {};
 
@@ -181,6 +188,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         }
     }
 
+    /** Sets heap aside, so that {@link #broken} also describes an entry that has filled the heap with parts of the state. */
+    public synchronized void reserveHeapForFailure() {
+        heapReserve = new byte[HEAP_RESERVE_BYTES];
+    }
+
     /** Ends the session or removes the schedule that would repeat this request. For a replica that no engine drives. */
     public synchronized void endSourceOf(Envelope request) {
         host.endSourceOf(request);
@@ -200,6 +212,7 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         try {
             host.deliver(entry, answers);
         } catch (RuntimeException | Error e) {
+            heapReserve = NO_RESERVE;
             broken = Optional.of(host.brokenAt(entry, own, e));
             throw e;
         }

@@ -3,6 +3,7 @@ package org.ftqueue.it.halt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.spi.ToolProvider;
@@ -44,7 +45,10 @@ final class FaultyBuild {
                     "followUps.pushDue(stampNanos, creators);",
                     "if (" + has("command", "bad-command") + ") { Integer.parseInt(new String(command)); } if ("
                             + has("command", "bad-size")
-                            + ") { throw new OutOfMemoryError(); } followUps.pushDue(stampNanos, creators);"),
+                            + ") { for (;;) { hoard = new Object[] {hoard, new byte[1000]}; } } followUps.pushDue(stampNanos, creators);"),
+            // As a part of the state, this garbage outlives the error.
+            new PlantedBug(
+                    MACHINE, "private final Traffic traffic;", "private final Traffic traffic; private Object hoard;"),
             PlantedBug.throwing(
                     MACHINE,
                     "Outcome applyToSchedule(Position at, byte[] step, Function<Identity, Permissions> rights) {",
@@ -95,6 +99,19 @@ final class FaultyBuild {
                         .orElseThrow()
                         .run(System.out, System.err, "uf", jar, "-C", classes.toString(), "."))
                 .isZero();
+    }
+
+    /** Returns the launcher of a copy of the distribution that has the bugs. */
+    Path installIn(Path home) throws IOException {
+        Distribution original = Distribution.ofSystemProperty();
+        Path lib = Files.createDirectories(home.resolve("lib"));
+        for (Path jar : original.jars("")) {
+            Files.copy(jar, lib.resolve(jar.getFileName()));
+        }
+        plantIn(home);
+        return Files.copy(
+                original.home().resolve("bin/ftq"),
+                Files.createDirectory(home.resolve("bin")).resolve("ftq"));
     }
 
     /** Runs {@code ftq recover} of this build in the test's JVM. Returns "exit CODE" and the output. */

@@ -274,15 +274,44 @@ class HaltIT {
 
     @Tag("full")
     @Test
-    void anEntryThatAlwaysLacksMemoryIsDroppedOnlyWithoutAProof() throws Exception {
-        start(faulty.distribution(), ONE);
+    void anEntryThatExhaustsTheHeapIsNamedAndDroppedOnlyWithoutAProof() throws Exception {
+        start(faulty.distribution(), ONE.withSmallHeaps(128));
         haltBy("good", "bad-size");
-        String options = Files.readString(haltFile(N1))
-                .replaceAll("(?s).*still halt at entry (\\d+).*", "--before $1 --empty-queue good --apply");
-        assertThat(recover(options)).contains("exit 1", "lack of memory");
-        assertThat(recover(options + " --allow-lost-requests"))
-                .contains("exit 0", "any exported job may have run", "may have delivered: 3")
+        assertThat(cluster.log(N1)).contains("Terminating due to java.lang.OutOfMemoryError");
+        assertThat(haltFile(N1)).doesNotExist();
+        Path ftq = faulty.installIn(home.resolve("faulty"));
+
+        assertThat(recoverIn(ftq, 48, ""))
+                .contains("exit 0", "is too small", "FTQ_CLI_OPTS")
+                .doesNotContain("--before");
+        String dryRun = recoverIn(ftq, 128, "");
+        assertThat(dryRun)
+                .contains("exit 0", "exhausts the heap in the request 'push' (queues: 'good')")
+                .doesNotContain("Nothing has to be recovered");
+        String options = dryRun.replaceAll("(?s).*'(--before \\d+)'.*", "$1 --empty-queue good --apply");
+        assertThat(recoverIn(ftq, 128, options)).contains("exit 1", "lack of memory");
+        assertThat(recoverIn(ftq, 128, options + " --allow-lost-requests"))
+                .contains("exit 0", "Stop its caller", "any exported job may have run", "may have delivered: 3")
                 .doesNotContain("never delivered", "at least");
+        cluster.restart(N1);
+        assertThat(done("queue size good")).isEqualTo("0");
+    }
+
+    /** Runs {@code ftq recover} as a process with this heap. Returns "exit CODE" and the output. */
+    private String recoverIn(Path ftq, int heapMebibytes, String options) throws IOException, InterruptedException {
+        ProcessBuilder command = new ProcessBuilder(
+                        "sh",
+                        "-c",
+                        "\"$0\" recover --yes -o table \"$1\" " + options,
+                        ftq.toString(),
+                        cluster.dataOf(N1).toString())
+                .redirectErrorStream(true);
+        command.environment().put("FTQ_CLI_OPTS", "-Xmx" + heapMebibytes + "m");
+        command.environment().put("FTQ_CDS", "off");
+        command.environment().put("XDG_STATE_HOME", home.toString());
+        Process process = command.start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        return "exit " + process.waitFor() + "\n" + output;
     }
 
     @Tag("full")

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
             "Recover a cluster from one surviving node, after a majority is lost or a bug halts it.",
             "Stop all surviving nodes and pass their data directories. Without --apply this is a dry run: it",
             "shows which node has the newest log, which changes may be lost, and which unconfirmed changes may",
-            "take effect. It also reads the backlog, and reports chunks that have no intact copy.",
+            "take effect. It also replays the log, and reports an entry that fails and chunks without an intact copy.",
             "Plain output has five columns, separated by tabs: id, term, index, committed, newest."
         },
         footer = {
@@ -113,8 +113,10 @@ public final class RecoverCommand extends ShellCommand {
                 if (apply && recovery.majority()) {
                     throw new Failure(ExitCode.REJECTED, halt.orElse(majority(recovery)));
                 }
-                if (halt.isEmpty() || !recovery.majority()) {
+                if (!recovery.majority()) {
                     story.addAll(story(recovery));
+                } else if (halt.isEmpty()) {
+                    tryReplay(recovery, story, shell);
                 }
                 halt.ifPresent(line -> warn(line + ".", story, shell));
             }
@@ -154,6 +156,22 @@ public final class RecoverCommand extends ShellCommand {
             }
         }
         return Optional.empty();
+    }
+
+    /** A node that runs out of memory ends before it can write its halt file, so only a replay shows the entry. */
+    private static void tryReplay(Recovery recovery, List<String> story, Invocation shell) {
+        try {
+            recovery.tryReplay();
+        } catch (Recovery.FailingEntryException e) {
+            warn("The log of " + recovery.newest().id() + " cannot be replayed: " + e.getMessage() + ".", story, shell);
+            return;
+        } catch (IOException e) {
+            warn(
+                    "The entries of " + recovery.newest().id() + " were not checked: " + FileErrors.line(e) + ".",
+                    story,
+                    shell);
+        }
+        story.add("Nothing has to be recovered: " + majority(recovery) + ".");
     }
 
     private void runPlan(Recovery recovery, RecoveryPlan.Changes changes, List<String> story, Invocation shell)
@@ -298,9 +316,6 @@ public final class RecoverCommand extends ShellCommand {
     }
 
     private static List<String> story(Recovery recovery) {
-        if (recovery.majority()) {
-            return List.of("Nothing has to be recovered: " + majority(recovery) + ".");
-        }
         Recovery.Survivor newest = recovery.newest();
         List<String> story = new ArrayList<>();
         story.add(newest.id()
