@@ -50,7 +50,7 @@ final class ClusterOperator implements ClusterChanges {
             return members(members)
                     .thenApply(outcome -> new MemberSteps(members).explained(outcome, view.membership()));
         } else if (change instanceof ClusterChange.HandOver handOver) {
-            return group.handOver(handOver, this::answers);
+            return group.handOver(handOver);
         }
         if (change instanceof ClusterChange.Upgrade) {
             return levels.raise();
@@ -73,20 +73,8 @@ final class ClusterOperator implements ClusterChanges {
         return group.newcomer(change)
                 .map(newcomer -> notJoining(newcomer)
                         .thenCompose(why ->
-                                why.map(CompletableFuture::completedFuture).orElseGet(() -> changeGroup(change))))
-                .orElseGet(() -> changeGroup(change));
-    }
-
-    private CompletableFuture<Outcome> changeGroup(ClusterChange.Members change) {
-        return group.change(change, this::answers);
-    }
-
-    private CompletableFuture<Boolean> answers(Member member) {
-        return NodeProbe.introduction(
-                        sockets,
-                        NodeAddress.parse(member.endpoints().binary()).inCluster(view.clusterId()),
-                        ANSWER_TIME)
-                .handle((who, silent) -> silent == null && who.node().equals(member.id()));
+                                why.map(CompletableFuture::completedFuture).orElseGet(() -> group.change(change))))
+                .orElseGet(() -> group.change(change));
     }
 
     /** Why it cannot be added: only a node that waits for that may be, or two clusters would share a node. */
@@ -134,7 +122,7 @@ final class ClusterOperator implements ClusterChanges {
     private CompletableFuture<Outcome> drain() {
         boolean leads = view.leads();
         return (leads
-                        ? group.handOver(new ClusterChange.HandOver(Optional.empty()), this::answers)
+                        ? group.handOver(new ClusterChange.HandOver(Optional.empty()))
                         : CompletableFuture.completedFuture(done()))
                 .thenCompose(outcome -> {
                     if (!(outcome instanceof Outcome.Applied)) {

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.ftqueue.api.ClusterChange;
+import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
@@ -57,6 +58,7 @@ import org.ftqueue.ordering.BugGuard;
 import org.ftqueue.ordering.leader.MajorityClock;
 import org.ftqueue.ordering.leader.ScheduleRunner;
 import org.ftqueue.ordering.raft.RaftEngine;
+import org.ftqueue.ordering.raft.Successors;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.tls.Tls;
@@ -78,6 +80,9 @@ public final class FtqNode implements AutoCloseable {
 
     /** Less than supervisors wait before they kill a process, and more than it takes to write and close everything. */
     private static final int CLOSE_SECONDS = 20;
+
+    /** Together with the time to close, less than the 30 s that the shipped unit allows. */
+    private static final int HAND_OVER_SECONDS = 8;
 
     private final ClusterConfig config;
     private final NodeConfig self;
@@ -242,6 +247,7 @@ public final class FtqNode implements AutoCloseable {
                 replica,
                 chunks,
                 clock,
+                this::standingOf,
                 background,
                 this::halt,
                 metrics.raft(),
@@ -311,6 +317,10 @@ public final class FtqNode implements AutoCloseable {
     /** The server needs the operator, which carries changes out, and the operator needs the server. */
     private CompletableFuture<Outcome> carryOut(ClusterChange change) {
         return operator.carryOut(change);
+    }
+
+    private CompletableFuture<Successors.Standing> standingOf(Member other) {
+        return view.standingOf(other);
     }
 
     private void open(StartupMembershipCheck startupCheck) throws IOException {
@@ -446,6 +456,30 @@ public final class FtqNode implements AutoCloseable {
                 throw removed;
             }
             throw new IllegalStateException(e);
+        }
+    }
+
+    /** Hands over the leadership if this node has it, for at most {@link #HAND_OVER_SECONDS}, and then {@linkplain #close closes}. */
+    public void stop() {
+        // On a thread of its own, since Ratis' locks are held while a disk hangs.
+        FutureTask<Void> handOver = new FutureTask<>(this::handOverBeforeStop, null);
+        DaemonThreads.start("hand-over", handOver);
+        try {
+            handOver.get(HAND_OVER_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            events.notice("node " + self.id() + " stops before another node has taken over");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        close();
+    }
+
+    private void handOverBeforeStop() {
+        if (view.leads() && engine.membership().members().size() > 1) {
+            events.notice("node " + self.id() + " hands over its leadership before it stops");
+            if (!(engine.changes().handOverBeforeStop().join() instanceof Outcome.Applied)) {
+                events.notice("no other node has taken over from " + self.id());
+            }
         }
     }
 

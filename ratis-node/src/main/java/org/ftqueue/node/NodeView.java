@@ -41,6 +41,7 @@ import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.leader.MajorityClock;
 import org.ftqueue.ordering.raft.RaftEngine;
 import org.ftqueue.ordering.raft.RaftStatus;
+import org.ftqueue.ordering.raft.Successors;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.wire.LogEnd;
 import org.ftqueue.wire.NodeFrame;
@@ -96,6 +97,17 @@ final class NodeView implements NodeDirectory {
     public CompletableFuture<WorkerList> workersAt(Member other) {
         NodeAddress address = NodeAddress.parse(other.endpoints().binary()).inCluster(clusterId());
         return NodeProbe.workers(sockets, address, Optional.empty(), ANSWER_TIME);
+    }
+
+    /** Asks another member whether it could lead. Any thread. */
+    CompletableFuture<Successors.Standing> standingOf(Member other) {
+        NodeAddress address = NodeAddress.parse(other.endpoints().binary()).inCluster(clusterId());
+        return NodeProbe.status(sockets, address, ANSWER_TIME).thenApply(status -> {
+            if (!status.id().equals(other.id())) {
+                throw new IllegalStateException(address + " is " + status.id() + ", not " + other.id());
+            }
+            return new Successors.Standing(status.state().equals("running"), status.appliedIndex());
+        });
     }
 
     @Override
@@ -213,6 +225,9 @@ final class NodeView implements NodeDirectory {
         }
         if (engine.progress().stalled() && !raft.state().equals("closed")) {
             return NodeStatus.STALLED;
+        }
+        if (raft.state().equals("running") && engine.isReplaying()) {
+            return RaftStatus.STARTING.state();
         }
         return drained() && raft.state().equals("running") ? "drained" : raft.state();
     }

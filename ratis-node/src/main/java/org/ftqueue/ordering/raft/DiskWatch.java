@@ -47,7 +47,7 @@ final class DiskWatch implements AutoCloseable {
             RaftServer.Division division,
             BooleanSupplier installing,
             PeerMessages messages,
-            RatisAdmin admin,
+            StalledLeader stalled,
             Consumer<NodeId> handOver,
             Consumer<Leadership> onLeader) {
         CandidateTimeouts.install(division, pace);
@@ -61,7 +61,7 @@ final class DiskWatch implements AutoCloseable {
                 division,
                 disk::diskTicks,
                 disk::fsyncNanos,
-                new StalledLeader(division, messages, admin, events),
+                stalled,
                 new SlowLeaderWatch(division, messages, handOver, clock, events),
                 onLeader);
     }

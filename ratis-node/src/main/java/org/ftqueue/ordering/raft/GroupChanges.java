@@ -1,5 +1,6 @@
 package org.ftqueue.ordering.raft;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -34,8 +35,15 @@ import org.ftqueue.wire.StatusCodec;
 public final class GroupChanges {
     private static final long BETWEEN_LOOKS_MILLIS = 2;
 
+    /** How long a leader waits for a successor to answer and to catch up. */
+    private static final Duration CATCH_UP_WAIT = Duration.ofSeconds(2);
+
+    /** The same for a leader that stops, and so cannot be asked again. */
+    private static final Duration STOP_WAIT = Duration.ofSeconds(5);
+
     private final NodeId self;
     private final RatisAdmin ratis;
+    private final Successors successors;
     private final LeaderContext context;
     private final NewcomerCopy copy;
     private final NewcomerPause pause;
@@ -48,16 +56,16 @@ public final class GroupChanges {
     /** The steps that Ratis was asked for and has not answered. It refuses all but the first at once. */
     private final Queue<ClusterChange.Members> asked = new ConcurrentLinkedQueue<>();
 
-    /** Asks a node whether it is there, and not only was a moment ago. */
-    public interface Presence {
-        /** Any thread. Completes soon, and never exceptionally. */
-        CompletableFuture<Boolean> answers(Member member);
+    private enum Urgency {
+        CAN_STAY,
+        STOPS
     }
 
     /** @param patienceMillis a node that was not heard for longer counts as lost; nobody gets longer to take over */
     GroupChanges(
             NodeId self,
             RatisAdmin ratis,
+            Successors successors,
             LeaderContext context,
             NewcomerCopy copy,
             NewcomerPause pause,
@@ -66,6 +74,7 @@ public final class GroupChanges {
             long patienceMillis) {
         this.self = self;
         this.ratis = ratis;
+        this.successors = successors;
         this.context = context;
         this.copy = copy;
         this.pause = pause;
@@ -90,7 +99,7 @@ public final class GroupChanges {
      * is to leave hands over first, and leaves the change to its successor: whoever wants it is sent there. While a new node gets the
      * backlog, the answer is BUSY. A replacement takes two steps; the same change continues after the first.
      */
-    public CompletableFuture<Outcome> change(ClusterChange.Members change, Presence presence) {
+    public CompletableFuture<Outcome> change(ClusterChange.Members change) {
         Optional<Outcome> refusal = refusal(change);
         if (refusal.isPresent()) {
             return CompletableFuture.completedFuture(refusal.get());
@@ -103,16 +112,16 @@ public final class GroupChanges {
         if (!staying.isEmpty() && !staying.contains(self)) {
             return ifQuorumRemains(
                     step(steps, context.membership(), context.status()),
-                    () -> handOver(new ClusterChange.HandOver(Optional.empty()), staying::contains, presence)
+                    () -> handOver(new ClusterChange.HandOver(Optional.empty()), staying::contains, Urgency.CAN_STAY)
                             .thenApply(outcome -> outcome instanceof Outcome.Applied ? notLeading() : outcome));
         }
         // Ratis tells this change from the one that it is making.
         if (!asked.isEmpty() || newcomer(change).isEmpty()) {
-            return nextStep(steps, presence);
+            return nextStep(steps);
         }
         return copy.obstacle(change)
                 .thenCompose(obstacle ->
-                        obstacle.map(CompletableFuture::completedFuture).orElseGet(() -> nextStep(steps, presence)));
+                        obstacle.map(CompletableFuture::completedFuture).orElseGet(() -> nextStep(steps)));
     }
 
     /** Returns the node that the change has yet to add. */
@@ -125,7 +134,7 @@ public final class GroupChanges {
                         .findFirst();
     }
 
-    private CompletableFuture<Outcome> nextStep(MemberSteps steps, Presence presence) {
+    private CompletableFuture<Outcome> nextStep(MemberSteps steps) {
         Membership now = context.membership();
         RaftStatus raft = context.status();
         Optional<Outcome> refusal = refusal(steps.change(), now, raft);
@@ -133,7 +142,7 @@ public final class GroupChanges {
             return CompletableFuture.completedFuture(refusal.get());
         }
         ClusterChange.Members step = step(steps, now, raft);
-        return ifQuorumRemains(step, () -> take(step, steps, presence));
+        return ifQuorumRemains(step, () -> take(step, steps));
     }
 
     private ClusterChange.Members step(MemberSteps steps, Membership now, RaftStatus raft) {
@@ -157,21 +166,21 @@ public final class GroupChanges {
     }
 
     /** The only caller of Ratis' change of members. Ratis refuses a step if the members are no longer those that it was made for. */
-    private CompletableFuture<Outcome> take(ClusterChange.Members step, MemberSteps steps, Presence presence) {
+    private CompletableFuture<Outcome> take(ClusterChange.Members step, MemberSteps steps) {
         asked.add(step);
         return ratis.members(step.before(), step.after())
                 .whenComplete((failure, never) -> asked.remove(step))
                 .thenCompose(failure -> failure.isEmpty() && steps.isHalfDone(step.after())
-                        ? secondStep(steps, presence)
+                        ? secondStep(steps)
                         : CompletableFuture.completedFuture(
                                 failure.map(this::notChanged).orElseGet(this::effective)));
     }
 
     /** Leaves Ratis' thread, which holds the division's monitor. NO_LEADER would tell the caller that nothing has changed. */
-    private CompletableFuture<Outcome> secondStep(MemberSteps steps, Presence presence) {
+    private CompletableFuture<Outcome> secondStep(MemberSteps steps) {
         Outcome unfinished = new Outcome.Unknown("the replacement is half done, and the next leader must finish it");
         return CompletableFuture.completedFuture(steps.change())
-                .thenComposeAsync(change -> change(change, presence), timer)
+                .thenComposeAsync(change -> change(change), timer)
                 .handle((outcome, closing) -> closing != null
                                 || (outcome instanceof Outcome.Rejected refusal && refusal.reason() == Reason.NO_LEADER)
                         ? unfinished
@@ -262,16 +271,22 @@ public final class GroupChanges {
         return handingOver.get();
     }
 
-    /** Completes when the other node leads, or refused when it does not. */
-    public CompletableFuture<Outcome> handOver(ClusterChange.HandOver change, Presence presence) {
-        return handOver(change, node -> true, presence);
+    /**
+     * Completes when the other node leads, or refused when it does not. Only a node that has caught up takes over; until then this
+     * node serves, and the answer is BUSY.
+     */
+    public CompletableFuture<Outcome> handOver(ClusterChange.HandOver change) {
+        return handOver(change, node -> true, Urgency.CAN_STAY);
+    }
+
+    /** As {@link #handOver(ClusterChange.HandOver)}, but if no node catches up in time, the one that has applied most takes over. */
+    public CompletableFuture<Outcome> handOverBeforeStop() {
+        return handOver(new ClusterChange.HandOver(Optional.empty()), node -> true, Urgency.STOPS);
     }
 
     /** Starts a transfer that this node has decided on by itself. {@code failed} gets the cause, on any thread. */
     void handOver(NodeId successor, Consumer<String> failed) {
-        Future<?> unused = handOver(
-                        new ClusterChange.HandOver(Optional.of(successor)),
-                        member -> CompletableFuture.completedFuture(true))
+        Future<?> unused = handOver(new ClusterChange.HandOver(Optional.of(successor)))
                 .thenAccept(outcome -> {
                     if (outcome instanceof Outcome.Rejected refusal) {
                         failed.accept(refusal.hint());
@@ -280,7 +295,7 @@ public final class GroupChanges {
     }
 
     private CompletableFuture<Outcome> handOver(
-            ClusterChange.HandOver change, Predicate<NodeId> eligible, Presence presence) {
+            ClusterChange.HandOver change, Predicate<NodeId> eligible, Urgency urgency) {
         if (!context.accepting()) {
             return CompletableFuture.completedFuture(notLeading());
         }
@@ -288,22 +303,37 @@ public final class GroupChanges {
             return CompletableFuture.completedFuture(effective());
         }
         RaftStatus raft = context.status();
-        Optional<Member> successor = ratis.mostAdvanced(node -> !node.equals(self)
-                        && eligible.test(node)
-                        && change.to().map(node::equals).orElse(true)
-                        && raft.hears(node, patienceMillis))
-                .flatMap(context.membership()::member);
-        if (successor.isEmpty()) {
+        List<Member> candidates = context.membership().members().stream()
+                .filter(member -> !member.id().equals(self)
+                        && eligible.test(member.id())
+                        && change.to().map(member.id()::equals).orElse(true)
+                        && raft.hears(member.id(), patienceMillis))
+                .toList();
+        return successors
+                .choose(candidates, raft.appliedIndex(), urgency == Urgency.STOPS ? STOP_WAIT : CATCH_UP_WAIT)
+                .thenComposeAsync(choice -> handOverTo(choice, change, urgency), timer)
+                .exceptionally(closing -> notLeading());
+    }
+
+    private CompletableFuture<Outcome> handOverTo(
+            Optional<Successors.Choice> choice, ClusterChange.HandOver change, Urgency urgency) {
+        if (!context.accepting()) {
+            return CompletableFuture.completedFuture(notLeading());
+        }
+        if (choice.isEmpty()) {
             return CompletableFuture.completedFuture(Outcome.rejected(
                     Reason.QUORUM_AT_RISK,
                     change.to().map(node -> node + " does not answer").orElse("no other node answers") + "; " + self
                             + " remains the leader"));
         }
-        Member chosen = successor.get();
-        return presence.answers(chosen)
-                .thenCompose(answers -> answers
-                        ? handOver(chosen)
-                        : handOver(change, eligible.and(node -> !node.equals(chosen.id())), presence));
+        Successors.Choice best = choice.get();
+        return best.isCaughtUp() || urgency == Urgency.STOPS
+                ? handOver(best.member())
+                : CompletableFuture.completedFuture(Outcome.rejected(
+                        Reason.BUSY,
+                        best.member().id() + " has applied only "
+                                + best.standing().appliedIndex() + " of " + best.goal()
+                                + " entries, and could not serve yet; ask again"));
     }
 
     private CompletableFuture<Outcome> handOver(Member successor) {

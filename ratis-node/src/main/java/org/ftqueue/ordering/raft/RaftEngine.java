@@ -112,6 +112,8 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private final ClockWatch clocks;
     private final ChunkTransfers transfers;
     private final GroupChanges changes;
+    private final Successors successors;
+    private final StartupReplay replay = new StartupReplay();
     private final LeaderServices services;
     private final RoundTrips roundTrips = new RoundTrips();
 
@@ -139,6 +141,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
      * @param directory  holds the log and the snapshots
      * @param chunks     of the state machine; the engine opens and closes them
      * @param clock      the engine keeps it right
+     * @param probe      asks the candidates when this node hands over its leadership
      * @param background evaluates answers that take a while
      * @param fatal      told once when this node can no longer take part; must end the process
      */
@@ -153,6 +156,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
             ReplicatedStateMachine stateMachine,
             ChunkStore chunks,
             MajorityClock clock,
+            Successors.Probe probe,
             Executor background,
             BiConsumer<String, Throwable> fatal,
             RaftMetrics metrics,
@@ -161,6 +165,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         RatisVersion.require(RaftServer.class.getClassLoader());
         this.raftMember = raftMember;
         this.stateMachine = stateMachine;
+        this.successors = new Successors(probe);
         this.fatal = fatal;
         this.metrics = metrics;
         this.unfit = new UnfitLeader(self.id(), clock, this::handOverTo, events);
@@ -237,6 +242,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         this.changes = new GroupChanges(
                 raftMember.node(),
                 admin,
+                successors,
                 new LeaderContext(
                         this::membership, this::status, watch, batcher, () -> timer.execute(this::lookAfterPause)),
                 new NewcomerCopy(transfers),
@@ -304,7 +310,9 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 .start(timer, LeaderServices.EXPIRY_MILLIS, LeaderServices.EXPIRY_MILLIS);
         transfers.begin(timer, this::leadsAtLevelThree);
         RaftServer.Division division = server.getDivision(group.getGroupId());
-        diskWatch.start(division, machine::installing, transfers.messages(), admin, this::handOverTo, this::hear);
+        StalledLeader stalled =
+                new StalledLeader(division, transfers.messages(), admin, successors, this::membership, events);
+        diskWatch.start(division, machine::installing, transfers.messages(), stalled, this::handOverTo, this::hear);
     }
 
     private void hear(Leadership leader) {
@@ -392,6 +400,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private void look() {
         division().map(RaftServer.Division::getInfo).ifPresent(this::requireOpen);
         watch.refresh();
+        lookAtReplay();
         stepDown.look();
         changes.helpNewcomer();
         if (changes.lostMajority()) {
@@ -515,6 +524,27 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                         group.getGroupId(),
                         raftMember.node(),
                         disk.snapshots().latestIndex());
+    }
+
+    /** Returns whether this node has not caught up with a leader since its start. Any thread; never blocks. */
+    public boolean isReplaying() {
+        lookAtReplay();
+        return !replay.isDone();
+    }
+
+    private void lookAtReplay() {
+        if (replay.isDone()) {
+            return;
+        }
+        try {
+            division()
+                    .filter(open -> open.getInfo().getLeaderId() != null)
+                    .ifPresent(open -> replay.look(
+                            open.getInfo().getLastAppliedIndex(),
+                            Math.max(open.getRaftLog().getFlushIndex(), RatisFigures.knownCommittedIndex(open))));
+        } catch (IllegalStateException closed) {
+            // Ratis refuses to speak of a closed log.
+        }
     }
 
     /** The index of the last entry in the log or its snapshot, -1 if there is none; empty while it is not open. Any thread. */

@@ -2,24 +2,19 @@ package org.ftqueue.ordering.raft;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
-import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.ftqueue.api.Member;
-import org.ftqueue.api.NodeId;
 import org.ftqueue.ordering.raft.rpc.ElectionPace;
 
 /**
@@ -85,23 +80,6 @@ final class RatisAdmin {
     CompletableFuture<Optional<Throwable>> stepDown(long millis) {
         return ask(() -> server.transferLeadershipAsync(new TransferLeadershipRequest(
                 ownClient, server.getId(), group, lastCallId.incrementAndGet(), null, millis)));
-    }
-
-    /** Who has most of the log among those that pass. */
-    Optional<NodeId> mostAdvanced(Predicate<NodeId> passes) {
-        try {
-            return server.getDivision(group).getCommitInfos().stream()
-                    .filter(info -> passes.test(node(info)))
-                    .max(Comparator.comparingLong(CommitInfoProto::getCommitIndex))
-                    .map(RatisAdmin::node);
-        } catch (IOException | RuntimeException e) {
-            // While the server starts or closes there is no division to ask.
-            return Optional.empty();
-        }
-    }
-
-    private static NodeId node(CommitInfoProto info) {
-        return RaftPeers.node(RaftPeerId.valueOf(info.getServer().getId()));
     }
 
     private static CompletableFuture<Optional<Throwable>> ask(Question question) {

@@ -2,20 +2,27 @@ package org.ftqueue.ordering.raft;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.ftqueue.api.Member;
+import org.ftqueue.api.Membership;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.raft.rpc.PeerMessages;
 
@@ -34,13 +41,23 @@ final class StalledLeader {
     private final RaftServer.Division division;
     private final PeerMessages messages;
     private final RatisAdmin ratis;
+    private final Successors successors;
+    private final Supplier<Membership> membership;
     private final EventLog events;
     private long loggedTerm = -1;
 
-    StalledLeader(RaftServer.Division division, PeerMessages messages, RatisAdmin ratis, EventLog events) {
+    StalledLeader(
+            RaftServer.Division division,
+            PeerMessages messages,
+            RatisAdmin ratis,
+            Successors successors,
+            Supplier<Membership> membership,
+            EventLog events) {
         this.division = division;
         this.messages = messages;
         this.ratis = ratis;
+        this.successors = successors;
+        this.membership = membership;
         this.events = events;
     }
 
@@ -70,11 +87,13 @@ final class StalledLeader {
             }
         }
         answers.values().removeIf(faster -> !faster.join());
-        if (2 * answers.size() <= members.size() || division.getInfo().getCurrentTerm() != term) {
+        if (2 * answers.size() <= members.size()) {
             return;
         }
-        RaftPeerId successor =
-                Collections.max(answers.keySet(), Comparator.comparing(id -> matches.getOrDefault(id, -1L)));
+        RaftPeerId successor = successor(answers.keySet(), matches);
+        if (division.getInfo().getCurrentTerm() != term) {
+            return;
+        }
         if (!startElection(successor, term)) {
             Future<?> unused = ratis.stepDown(ANSWER_MILLIS);
         }
@@ -84,6 +103,21 @@ final class StalledLeader {
             events.warning("node " + RaftPeers.node(division.getId()) + " asks " + RaftPeers.node(successor)
                     + " to lead, since its own disk hangs");
         }
+    }
+
+    /** Chooses among the longest logs, since this leader cannot complete a shorter one before the election. */
+    private RaftPeerId successor(Set<RaftPeerId> faster, Map<RaftPeerId, Long> matches) {
+        RaftPeerId longest = Collections.max(faster, Comparator.comparing(id -> matches.getOrDefault(id, -1L)));
+        List<Member> candidates = faster.stream()
+                .filter(id -> Objects.equals(matches.get(id), matches.get(longest)))
+                .flatMap(id -> membership.get().member(RaftPeers.node(id)).stream())
+                .toList();
+        return successors
+                .choose(candidates, division.getInfo().getLastAppliedIndex(), Duration.ofMillis(ANSWER_MILLIS))
+                .join()
+                .map(choice ->
+                        RaftPeers.id(choice.member().id(), choice.member().incarnation()))
+                .orElse(longest);
     }
 
     private boolean hasFasterDisk(RaftPeer member, long matchIndex, long waitMillis) {

@@ -10,9 +10,11 @@ import java.util.concurrent.FutureTask;
 import org.apache.ratis.server.impl.LeaderFaults;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.ftqueue.Slow;
+import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Leadership;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.api.Outcome;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.raft.rpc.PlayedPeers;
@@ -97,6 +99,29 @@ class StalledLeaderTest {
                         .hasMessageContaining("waits for its disk");
             }
             awaitRecovery(cluster);
+        }
+    }
+
+    /** Like a node that replays its log, this follower has every entry and the commit index. */
+    @Test
+    void aFollowerThatHasNotAppliedItsLogGetsNoLeadership() throws Exception {
+        try (ThreeEngines cluster = new ThreeEngines(data, false, 1_000);
+                HangingDisk disk = new HangingDisk()) {
+            cluster.awaitServing(cluster.all());
+            NodeId leader = cluster.leader();
+            NodeId behind = cluster.others(leader).get(0);
+            disk.apply(cluster.division(behind));
+            cluster.awaitServing(cluster.others(behind));
+            GroupChanges changes = cluster.engine(leader).changes();
+
+            assertThat(changes.handOver(new ClusterChange.HandOver(Optional.of(behind)))
+                            .join())
+                    .isInstanceOfSatisfying(
+                            Outcome.Rejected.class,
+                            refusal -> assertThat(refusal.hint()).startsWith(behind + " has applied only "));
+            assertThat(changes.handOverBeforeStop().join()).isInstanceOf(Outcome.Applied.class);
+
+            assertThat(cluster.leader()).isNotIn(leader, behind);
         }
     }
 

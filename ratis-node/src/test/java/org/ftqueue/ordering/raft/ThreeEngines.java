@@ -101,11 +101,17 @@ final class ThreeEngines implements AutoCloseable {
                         new Replica(Runnable::run, () -> 0, chunks),
                         chunks,
                         new MajorityClock(id, Clock.system()),
+                        this::standingOf,
                         Runnable::run,
                         (why, cause) -> halted.put(id, why),
                         own.raft(),
                         new EventLog(id)));
         engine(id).start();
+    }
+
+    private CompletableFuture<Successors.Standing> standingOf(Member member) {
+        return CompletableFuture.supplyAsync(
+                () -> new Successors.Standing(true, engine(member.id()).status().appliedIndex()), Runnable::run);
     }
 
     void stop(NodeId id) throws IOException {

@@ -238,8 +238,8 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
     }
 
     /**
-     * Returns when a leader serves and all nodes that were started follow it. One that does not in time, perhaps because it
-     * still gets a large snapshot, is left to the caller to see.
+     * Returns when a leader serves and all nodes that were started have caught up. One that has not in time, perhaps because it
+     * replays a long log or gets a large snapshot, is left to the caller to see.
      *
      * @throws Failure if a started node ends, or no leader serves in time
      */
@@ -249,7 +249,7 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
                 started,
                 late -> {
                     ClusterView view = view();
-                    if (view.leader().filter(LocalCluster::serves).isEmpty()) {
+                    if (view.leader().filter(leader -> serves(leader, late)).isEmpty()) {
                         return Optional.empty();
                     }
                     directory.markFounded();
@@ -268,8 +268,14 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
         return started.keySet().stream().map(directory::haltReport).noneMatch(Files::exists);
     }
 
-    private static boolean serves(NodeStatus leader) {
-        return leader.state().equals("running") && leader.clusterId().isPresent();
+    private static boolean serves(NodeStatus leader, boolean late) {
+        return (leader.state().equals("running") || (late && isStarting(leader)))
+                && leader.clusterId().isPresent();
+    }
+
+    /** Returns whether the node has not applied its log yet, so that its figures are incomplete. */
+    public static boolean isStarting(NodeStatus node) {
+        return node.state().equals("starting");
     }
 
     private static boolean allServe(ClusterView view, Map<NodeId, Process> started) {
@@ -291,7 +297,8 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
                     if (own.isPresent()) {
                         view.leader().ifPresent(leader -> goal.compareAndSet(-1, leader.appliedIndex()));
                     }
-                    return own.filter(status -> goal.get() >= 0 && status.appliedIndex() >= goal.get());
+                    return own.filter(
+                            status -> goal.get() >= 0 && !isStarting(status) && status.appliedIndex() >= goal.get());
                 },
                 id + " runs but has not caught up",
                 () -> goal.get() < 0 ? "the cluster has no leader" : "it should be at index " + goal);

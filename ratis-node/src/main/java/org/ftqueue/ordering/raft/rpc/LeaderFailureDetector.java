@@ -12,6 +12,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.util.Timestamp;
 
 /**
  * Notices that the leader is dead before it has been silent for an election timeout: its connection ends, and nobody is at
@@ -83,8 +84,10 @@ final class LeaderFailureDetector {
                 }
                 Poll poll = poll(division, leader, last, call);
                 if (poll.majority()) {
-                    LockSupport.parkNanos(
-                            TimeUnit.MILLISECONDS.toNanos((TURN_MILLIS + extraTurnMillis.getAsLong()) * poll.before()));
+                    awaitTurns(poll.before());
+                    if (!appliesItsLogSoon(division)) {
+                        awaitTurns(division.getRaftConf().getCurrentPeers().size() - 1);
+                    }
                     if (follows(division, leader, term)) {
                         server.startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
                                 .setServerRequest(call)
@@ -99,6 +102,23 @@ final class LeaderFailureDetector {
         } catch (IOException | RuntimeException closingOrFull) {
             // A follower still has its timeout. A candidate that cannot store its vote gets it back from FailedWrites.
         }
+    }
+
+    private void awaitTurns(int turns) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos((TURN_MILLIS + extraTurnMillis.getAsLong()) * turns));
+    }
+
+    /** A node that still replays its log could not serve as the leader, so it lets all others stand first. */
+    private static boolean appliesItsLogSoon(RaftServer.Division division) {
+        long committed = division.getRaftLog().getLastCommittedIndex();
+        Timestamp since = Timestamp.currentTime();
+        while (division.getInfo().getLastAppliedIndex() < committed) {
+            if (since.elapsedTimeMs() >= KNOCK_MILLIS) {
+                return false;
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+        }
+        return true;
     }
 
     private static boolean follows(RaftServer.Division division, RaftPeerId leader, long term) {

@@ -9,6 +9,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -30,6 +31,7 @@ class LeaderFailureDetectorTest {
     private final List<RaftPeer> peers = new ArrayList<>(List.of(leader, self, peer("n3")));
     private TermIndex last = LAST;
     private TermIndex stoodWith;
+    private Supplier<Long> applied = LAST::getIndex;
     private long term = 1;
     private int questions;
     private int elections;
@@ -93,6 +95,19 @@ class LeaderFailureDetectorTest {
         assertThat(stoodWith).isEqualTo(TermIndex.valueOf(1, 8));
     }
 
+    @Test
+    void aNodeThatReplaysItsLogLetsTheOtherStandFirst() {
+        applied = () -> {
+            // The other node is elected while this one waits.
+            term = 2;
+            return 3L;
+        };
+
+        loseLeader((peer, group, patience) -> LAST);
+
+        assertThat(elections).isZero();
+    }
+
     private static RaftPeer peer(String id) {
         return RaftPeer.newBuilder()
                 .setId(RaftPeerId.valueOf(id))
@@ -101,10 +116,19 @@ class LeaderFailureDetectorTest {
     }
 
     private void loseLeader(LeaderFailureDetector.Others others) {
-        RaftLog log = answering(RaftLog.class, Map.of("getLastEntryTermIndex", () -> last));
+        RaftLog log = answering(
+                RaftLog.class, Map.of("getLastEntryTermIndex", () -> last, "getLastCommittedIndex", LAST::getIndex));
         DivisionInfo info = answering(
                 DivisionInfo.class,
-                Map.of("getLeaderId", leader::getId, "getCurrentTerm", () -> term, "isFollower", () -> true));
+                Map.of(
+                        "getLeaderId",
+                        leader::getId,
+                        "getCurrentTerm",
+                        () -> term,
+                        "isFollower",
+                        () -> true,
+                        "getLastAppliedIndex",
+                        () -> applied.get()));
         RaftConfiguration members =
                 answering(RaftConfiguration.class, Map.of("getPeer", () -> leader, "getCurrentPeers", () -> peers));
         RaftServer.Division division = answering(

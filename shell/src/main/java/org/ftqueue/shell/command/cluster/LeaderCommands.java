@@ -45,7 +45,7 @@ final class LeaderCommands {
 
     @Command(
             name = "step-down",
-            description = "Transfer leadership to the follower with the most complete log, and print the new leader.",
+            description = "Transfer leadership to a follower that has applied the log, and print the new leader.",
             footer = {"", "Examples:", "  ftq cluster step-down"})
     static final class StepDown extends ShellCommand {
         @Override

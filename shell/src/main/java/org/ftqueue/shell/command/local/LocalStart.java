@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
         name = "start",
         description = {
             "Start a cluster as processes on this machine, or restart its dead nodes.",
-            "Returns when a leader serves and the started nodes follow it. The cluster becomes the current one:",
+            "Returns when a leader serves and the started nodes have caught up. The cluster becomes the current one:",
             "later commands use it by default, except in other shells that are already open.",
             "Without --dir, it reuses the cluster in your state directory.",
             "--transport and --set are saved in DIR/cluster.yaml; to change them, stop the nodes first.",
@@ -116,6 +116,10 @@ final class LocalStart extends ShellCommand {
             shell.output().remark("it is running already");
         }
         shell.print(NodeTable.of(cluster, view));
+        view.answering().stream()
+                .filter(LocalCluster::isStarting)
+                .forEach(node -> shell.output()
+                        .remark(node.id() + " is still catching up, so its counts of queues and items are incomplete"));
         ReportedTransport.remark(view, shell);
         StandingFaults.remark(cluster, shell);
         new ClusterSwitch(shell).started(cluster.root());

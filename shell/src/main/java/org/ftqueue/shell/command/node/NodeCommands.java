@@ -91,7 +91,7 @@ public final class NodeCommands extends CommandGroup {
             }
             StartMode startMode = empty == null ? StartMode.REFUSE : empty.join ? StartMode.JOIN : StartMode.BOOTSTRAP;
             FtqNode node = FtqNode.start(config, nodeId, startMode, shell.output()::remark);
-            return Foreground.run(node::close, node::awaitStopped);
+            return Foreground.run(node::stop, node::awaitStopped);
         }
 
         private static final class Empty {
