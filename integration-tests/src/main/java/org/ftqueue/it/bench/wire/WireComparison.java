@@ -1,28 +1,21 @@
 package org.ftqueue.it.bench.wire;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import org.ftqueue.it.process.Distribution;
 
 /**
- * The protocols of a node beside each other. Says on standard error what is measured, and prints the tables of the
- * document, which it can also put there. Each repetition has a cluster of its own.
+ * The protocols of a node beside each other. Says on standard error what is measured, and prints tables in
+ * Markdown. Each repetition has a cluster of its own.
  */
 public final class WireComparison {
-    private static final String INTO_PAGE = "--into-page";
-
     private WireComparison() {}
 
-    /** @param args repetitions, seconds a measurement, {@value #INTO_PAGE} */
+    /** @param args repetitions, seconds a measurement */
     public static void main(String[] args) throws Exception {
-        List<String> numbers =
-                Arrays.stream(args).filter(each -> !each.equals(INTO_PAGE)).toList();
-        int repetitions = numbers.size() > 0 ? Integer.parseInt(numbers.get(0)) : 5;
-        double seconds = numbers.size() > 1 ? Double.parseDouble(numbers.get(1)) : 5;
+        int repetitions = args.length > 0 ? Integer.parseInt(args[0]) : 5;
+        double seconds = args.length > 1 ? Double.parseDouble(args[1]) : 5;
         Distribution distribution = Distribution.ofSystemProperty();
         Path repository = Path.of(System.getProperty("ftq.repository"));
         String code = CodeTable.text(repository, distribution);
@@ -49,13 +42,6 @@ public final class WireComparison {
         parts.forEach(part -> tables.append(part.text()).append('\n'));
         tables.append("### Code\n\n").append(code);
         System.out.print(tables);
-        if (numbers.size() < args.length) {
-            write(repository.resolve("ratis-node/docs/reference/wire-comparison.md"), tables.toString());
-        }
         System.exit(0);
-    }
-
-    private static void write(Path page, String tables) throws IOException {
-        Files.writeString(page, MeasuredSection.replace(Files.readString(page), tables));
     }
 }

@@ -1,7 +1,6 @@
 package org.ftqueue.it.bench.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,15 +96,5 @@ class WireTablesTest {
                         .filter(line -> line.startsWith("| ") && !line.contains("| lines")))
                 .hasSize(3)
                 .allMatch(line -> row.matcher(line).matches());
-    }
-
-    @Test
-    void whatWasMeasuredReplacesWhatWasMeasuredBefore() {
-        String page = "before\n" + MeasuredSection.BEGIN + "old\n" + MeasuredSection.END + "after\n";
-        String once = MeasuredSection.replace(page, "new\n");
-        assertThat(once).isEqualTo("before\n" + MeasuredSection.BEGIN + "\nnew\n\n" + MeasuredSection.END + "after\n");
-        assertThat(MeasuredSection.replace(once, "new\n")).isEqualTo(once);
-        assertThatThrownBy(() -> MeasuredSection.replace("no marks", "new"))
-                .hasMessageContaining(MeasuredSection.BEGIN.strip());
     }
 }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "wire",
         description = {
             "Compare the binary, gRPC and line protocols for queues and chat: bytes, speed, lines of code.",
-            "Starts its own clusters, and prints the tables of ratis-node/docs/reference/wire-comparison.md.",
+            "Starts its own clusters, and prints the figures for ratis-node/docs/reference/wire-comparison.md.",
             "Needs a built source checkout; same as 'integration-tests/bench wire'."
         },
         footer = {"", "Examples:", "  ftq bench wire          half an hour", "  ftq bench wire 1 1      a few minutes"})
