@@ -103,6 +103,9 @@ final class MemoryNode implements InProcessNode {
     private long nextDueMillis() {
         long next = startMillis + TimeUnit.NANOSECONDS.toMillis(replica.nextDueNanos());
         for (StoredSchedule schedule : replica.schedules()) {
+            if (schedule.paused()) {
+                continue;
+            }
             Progress.Span span = schedule.progress()
                     .next(
                             DueTimes.of(schedule.definition().timetable()),

@@ -229,6 +229,11 @@ class InMemoryFtqTest {
             ftq.client().addSchedule(schedule("0 9 * * MON-FRI")).join();
             ftq.advance(Duration.ofDays(7));
             assertThat(ftq.texts("jobs")).hasSize(5);
+            ftq.client().pauseSchedule("report").join();
+            ftq.advance(Duration.ofDays(7));
+            ftq.client().resumeSchedule("report").join();
+            ftq.advance(Duration.ofDays(1));
+            assertThat(ftq.texts("jobs")).hasSize(6);
             assertThatThrownBy(() ->
                             ftq.client().replaceSchedule(schedule("61 * * * *")).join())
                     .hasCauseInstanceOf(RejectedException.class);
