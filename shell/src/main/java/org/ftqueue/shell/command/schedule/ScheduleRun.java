@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Push the item of a schedule now, with its options, even if the schedule is paused.",
             "Its due times and its last result stay. The attribute scheduled_for has the present time.",
-            "With --unique, nothing is pushed while an earlier run waits for its first delivery; 'id' then names that run."
+            "With --unique, nothing is pushed while an earlier run waits; 'id' then names that run."
         },
         footer = {"", "Examples:", "  ftq schedule run report", "  ftq schedule run cleanup -o json"})
 final class ScheduleRun extends ShellCommand {
