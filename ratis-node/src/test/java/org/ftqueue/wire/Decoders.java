@@ -74,7 +74,10 @@ enum Decoders {
     BATCHES("BatchCodec.decodePage", BatchCodec::decodePage, Stream.of("reply-batches")),
     GROUPS("GroupCodec.decodePage", GroupCodec::decodePage, Stream.of("reply-groups", "reply-groups-paused")),
     GROUP_STEP("GroupCodec.decodeStep", GroupCodec::decodeStep, Stream.of("reply-group-step")),
-    SCHEDULES("ScheduleCodec.decodePage", ScheduleCodec::decodePage, Stream.of("reply-schedules", "reply-schedules-paused")),
+    SCHEDULES(
+            "ScheduleCodec.decodePage",
+            ScheduleCodec::decodePage,
+            Stream.of("reply-schedules", "reply-schedules-paused")),
     CHAT_COMMAND("ChatCodec.decodeCommand", ChatCodec::decodeCommand, GoldenChatTest.commandNames()),
     CHAT_QUERY("ChatCodec.decodeQuery", ChatCodec::decodeQuery, GoldenChatTest.queryNames()),
     ACCESS_COMMAND("AccessCodec.decodeCommand", AccessCodec::decodeCommand, GoldenAccessTest.commandNames()),

@@ -13,6 +13,7 @@ import org.ftqueue.it.check.work.WorkHistory;
 import org.ftqueue.it.load.Drain;
 import org.ftqueue.it.load.Incident;
 import org.ftqueue.it.load.Load;
+import org.ftqueue.it.load.PausedSchedule;
 import org.ftqueue.it.load.Recorder;
 import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.load.RunningSchedule;
@@ -46,6 +47,7 @@ final class Clients implements AutoCloseable {
     private final List<StandingBacklog> backlogs;
     private final SqsTraffic sqs;
     private final Stalls stalls;
+    private final PausedSchedule pausedSchedule;
     private final RunningSchedule schedule = new RunningSchedule();
     private final List<UserThreads> users = new ArrayList<>();
     private Optional<Load> load = Optional.empty();
@@ -64,6 +66,7 @@ final class Clients implements AutoCloseable {
                                 ? StandingBacklog.Size.SMALL
                                 : StandingBacklog.Size.beyond(plan.heapMebibytes())),
                 StandingBacklog.fair(options, stalls::passed));
+        this.pausedSchedule = new PausedSchedule(options);
         this.sqs =
                 new SqsTraffic(cluster.nodes().stream().map(cluster::sqsAddress).toList());
     }
@@ -74,6 +77,7 @@ final class Clients implements AutoCloseable {
         try (RecordingClient creator = new RecordingClient(options, queues)) {
             backlogs.forEach(backlog -> backlog.start(creator));
             schedule.start(creator);
+            pausedSchedule.start(creator, plan.seed());
             sqs.start(creator, plan.seed());
             if (plan.workers() > 0) {
                 jobLoad = Optional.of(JobLoad.start(Level.NEWEST, options, creator, jobs, plan.seed()));
@@ -94,6 +98,7 @@ final class Clients implements AutoCloseable {
         jobLoad.ifPresent(running -> running.setIdle(idle));
         backlogs.forEach(backlog -> backlog.setIdle(idle));
         sqs.setIdle(idle);
+        pausedSchedule.setIdle(idle);
     }
 
     /** Lets the clients of queues, chat and work complete their requests. The others run until {@link #drain}. */
@@ -139,6 +144,8 @@ final class Clients implements AutoCloseable {
         schedule.finish(options, served);
         progress.accept(schedule.checkedItems() + " items of the schedule were checked; " + schedule.requiredItems()
                 + " due times had no outage");
+        pausedSchedule.finish();
+        progress.accept(pausedSchedule.checkedPauses() + " pauses of a schedule were checked");
         sqs.finish(options);
         progress.accept(sqs.checkedMessages() + " SQS messages were checked");
         if (jobLoad.isPresent()) {
@@ -168,6 +175,7 @@ final class Clients implements AutoCloseable {
         backlogs.forEach(backlog -> backlog.violation().ifPresent(violations::add));
         stalls.violation().map(Incident::of).ifPresent(violations::add);
         violations.addAll(schedule.violations());
+        violations.addAll(pausedSchedule.violations());
         violations.addAll(sqs.violations());
         return violations;
     }
@@ -178,5 +186,6 @@ final class Clients implements AutoCloseable {
         jobLoad.ifPresent(JobLoad::close);
         backlogs.forEach(StandingBacklog::close);
         sqs.close();
+        pausedSchedule.close();
     }
 }

@@ -46,7 +46,7 @@ public record Recorded(
             "Every message was delivered in order, and none again that was acknowledged";
     public static final String REPLICAS_CLAIM = "All nodes came back, with the same state at the same position";
     public static final String INCIDENTS_CLAIM =
-            "No node exited unexpectedly or ran out of heap, the standing backlogs were whole, the schedule fired once for each due time, each SQS message was stored once, and the checks of each fault passed";
+            "No node exited unexpectedly or ran out of heap, the standing backlogs were whole, the schedules fired once for each due time and never in a pause, each SQS message was stored once and kept its long wait, and the checks of each fault passed";
 
     public Recorded {
         strikes = List.copyOf(strikes);

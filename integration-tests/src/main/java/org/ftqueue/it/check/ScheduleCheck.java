@@ -1,5 +1,6 @@
 package org.ftqueue.it.check;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +15,9 @@ import java.util.stream.LongStream;
 public final class ScheduleCheck {
     /** The cluster has served throughout an interval if it executed a request within each of so many equal parts of it. */
     private static final int PARTS = 5;
+
+    /** The cluster estimates its time of day from the clocks of a majority. */
+    private static final Duration CLOCK_ERROR = Duration.ofMillis(250);
 
     private ScheduleCheck() {}
 
@@ -47,6 +51,29 @@ public final class ScheduleCheck {
                 .filter(due -> !fired.contains(due))
                 .map(due -> "a schedule skipped " + due + ", although the cluster served until the next due time")
                 .toList();
+    }
+
+    /**
+     * A pause of a schedule, from the answer to its pause until the request for its resume.
+     *
+     * @param listed whether a listing in between, after a replacement of the schedule, showed the pause
+     */
+    public record Pause(Instant from, Instant until, boolean listed) {}
+
+    /** Returns one line for each pause that was not listed, and for each item that was due during a pause. */
+    public static List<String> duringPauses(List<Instant> dueTimes, List<Pause> pauses) {
+        List<String> violations = new ArrayList<>();
+        for (Pause pause : pauses) {
+            String which = "its pause from " + pause.from() + " until " + pause.until();
+            if (!pause.listed()) {
+                violations.add("a schedule has lost " + which);
+            }
+            dueTimes.stream()
+                    .filter(due -> due.isAfter(pause.from().plus(CLOCK_ERROR))
+                            && due.isBefore(pause.until().minus(CLOCK_ERROR)))
+                    .forEach(due -> violations.add("a schedule fired for " + due + ", during " + which));
+        }
+        return violations;
     }
 
     /** One item that the schedule has pushed. */

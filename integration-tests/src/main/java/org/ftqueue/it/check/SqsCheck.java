@@ -22,6 +22,7 @@ public final class SqsCheck {
     private final Map<String, Integer> receiveCounts = new HashMap<>();
     private final Map<String, Pushed> pushed = new LinkedHashMap<>();
     private final Set<String> deleted = new HashSet<>();
+    private final Set<String> postponed = new HashSet<>();
 
     /** An answer about one message. No two messages have the same body. */
     public sealed interface Step {}
@@ -38,6 +39,12 @@ public final class SqsCheck {
     /** A delete that was answered before the visibility timeout could expire. */
     public record Deleted(String body) implements Step {}
 
+    /** The message has got a delay or a visibility timeout that outlasts the history. */
+    public record Postponed(String body) implements Step {}
+
+    /** How many messages the queue has, in any state, after the client has deleted all that it could receive. */
+    public record Left(int messages) implements Step {}
+
     private SqsCheck() {}
 
     /** Returns one line for each violation. */
@@ -50,12 +57,16 @@ public final class SqsCheck {
                 check.push(push);
             } else if (step instanceof Received receive) {
                 check.receive(receive);
+            } else if (step instanceof Postponed wait) {
+                check.postponed.add(wait.body());
+            } else if (step instanceof Left left) {
+                check.left(left);
             } else {
                 check.deleted.add(((Deleted) step).body());
             }
         }
         check.sent.values().stream()
-                .filter(send -> !check.receiveCounts.containsKey(send.body()))
+                .filter(send -> !check.receiveCounts.containsKey(send.body()) && !check.postponed.contains(send.body()))
                 .forEach(send -> check.violations.add("lost: " + send));
         check.pushed.values().stream()
                 .filter(push -> !check.receiveCounts.containsKey(push.body()))
@@ -69,6 +80,13 @@ public final class SqsCheck {
             awaited(send).add(send.body());
         } else if (!first.equals(send)) {
             violations.add("another id: " + send + " repeats " + first);
+        }
+    }
+
+    private void left(Left left) {
+        if (left.messages() != postponed.size()) {
+            violations.add((left.messages() < postponed.size() ? "lost: " : "stored twice: ") + postponed.size()
+                    + " messages wait long, and the queue has " + left.messages());
         }
     }
 
@@ -93,6 +111,8 @@ public final class SqsCheck {
             violations.add("another id: " + receive + " after " + send);
         } else if (earlierCount != null && receive.receiveCount() <= earlierCount) {
             violations.add("stored twice: " + receive + " after receive count " + earlierCount);
+        } else if (postponed.contains(receive.body())) {
+            violations.add("received during its long wait: " + receive);
         } else if (deleted.contains(receive.body())) {
             violations.add("received after its delete: " + receive);
         } else if (earlierCount == null

@@ -76,7 +76,9 @@ public final class RunningSchedule {
         ScheduleInfo info = Awaitility.await("a due time after the last fault")
                 .atMost(TIMEOUT)
                 .until(
-                        () -> client.schedules().join().stream().findFirst(),
+                        () -> client.schedules().join().stream()
+                                .filter(each -> each.definition().name().equals(NAME))
+                                .findFirst(),
                         found -> found.flatMap(ScheduleInfo::last)
                                 .filter(run -> run.due().isAfter(healed))
                                 .isPresent())

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.ClientOptions;
@@ -82,6 +83,7 @@ final class RollingUpgrade implements AutoCloseable {
     private final Operator operator;
     private final ClientOptions options;
     private final TypedCommands commands;
+    private final LevelEightRequests levelEight;
 
     /**
      * Starts the nodes of the release. Does not wait for them.
@@ -100,6 +102,7 @@ final class RollingUpgrade implements AutoCloseable {
         this.operator = new Operator(cluster);
         this.options = ClientOptions.of(cluster.addresses()).withDeadline(DEADLINE);
         this.commands = new TypedCommands(cluster, TYPED);
+        this.levelEight = new LevelEightRequests(options, Label.of(TYPED));
     }
 
     /** Enough that something is always on its way, and little enough that starting nodes have a processor. */
@@ -233,6 +236,7 @@ final class RollingUpgrade implements AutoCloseable {
                 .orElseThrow();
         for (NodeId leader : List.of(single, other)) {
             operator.admin().handOver(Optional.of(leader));
+            levelEight.requireRefused();
             recorder.awaitFurtherAnswers(ANSWERS_BETWEEN_STEPS);
             Fault kill = new Fault.KillNode(cluster, leader);
             steps.take(Kind.KILL_LEADER, leader + " leads and is killed", () -> {
@@ -255,6 +259,15 @@ final class RollingUpgrade implements AutoCloseable {
         recorder.awaitFurtherAnswers(ANSWERS_BETWEEN_STEPS);
         steps.take(Kind.OTHER, "the level is raised", () -> commands.upgrade(current));
         recorder.awaitFurtherAnswers(ANSWERS_BETWEEN_STEPS);
+        levelEight.requireKeptThrough(() -> {
+            if (from.level().isAtLeast(Level.THIRD)) {
+                commands.replacePaused(release, LevelEightRequests.SCHEDULE);
+            }
+            startOneOfTheRelease();
+        });
+    }
+
+    private void startOneOfTheRelease() throws InterruptedException {
         NodeId late = cluster.followers().get(0);
         steps.take(Kind.OTHER, late + " is started as a node of the release again, and has to end", () -> {
             cluster.terminate(late);

@@ -75,12 +75,8 @@ class SentCommandsIT {
                     ChatCommand.DeleteAccount.class));
 
     /** The clients send these only when they drain their queues. */
-    private static final Set<Object> AT_THE_END = Set.of(
-            ManagementOps.PURGE,
-            ScheduleOps.REMOVE_SCHEDULE,
-            ScheduleOps.LIST_SCHEDULES,
-            SqsOps.DESCRIBE,
-            ChatCommand.Query.Inbox.class);
+    private static final Set<Object> AT_THE_END =
+            Set.of(ManagementOps.PURGE, ScheduleOps.REMOVE_SCHEDULE, SqsOps.DESCRIBE, ChatCommand.Query.Inbox.class);
 
     /** @param commands each an {@link Op} of the queues, or the class of a command or query of the chat */
     private record Excuse(String reason, List<Object> commands) {

@@ -31,6 +31,24 @@ class ScheduleCheckTest {
         assertThat(violations(3, 2, 4)).singleElement().asString().contains("counted 3 pushes");
     }
 
+    @Test
+    void aPushForATimeOfAPauseAndALostPauseAreFound() {
+        Instant from = Instant.ofEpochSecond(3);
+        Instant until = Instant.ofEpochSecond(7);
+        List<ScheduleCheck.Pause> kept = List.of(new ScheduleCheck.Pause(from, until, true));
+        List<Instant> around = List.of(Instant.ofEpochSecond(2), Instant.ofEpochSecond(8));
+
+        assertThat(ScheduleCheck.duringPauses(around, kept)).isEmpty();
+        assertThat(ScheduleCheck.duringPauses(List.of(Instant.ofEpochSecond(6)), kept))
+                .singleElement()
+                .asString()
+                .contains("fired for 1970-01-01T00:00:06Z, during its pause");
+        assertThat(ScheduleCheck.duringPauses(around, List.of(new ScheduleCheck.Pause(from, until, false))))
+                .singleElement()
+                .asString()
+                .contains("has lost its pause");
+    }
+
     /** Clients push every 100 ms from second 2 to second 8, and get no answer during the outage. Second 4 has no item. */
     private static List<String> skipped(long outageFromMillis, long outageToMillis) {
         List<ScheduleCheck.Served> served = LongStream.iterate(2_000, at -> at < 8_000, at -> at + 100)

@@ -9,12 +9,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Histories are written as {@code send BODY ID [GROUP]}, {@code receive BODY ID COUNT} and {@code delete BODY}. */
+/** Histories are written as {@code send BODY ID [GROUP]}, {@code receive BODY ID COUNT}, {@code delete BODY}, {@code postpone BODY} and {@code left COUNT}. */
 class SqsCheckTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "send a x; send a x; receive a x 1; delete a",
+                "send a x; postpone a; send b y; receive b y 1; postpone b; left 2",
                 "send a x; receive a x 1; receive a x 3; delete a",
                 "send a x; send b y; receive b y 1; receive a x 2",
                 "send a x g; send b y h; receive b y 1; receive a x 1",
@@ -34,6 +35,9 @@ class SqsCheckTest {
             send a x; receive a x 1; delete a; receive a x 1     | stored twice
             send a x; receive a x 1; delete a; receive a x 2     | received after its delete
             send a x g; send b y g; receive b y 1; receive a x 1 | out of order
+            send a x; postpone a; receive a x 1                  | received during its long wait
+            send a x; postpone a; left 0                         | lost
+            send a x; postpone a; left 2                         | stored twice
             """)
     void findsTheViolationInABrokenHistory(String history, String violation) {
         assertThat(violations(history)).singleElement().asString().startsWith(violation);
@@ -49,6 +53,8 @@ class SqsCheckTest {
         return switch (words[0]) {
             case "send" -> new SqsCheck.Sent(words[1], words.length > 3 ? words[3] : "", words[2]);
             case "receive" -> new SqsCheck.Received(words[1], words[2], Integer.parseInt(words[3]));
+            case "postpone" -> new SqsCheck.Postponed(words[1]);
+            case "left" -> new SqsCheck.Left(Integer.parseInt(words[1]));
             default -> new SqsCheck.Deleted(words[1]);
         };
     }

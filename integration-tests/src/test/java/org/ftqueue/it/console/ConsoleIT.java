@@ -27,6 +27,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.client.FtqClient;
@@ -444,7 +445,13 @@ class ConsoleIT {
         assertThat(page.await("#schedules", MARKUP)).contains("every 1s", "0 9 1 1 * (Europe/Berlin)", "NO_SUCH_QUEUE");
         assertThat(page.texts("#schedules .zero"))
                 .containsExactly("unique", "time to live 10 min", "group eu", "a=" + MARKUP);
+        page.click("Pause");
+        page.await("#schedules .badge", "paused");
+        assertThat(client.schedules().join()).extracting(ScheduleInfo::paused).containsExactly(true, false);
+        assertThat(page.await("#schedules-news", "2 schedules.")).doesNotContain("failed");
         page.assertFitsEveryWindow("schedules");
+        page.click("Resume");
+        page.await("#schedules-news", "The last push of 1 failed.");
         client.removeSchedule("failing").join();
         client.removeSchedule("report").join();
         client.destroy(ticks, false).join();

@@ -24,13 +24,20 @@ class SqsGatewayCommandIT {
                 exec 3<>/dev/tcp/127.0.0.1/%d
                 printf 'GET /?Action=ListQueues HTTP/1.0\\nHost: localhost\\n\\n' >&3
                 cat <&3
+                for form in CreateQueue\\&QueueName=later SendMessage\\&QueueUrl=later\\&MessageBody=x\\&DelaySeconds=86400; do
+                  exec 3<>/dev/tcp/127.0.0.1/${line##*:}
+                  printf 'GET /?Action=%%s HTTP/1.0\\nHost: localhost\\n\\n' "$form" >&3
+                  cat <&3
+                done
                 kill "$gateway"
                 wait "$gateway"
                 """.formatted(ftq.program(), DESK.cluster().directory(), port, port));
 
         assertThat(ended.out())
                 .startsWith("http://127.0.0.1:" + port + "\nHTTP/1.1 200 OK")
-                .contains("<ListQueuesResult>");
+                .contains("<ListQueuesResult>", "<SendMessageResult>");
+        assertThat(DESK.inProcess().done("queue", "show", "later", "-o", "json"))
+                .contains("\"delayed\":1");
         assertThat(ended.err()).isEmpty();
         assertThat(ended.code()).isZero();
     }

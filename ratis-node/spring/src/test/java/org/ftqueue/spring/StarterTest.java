@@ -148,7 +148,10 @@ class StarterTest {
                             .replaceSchedule(new ScheduleDefinition(
                                     "hourly", Timetable.every(Duration.ofDays(1)), Label.of("calls"), Item.of("old")))
                             .join();
+                    ftq.client().pauseSchedule("hourly").join();
                     context.start();
+                    ftq.advance(Duration.ofHours(2));
+                    ftq.client().resumeSchedule("hourly").join();
                     ftq.advance(Duration.ofHours(3));
                     ftq.runDueJobs();
                     assertThat(context.getBean(Mailer.class).sent).hasSize(3);

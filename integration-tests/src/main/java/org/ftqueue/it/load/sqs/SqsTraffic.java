@@ -14,7 +14,7 @@ import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.load.UserThreads;
 import org.jspecify.annotations.Nullable;
 
-/** Messages on a standard and a FIFO queue throughout a run, at level 3. They are judged at the end. For one thread; methods block. */
+/** Messages on a standard and a FIFO queue throughout a run, at level 8. They are judged at the end. For one thread; methods block. */
 public final class SqsTraffic implements AutoCloseable {
     private static final int MOST_VIOLATIONS = 10;
 
@@ -54,11 +54,11 @@ public final class SqsTraffic implements AutoCloseable {
             users.forEach(this::judge);
         } catch (IllegalStateException e) {
             violations.add(Incident.of("SQS: " + e.getMessage(), e));
-            // The other checks would report the remaining messages as items that no client pushed.
-            try (FtqClient client = FtqClient.connect(options)) {
-                users.forEach(user ->
-                        client.purge(QueueRef.of(Label.of(user.queue()))).join());
-            }
+        }
+        // The other checks would report the remaining messages as items that no client pushed.
+        try (FtqClient client = FtqClient.connect(options)) {
+            users.forEach(
+                    user -> client.purge(QueueRef.of(Label.of(user.queue()))).join());
         }
     }
 

@@ -22,6 +22,11 @@ final class SqsUser implements UserThreads.User {
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(60);
     private static final int GROUPS = 3;
 
+    /** Beyond the bounds of Amazon, and longer than any run. */
+    private static final Duration LONG_WAIT = Duration.ofDays(1);
+
+    private static final int MESSAGES_PER_LONG_WAIT = 8;
+
     /** Leaves the CPU to the other clients of the run. */
     private static final int PAUSE_MILLIS = 50;
 
@@ -33,6 +38,8 @@ final class SqsUser implements UserThreads.User {
     private final List<SqsCheck.Step> history = new ArrayList<>();
     private int sent;
     private int deleted;
+    private int received;
+    private int hidden;
 
     SqsUser(String queue, List<NodeAddress> nodes) {
         this.queue = queue;
@@ -67,6 +74,10 @@ final class SqsUser implements UserThreads.User {
     private void send(String group, int times) throws InterruptedException {
         String body = "m" + ++sent;
         String fields = "\"MessageBody\":\"" + body + "\"" + (fifo ? ",\"MessageGroupId\":\"" + group + "\"" : "");
+        if (!fifo && sent % MESSAGES_PER_LONG_WAIT == 0) {
+            fields += ",\"DelaySeconds\":" + LONG_WAIT.toSeconds();
+            history.add(new SqsCheck.Postponed(body));
+        }
         UUID invocationId = UUID.randomUUID();
         for (int i = 0; i < times; i++) {
             history.add(new SqsCheck.Sent(body, group, text(call("SendMessage", fields, invocationId), "MessageId")));
@@ -101,13 +112,31 @@ final class SqsUser implements UserThreads.User {
             String body = text(message, "Body");
             history.add(new SqsCheck.Received(
                     body, text(message, "MessageId"), attribute(message, "ApproximateReceiveCount")));
-            if (deleteInTime(text(message, "ReceiptHandle"), begun)) {
+            if (!fifo && ++received % MESSAGES_PER_LONG_WAIT == 0) {
+                hide(body, text(message, "ReceiptHandle"));
+            } else if (deleteInTime(text(message, "ReceiptHandle"), begun)) {
                 history.add(new SqsCheck.Deleted(body));
                 if (!fifo && ++deleted % DELETES_PER_REPETITION == 0) {
                     // The delete of a message that has left its queue is a command of its own.
                     deleteInTime(text(message, "ReceiptHandle"), begun);
                 }
             }
+        }
+    }
+
+    /** The handle may have expired. The message is then received again, as after a late delete. */
+    private void hide(String body, String handle) throws InterruptedException {
+        Map<?, ?> answer = call(
+                "ChangeMessageVisibilityBatch",
+                "\"Entries\":[{\"Id\":\"a\",\"ReceiptHandle\":\"" + handle + "\",\"VisibilityTimeout\":"
+                        + LONG_WAIT.toSeconds() + "}]",
+                UUID.randomUUID());
+        Object failed = answer.get("Failed");
+        if (failed == null) {
+            hidden++;
+            history.add(new SqsCheck.Postponed(body));
+        } else if (!failed.toString().contains("the receipt handle has expired")) {
+            throw new IllegalStateException(queue + " refused a change of visibility: " + failed);
         }
     }
 
@@ -127,19 +156,22 @@ final class SqsUser implements UserThreads.User {
     @Override
     public void drain() throws InterruptedException {
         long begun = System.nanoTime();
-        while (storedMessages() > 0) {
+        while (count("", "NotVisible") > hidden) {
             if (System.nanoTime() - begun > DRAIN_TIMEOUT.toNanos()) {
                 throw new IllegalStateException(
                         queue + " has messages that it does not deliver", new TimeoutException());
             }
             receiveAndDelete(10, 1);
         }
+        history.add(new SqsCheck.Left(count("", "NotVisible", "Delayed")));
     }
 
-    private int storedMessages() throws InterruptedException {
+    /** Returns the sum of the queue's attributes {@code ApproximateNumberOfMessages} with these endings. */
+    private int count(String... endings) throws InterruptedException {
         Map<?, ?> answer = call("GetQueueAttributes", "\"AttributeNames\":[\"All\"]", UUID.randomUUID());
-        return attribute(answer, "ApproximateNumberOfMessages")
-                + attribute(answer, "ApproximateNumberOfMessagesNotVisible");
+        return Stream.of(endings)
+                .mapToInt(ending -> attribute(answer, "ApproximateNumberOfMessages" + ending))
+                .sum();
     }
 
     private Map<?, ?> call(String action, String fields, UUID invocationId) throws InterruptedException {
