@@ -79,7 +79,7 @@ class ForwardingTest {
 
     @Test
     void theCheckFindsAMissingDefaultMethod() {
-        assertThatThrownBy(() -> assertForwards(Greeting.class, greeting -> greeting::text, Set.of()))
+        assertThatThrownBy(() -> assertForwards(Greeting.class, Incomplete::new, Set.of()))
                 .hasMessageContaining("isPolite");
     }
 
@@ -88,6 +88,13 @@ class ForwardingTest {
 
         default boolean isPolite() {
             return false;
+        }
+    }
+
+    private record Incomplete(Greeting greeting) implements Greeting {
+        @Override
+        public String text() {
+            return greeting.text();
         }
     }
 
