@@ -11,6 +11,13 @@ from tests.once.push_table import PushTable, cells
 from tests.once.sessions import Line
 
 PLACES = ("transaction", "after_flush", "before_commit", "commit", "after_commit", "service in after_commit")
+#: Listeners that each run adds before its transaction. One with "each" stays after it has fired.
+EARLIER = ("earlier after_commit", "earlier each after_commit", "earlier each before_commit")
+
+
+def listen_earlier(target, item, place):
+    if place.startswith("earlier"):
+        event.listen(target, place.split()[-1], lambda _: item.push("next", item.text), once="each" not in place)
 
 
 def order(session, item, place, end=lambda: None):
@@ -27,7 +34,7 @@ def order(session, item, place, end=lambda: None):
         push()
     elif place == "commit":
         event.listen(session.connection(), place, push, once=True)
-    else:
+    elif place not in EARLIER:
         event.listen(session, place.split()[-1], service if " " in place else push, once=True)
     end()
 
@@ -42,6 +49,7 @@ class SqlAlchemyPushes(PushTable):
 
         def transact(item, cell, end):
             with orm.Session(engines[cell.autocommit]) as session:
+                listen_earlier(session, item, cell.place)
                 function = partial(order, session, item, cell.place, end)
                 if cell.once:
                     item.once(session, "order", function)
@@ -49,7 +57,7 @@ class SqlAlchemyPushes(PushTable):
                     with session.begin():
                         function()
 
-        table = cells(PLACES, ["item"], False) + [each for each in cells(PLACES, ["item"], True) if not each.once]
+        table = cells(PLACES + EARLIER, ["item"], False) + [each for each in cells(PLACES, ["item"], True) if not each.once]
         self.run_cells(table, transact)
         self.assert_counts(table)
         self.assert_refused("AUTOCOMMIT", lambda item: item.once(orm.Session(engines[True]), "order", self.fail))
@@ -59,11 +67,36 @@ class SqlAlchemyPushes(PushTable):
 
         async def transact(item, cell, end):
             async with AsyncSession(engine) as session:
+                listen_earlier(session.sync_session, item, cell.place)
                 await item.once(session, "order", lambda: session.run_sync(order, item, cell.place, end))
 
-        table = [each for each in cells(("before_commit", "after_commit"), ["item"], False) if each.once]
+        table = [each for each in cells(("before_commit", "after_commit", EARLIER[1]), ["item"], False) if each.once]
         self.run_cells(table, lambda *arguments: asyncio.run(transact(*arguments)))
         self.assert_counts(table)
+
+    def test_each_cell_of_a_connection_has_its_jobs(self):
+        def transact(item, cell, end):
+            with self.engine().connect() as connection:
+                listen_earlier(connection, item, cell.place)
+                item.once(connection, "order", end)
+
+        self.run_cells(table := [each for each in cells(["earlier commit"], ["item"], False) if each.once], transact)
+        self.assert_counts(table)
+
+    def test_an_earlier_listener_makes_up_for_a_run_that_has_sent_nothing(self):
+        def handler(item):
+            with orm.Session(self.engine()) as session:
+                listen_earlier(session, item, EARLIER[1])
+                item.once(session, "order", lambda: None)
+            if item.lease.delivery == 1:
+                self.client.release(item)
+            if item.lease.delivery < 3:
+                raise OSError("on purpose")
+
+        self.client.push(self.queue, "0")
+        with self.assertLogs("ftqueue"):
+            self.client.work(self.queue, handler, until_empty=True, backoff=(0.001, 0.001))
+        self.step_expect("next=0")
 
     def run_with_a_hook(self, inside=lambda session: None, afterwards=lambda item: None, **options):
         def handler(item):

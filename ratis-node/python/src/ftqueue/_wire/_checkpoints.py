@@ -78,6 +78,10 @@ def has_serial(saved: Saved, serial: int) -> bool:
     return any(first <= serial < first + count for first, count in _ranges(saved))
 
 
+def has_serials(saved: Saved) -> bool:
+    return ONCE in saved and bool(_ranges(saved))
+
+
 def with_serials(saved: Saved, serials: Iterable[int]) -> bytes:
     """Returns the next value of ONCE. The serials of one run follow each other, so they take one range."""
     flat: list[int] = []

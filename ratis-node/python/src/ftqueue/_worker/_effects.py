@@ -17,7 +17,9 @@ _POLLS_UNTIL_WARNING = 100
 class Effects:
     """Only the call that has the turn uses the public fields."""
 
-    def __init__(self) -> None:
+    def __init__(self, follows_stored_pushes: bool) -> None:
+        #: An earlier run has stored pushes whose serials the item remembers, such as those of hooks.
+        self.follows_stored_pushes = follows_stored_pushes
         #: By key and name, the scope of each call that has returned.
         self.returned: dict[tuple[str, str], Scope] = {}
         #: By name, the serials of earlier effects whose pushes only a further call can send.

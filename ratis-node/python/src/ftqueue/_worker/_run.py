@@ -24,7 +24,7 @@ from typing import Any, NamedTuple, NoReturn, Protocol, TypeVar
 
 from .. import commands
 from .._connection._failures import MisuseError
-from .._wire import _task_bodies
+from .._wire import _checkpoints, _task_bodies
 from ..commands import Command
 from ..errors import FtqError, JobInterrupted
 from ..items import Item
@@ -213,7 +213,7 @@ class Run:
     @property
     def effects(self) -> Effects:
         with self.output.lock:
-            self._effects = self._effects or Effects()
+            self._effects = self._effects or Effects(_checkpoints.has_serials(self.saved))
             return self._effects
 
     # ---- The states.

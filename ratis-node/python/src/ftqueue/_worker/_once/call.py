@@ -94,7 +94,7 @@ class _Call:
             return await self._run(run, source)
         finally:
             try:
-                self._hooks.keep(run)
+                self._hooks.settle(run, self._of_earlier_run)
             finally:
                 effects.leave(self)
                 inside_once.reset(token)
@@ -105,7 +105,8 @@ class _Call:
         if earlier and self._key is None and not any(each.failed for each in earlier.chain()):
             raise RuntimeError(f"once {self._name!r} was called twice in one run; give each effect a name of its own")
         async with drivers.opened(source) as database:
-            found = await self._commit(run, database, identity[0])
+            with self._hooks.during_call(run):
+                found = await self._commit(run, database, identity[0])
             if self._of_earlier_run and not earlier and run.cluster and run.taken_millis:
                 # That commit may have ended while this call waited.
                 await owed.adopt(run, database, found=identity)
@@ -127,7 +128,7 @@ class _Call:
         # Released versions accept this, and a view with ATOMIC_REQUESTS may call a task directly.
         if await database.is_in_transaction():
             warn_once("once was called inside a transaction; in a worker that fails the job, so call it outside atomic()")
-        async with database.transaction():
+        async with database.transaction(with_hooks=True):
             return json.loads(await self._call(database))
 
     async def _commit(self, run: Run, database: Database, key: str) -> Outcome:
@@ -147,7 +148,7 @@ class _Call:
         except MissingTableError:
             if run.policy.may_repeat:
                 raise
-        async with database.transaction():
+        async with database.transaction(with_hooks=True):
             return self._split(run, await self._record(run, database))[0]
 
     async def _with_row(self, run: Run, database: Database, row: Row) -> Outcome:
@@ -156,7 +157,7 @@ class _Call:
         while True:
             try:
                 with ExitStack() as until_committed:
-                    async with database.transaction():
+                    async with database.transaction(with_hooks=True):
                         if not await row.insert():
                             return await self._later_run(run, row)
                         made = await self._first_run(run, database, row)

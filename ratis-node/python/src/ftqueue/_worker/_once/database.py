@@ -4,7 +4,7 @@ import inspect
 import logging
 from abc import ABC, abstractmethod
 from collections.abc import AsyncIterator, Iterator, Sequence
-from contextlib import asynccontextmanager, contextmanager
+from contextlib import AbstractContextManager, asynccontextmanager, contextmanager, nullcontext
 from typing import Any, NamedTuple
 
 from ..._connection._failures import MisuseError
@@ -67,17 +67,22 @@ class Database(ABC):
     async def flush(self) -> None:  # noqa: B027
         """Writes what the library has held back while the function ran."""
 
+    def _without_hooks(self) -> AbstractContextManager[None]:
+        """Hides a commit in the block from the application's hooks."""
+        return nullcontext()
+
     @asynccontextmanager
-    async def transaction(self) -> AsyncIterator[None]:
-        """Commits unless the block raises. Raises RuntimeError after a commit that a synchronous standby may lack."""
+    async def transaction(self, with_hooks: bool = False) -> AsyncIterator[None]:
+        """Commits unless the block raises. Raises RuntimeError after a commit that a synchronous standby may lack.
+
+        Each call of `once` has one transaction `with_hooks`. Its others, such as those of the cleanup, are not the application's.
+        """
         warnings: list[str] = []
         try:
             await self._begin()
             yield
-            if self.dialect is POSTGRESQL:
-                with _listening(await self._driver(), warnings):
-                    await self._commit()
-            else:
+            listening = _listening(await self._driver(), warnings) if self.dialect is POSTGRESQL else nullcontext()
+            with listening, nullcontext() if with_hooks else self._without_hooks():
                 await self._commit()
         except BaseException:
             try:

@@ -1,8 +1,8 @@
 """Adapts the connections of DB-API, asyncpg and SQLAlchemy. It imports none of them."""
 
 import inspect
-from collections.abc import AsyncIterator, Callable, Coroutine, Mapping
-from contextlib import asynccontextmanager, suppress
+from collections.abc import AsyncIterator, Callable, Coroutine, Iterator, Mapping
+from contextlib import asynccontextmanager, contextmanager, suppress
 from functools import lru_cache, partial
 from typing import Any
 
@@ -128,12 +128,12 @@ class _DbApi(Database):
             await resolved(cursor.close())
 
     @asynccontextmanager
-    async def transaction(self) -> AsyncIterator[None]:
+    async def transaction(self, with_hooks: bool = False) -> AsyncIterator[None]:
         switch = self._autocommit_switch()
         if switch:
             await resolved(switch(False))
         try:
-            async with super().transaction():
+            async with super().transaction(with_hooks):
                 yield
         finally:
             if switch:
@@ -252,6 +252,17 @@ class _Session(_SqlAlchemy):
         begun = getattr(self.connection, "sync_session", self.connection).get_transaction()
         if begun and len({id(each[0]) for each in begun._connections.values()}) > 1:
             raise RuntimeError("once is rolled back, since its session has used two databases; give it a session with one bind")
+
+    @contextmanager
+    def _without_hooks(self) -> Iterator[None]:
+        # Each session has its own `dispatch`, which also calls the listeners of its class.
+        events = getattr(self.connection, "sync_session", self.connection).dispatch
+        listeners = events.before_commit, events.after_commit
+        events.before_commit = events.after_commit = lambda session: None
+        try:
+            yield
+        finally:
+            events.before_commit, events.after_commit = listeners
 
     async def _core(self) -> Any:
         return await resolved(self.connection.connection())

@@ -1,4 +1,7 @@
-"""The pushes that a framework's hooks make while `once` commits. They are too late for the row, and a retry skips the hooks."""
+"""The pushes that a framework's hooks make while `once` commits. They are too late for the row.
+
+A retry skips the function, and so the hooks that the function adds. A listener from before the call fires again.
+"""
 
 import logging
 from collections.abc import Iterator
@@ -19,6 +22,14 @@ class HookPushes:
         self._entries: list[Entry] = []
 
     @contextmanager
+    def during_call(self, run: Run) -> Iterator[None]:
+        """Notes what hooks add at the call's other commits, also at that of a skipped function, unless the block raises."""
+        entries: list[Entry] = []
+        with run.output.noting(entries):
+            yield
+        self._entries += entries
+
+    @contextmanager
     def at_commit(self, run: Run, database: Database) -> Iterator[None]:
         """Notes what this thread or task adds during the block, which commits the function's transaction."""
         try:
@@ -31,15 +42,17 @@ class HookPushes:
                 log.error("a job may be lost if this run of item %s fails: %s", run.id, problem)
             raise
 
-    def keep(self, run: Run) -> None:
-        """Makes them go with any end of the run, as the function's own pushes do."""
+    def settle(self, run: Run, is_repeat: bool) -> None:
+        """Makes them go with any end of the run. Drops those of a repeated call, unless no earlier run has stored any."""
         if not self._entries:
             return
         with run.output.lock:
-            # A rollback to a savepoint or another thread's checkpoint may have taken some.
+            # The function's own have left, and a rollback to a savepoint or another thread's checkpoint may have taken some.
             noted = set(self._entries)
             run.output.remove(left := [each for each in run.output.entries if each in noted])
+            if is_repeat and run.effects.follows_stored_pushes:
+                return
             for each in left:
                 run.add_committed(Committed(run.effects.next_serial(), each.commands, of_hook=True))
-        if run.policy.may_crash:
+        if left and run.policy.may_crash:
             warn_once("a commit hook of once pushes a job, which a crash can lose; push it in the function")
