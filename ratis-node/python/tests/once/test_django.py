@@ -5,6 +5,7 @@ import json
 import os
 import subprocess
 import tempfile
+import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial
@@ -25,8 +26,10 @@ from ftqueue import testing
 from ftqueue._tasks._task_worker import TaskWorker
 from ftqueue._worker import _presence
 from ftqueue._worker._once.sweeper import Sweeper
+from ftqueue._worker._run import run_of
+from ftqueue._worker._work_options import Application
 from ftqueue.django import _once, _relay_watch, current_item, once
-from tests import REPOSITORY
+from tests import LIMIT, REPOSITORY
 from tests.django_tasks.settings import DATABASES, TASKS
 from tests.once.cases import BOOK, PORTS, Cases, PostgresCases, blocking
 from tests.once.links import MYSQL, OnMySql
@@ -232,21 +235,6 @@ class PostgresTest(InDjango, PostgresCases, PushTable, TestCase):
         self.assert_counts(table, [json.loads(each)["args"][0] for each in tasks])
         self.assert_refused("transaction of its own", lambda item: transact(item, table[-1]._replace(once=True), self.fail))
 
-    def test_a_repeated_run_looks_only_into_the_aliases_with_a_table(self):
-        sql("DROP TABLE IF EXISTS ftq_once", "sqlite")
-        self.client.destroy(self.client.create("default"))
-        credit.enqueue("default")
-        call_command("ftqueue_worker", "--queue", "default", "--count", "2", "--backoff", "1ms", verbosity=0)
-        # As after a restart.
-        self.addCleanup(_once._source.cache_clear)
-        _once._source.cache_clear()
-        with mock.patch.object(_once.known, "adopt") as adopt:
-            _once.adopt(None)
-        looked_into = adopt.call_args.args[1]
-        self.assertEqual([each._alias for each in looked_into()], ["default"])
-        Sweeper(_once.databases, self.client).round()
-        self.assertEqual({each._alias for each in looked_into()} & {"pooled", "sqlite"}, {"pooled"})
-
     def test_a_task_that_the_function_enqueues_arrives_once(self):
         for job, *arguments in ((credit, "default"), (credit_async,)):
             self.reset()
@@ -393,6 +381,40 @@ class MySqlTest(InDjango, TestCase):
 
 class SqliteTest(InDjango, TestCase):
     alias = vendor = "sqlite"
+
+    def test_after_a_restart_owed_pushes_go_first_beside_an_alias_that_hangs(self):
+        answers, connected, connect = threading.Event(), [], _once._Alias.connect
+        self.addCleanup(answers.set)
+        self.addCleanup(_once._source.cache_clear)
+
+        def hanging(source, for_sweep):
+            connected.append(source._alias)
+            if source._alias == "mysql" and not answers.wait(LIMIT):
+                connected.append("a run has waited for it")
+            return connect(source, for_sweep)
+
+        def handler(item):
+            _once.adopt(run_of(item))
+            item.push("next", item.text)
+            connections.close_all()
+
+        def work():
+            with mock.patch.object(_once._Alias, "connect", hanging):
+                self.client.work(self.queue, handler, count=1, _application=Application(databases=list))
+
+        self.step_queue("gone")
+        for job in "ab":
+            self.step_run(f"{job} job(push=of-{job}) crash")
+        self.step_queue("back")
+        _once._source.cache_clear()
+        self.client.push(self.queue, "first")
+        work()
+        self.assertEqual(connected, [])
+        for job in "ab":
+            self.client.retry(self.queue, self.jobs[job])
+            work()
+        self.step_expect("next=first,of-a,a,of-b,b")
+        self.assertEqual((connected.count("mysql"), "a run has waited for it" in connected), (1, False))
 
 
 class MysqlclientTest(OnMySql, TestCase):

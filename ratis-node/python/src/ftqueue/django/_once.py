@@ -91,9 +91,8 @@ def records(backend: Options, queue: str, body: bytes, options: Mapping[str, Any
 
 
 def adopt(run: Run) -> None:
-    """An alias that no job uses may not answer, so a run skips it until the sweep has found `ftq_once` there."""
     _aliases_at_the_start()
-    known.adopt(run, lambda: [each for each in _aliases() if each.is_for_once])
+    known.adopt(run, _aliases)
 
 
 def databases() -> list[Source]:

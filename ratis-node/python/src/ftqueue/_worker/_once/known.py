@@ -8,6 +8,7 @@ import inspect
 import logging
 import math
 import os
+import threading
 import time
 import weakref
 from collections.abc import Awaitable, Callable, Iterable, Iterator
@@ -28,12 +29,15 @@ from .sources import Source
 _MOST_FROM_JOBS = 64
 #: A database that hangs or has no table must not slow the jobs that do not use it.
 _SLOW_SECONDS, _PAUSE_SECONDS = 1, 60
+#: Repeated runs wait so long, one time, for databases that jobs may never use.
+_SEARCH_SECONDS = 2.0
 #: Finding the schema of a call costs a query.
 _CHECK_SECONDS = 1
 
 Listing = Callable[[], Iterable[Source]]
 
 log = logging.getLogger("ftqueue")
+_searching = threading.Lock()
 
 
 class Given:
@@ -141,13 +145,41 @@ def logging_failure(whose: str, place: str) -> Iterator[None]:
 
 
 def adopt(run: Run, listing: Listing = given) -> None:
-    """Blocks."""
+    """Blocks. Any listing but `given` may have databases that no job uses."""
     with suppress(FtqError):
         if (listing is not given or given) and drivers.finish(None, _may_be_repeat(run, suspends=False)):
-            for source in listing():
+            for source in given() if listing is given else _with_table(run, list(listing())):
                 if (began := time.monotonic()) >= source.usable_from:
                     with logging_failure(f"item {run.id}", source.label):
                         drivers.finish(None, _adopt(run, source, began))
+
+
+def _with_table(run: Run, listed: list[Source]) -> list[Source]:
+    """Returns those that are for `once`. The others may never answer, so each is searched on a thread of its own.
+
+    The sweep cannot tell this in time: it visits one database after the other, and not in a handler process.
+    """
+    report = drivers.finish(None, owed.recent_report(run, suspends=False, named=False))
+    unknown = [each for each in listed if not each.is_for_once] if report and report.set_id else []
+    with _searching:
+        for source in unknown:
+            if (now := time.monotonic()) >= source.search_from:
+                source.search_from, source.awaited_until = math.inf, min(source.awaited_until, now + _SEARCH_SECONDS)
+                (search := threading.Thread(target=_search, args=[source], name="ftqueue-search", daemon=True)).start()
+                source.search = search
+    for source in unknown:
+        if source.search:
+            source.search.join(source.awaited_until - time.monotonic())
+    return [each for each in listed if each.is_for_once]
+
+
+def _search(source: Source) -> None:
+    async def read(table: Database) -> None:
+        await owed.heads(table, "job_key = ?", "")
+
+    with suppress(Exception):  # The sweep reports it.
+        drivers.finish(None, each_table(source, "jobs", "job_key = ?", "", read, False))
+    source.search_from = time.monotonic() + _PAUSE_SECONDS
 
 
 async def adopt_in_task(run: Run) -> None:

@@ -1,7 +1,9 @@
 """The ways to reach a database without the connection of a call."""
 
+import math
 import os
 import sys
+import threading
 import weakref
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterator
@@ -22,8 +24,12 @@ class Source(ABC):
     pid = 0
     #: The number of schemas that the log has last named.
     logged = -1
-    #: A call has used it, or the sweep has found its table.
+    #: A call has used it, or a visit has found its table.
     is_for_once = False
+    #: The last thread that has searched it for the table.
+    search: threading.Thread | None = None
+    #: When the next search may begin, and until when runs wait for one.
+    search_from, awaited_until = 0.0, math.inf
 
     def __init__(self, label: str, configured: str | None = None) -> None:
         self.label, self.configured = label, configured

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -15,11 +16,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.ftqueue.api.SentReport;
 import org.ftqueue.client.JobRun;
 import org.ftqueue.client.RunningWorkers;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.env.Clock;
+import org.ftqueue.env.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,12 +40,15 @@ final class KnownDatabases {
     /** A database that hangs must not slow the jobs that do not use it. */
     private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** Repeated runs wait so long, one time, for databases that jobs may never use. */
+    private static final long SEARCH_MILLIS = 2_000;
+
     /** Additions hold its monitor. */
     private static final List<Known> KNOWN = new CopyOnWriteArrayList<>();
 
     /** One DataSource. It is compared by identity, since a proxy may have no hash code. */
     static final class Known {
-        /** It may not answer, so no run waits for it before the sweep has found a table there. */
+        /** It may not answer, so runs look into it only when a visit has found a table there. */
         private volatile boolean mayBeUnused;
 
         private final WeakReference<DataSource> reference;
@@ -52,6 +58,9 @@ final class KnownDatabases {
         private volatile int loggedSchemas = -1;
         private volatile boolean named;
         private volatile long usableFromNanos = Clock.system().monotonicNanos();
+
+        /** Guarded by this. */
+        private @Nullable CompletableFuture<Void> search;
 
         private Known(DataSource database) {
             this.reference = new WeakReference<>(database);
@@ -91,6 +100,29 @@ final class KnownDatabases {
             if (exists) {
                 visit.accept(database);
             }
+        }
+
+        private boolean isForOnce() {
+            return !mayBeUnused || own != null;
+        }
+
+        /**
+         * Begins one visit on a thread of its own, since the sweep may still wait for another database. The result completes with that
+         * visit, or else {@link #SEARCH_MILLIS} after the first call.
+         */
+        private synchronized CompletableFuture<Void> search() {
+            if (search == null) {
+                Runnable visit = () -> {
+                    try {
+                        forEachTable("job_key = ?", "", table -> {});
+                    } catch (SQLException | RuntimeException reportedByTheSweep) {
+                        // The sweep also tries again.
+                    }
+                };
+                search = CompletableFuture.runAsync(visit, task -> DaemonThreads.start("ftq-once-search", task))
+                        .completeOnTimeout(null, SEARCH_MILLIS, TimeUnit.MILLISECONDS);
+            }
+            return search;
         }
 
         /** Returns whether the program's next start will know this table through it, before any job. Blocks. */
@@ -199,14 +231,25 @@ final class KnownDatabases {
     private static void adopt(WorkItem item) {
         JobRun run = JobRun.of(item);
         attempt(item, () -> {
-            if (!KNOWN.isEmpty()
-                    && run.hasReliableKey()
-                    && run.mayBeRepeat(run.states().recentReport())) {
-                all().stream()
-                        .filter(known -> !known.mayBeUnused || known.own != null)
-                        .forEach(known -> adopt(item, known));
+            if (KNOWN.isEmpty() || !run.hasReliableKey()) {
+                return;
+            }
+            Optional<SentReport> report = run.states().recentReport();
+            if (run.mayBeRepeat(report)) {
+                if (report.filter(cluster -> cluster.setId() != 0).isPresent()) {
+                    awaitSearches();
+                }
+                all().stream().filter(Known::isForOnce).forEach(known -> adopt(item, known));
             }
         });
+    }
+
+    private static void awaitSearches() {
+        CompletableFuture.allOf(all().stream()
+                        .filter(known -> !known.isForOnce())
+                        .map(Known::search)
+                        .toArray(CompletableFuture<?>[]::new))
+                .join();
     }
 
     private static void adopt(WorkItem item, Known known) {

@@ -165,7 +165,7 @@ public final class Once {
     }
 
     /**
-     * As {@link #addDatabase}, for a database that jobs may never use. Runs skip it until the sweep has found a table there. For
+     * As {@link #addDatabase}, for a database that jobs may never use. Runs skip it until a visit has found a table there. For
      * FTQueue's own libraries, not for applications.
      */
     public static void addForSweep(DataSource database, String... schemas) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import javax.sql.DataSource;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.JobRun;
 import org.ftqueue.client.RunningWorkers;
 import org.ftqueue.client.WorkHandler;
@@ -185,6 +187,45 @@ class AdoptionTest {
             Once.removeDatabase(further.source);
         }
         assertThat(looked).isCompletedWithValue(expected);
+    }
+
+    @Test
+    void afterARestartOwedPushesGoFirstBesideADatabaseThatHangs() throws Exception {
+        Database hanging = new Database("hanging");
+        Database before = new Database("restarted");
+        Database after = new Database("restarted");
+        OnceScenario.prepare(before.real);
+        Once.removeDatabase(before.real);
+        CompletableFuture<Void> answers = new CompletableFuture<>();
+        hanging.beforeConnection = answers::join;
+        Once.addForSweep(hanging.source);
+        try (FullNode node = new FullNode("jobs", "next")) {
+            FtqClient client = node.client();
+            client.push(QueueRef.of(Label.of("jobs")), List.of(Item.of("a"))).join();
+            WorkHandler handler = item -> {
+                if (item.deliveries() == 1) {
+                    loseAnswer(before, item, "owed", AdoptionTest::commitNow);
+                    // A new process knows no more than this, and its sweep waits for the other database.
+                    Once.removeDatabase(before.source);
+                    Once.addForSweep(after.source);
+                    throw new SQLException("on purpose");
+                }
+                item.push("next", "plain");
+            };
+            WorkOptions options = WorkOptions.of("jobs").withDelays(Duration.ZERO, Duration.ZERO);
+            Worker worker = client.work(options, handler);
+            try (worker) {
+                assertThat(client.pop(QueueRef.of(Label.of("next")), 9, Duration.ofSeconds(30))
+                                .join())
+                        .map(body -> new String(body, StandardCharsets.UTF_8))
+                        .containsExactly("owed", "plain");
+                answers.complete(null);
+            }
+        } finally {
+            answers.complete(null);
+            Once.removeDatabase(hanging.source);
+            Once.removeDatabase(after.source);
+        }
     }
 
     @Test
