@@ -232,7 +232,7 @@ class Settlement:
         attempts.untold = False
         own = run.progress or Progress(*json.loads(run.saved.get(_checkpoints.PROGRESS, b'[0,null,""]')))
         report = commands.progress(
-            run.item, own.done, own.total, f"run {run.item.lease.delivery} is done, but cannot push: {why}"
+            run.item, own.done, own.total, f"the run with lease {run.item.lease} is done, but cannot push: {why}"
         )
         self._engine.execute(report, lease_from=run.lease_from).add_done_callback(answered)
 

@@ -22,6 +22,7 @@ import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GroupCommand;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -36,6 +37,7 @@ import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rate;
 import org.ftqueue.statemachine.Replica;
+import org.ftqueue.wire.ResultWait;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -250,7 +252,7 @@ class DiagnosisTest {
         Progress progress = stage.queues.items().get(0).progress().orElseThrow();
         assertThat(progress.done()).isEqualTo(7);
         assertThat(progress.total()).isEqualTo(OptionalLong.of(9));
-        assertThat(progress.text()).startsWith("run 1 is done, but cannot push: ");
+        assertThat(progress.text()).startsWith("the run with lease 1-0-1 is done, but cannot push: ");
 
         stage.queues.limit("results", 9);
         stage.watch(6 * SECOND);
@@ -278,6 +280,21 @@ class DiagnosisTest {
         stage.work(HOUR).watch(80 * SECOND);
 
         assertThat(stage.diagnosis("admin").cause()).isEqualTo("running");
+    }
+
+    @Test
+    void norIsThatOfADeadLetterWhoseDeliveriesBeginAgain() {
+        Stage stage = new Stage().push(1).reportEvery(HOUR);
+        Lease first = new Lease(1, 0, 1);
+        stage.apply(JobCommand.Checkpoint.of(first, ResultWait.progress(Optional.empty(), first, "it is full")));
+        assertThat(stage.diagnosis("admin").cause()).isEqualTo("pushRefused");
+
+        ItemId id = stage.queues.items().get(0).id();
+        stage.apply(new QueueCommand.Reject(first)).apply(new QueueCommand.RetryItems(QUEUE, List.of(id)));
+        stage.work(HOUR).watch(SECOND);
+
+        assertThat(stage.queues.items().get(0).deliveries()).isEqualTo(1);
+        assertThat(stage.diagnosis("admin").cause()).isEqualTo("failing");
     }
 
     @Test

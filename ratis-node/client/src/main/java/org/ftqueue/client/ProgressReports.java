@@ -43,7 +43,7 @@ final class ProgressReports {
 
     /** Tells the cluster why the results of the finished run wait. Without a progress of this run, the numbers are {@code earlier}. */
     synchronized void reportWait(Optional<Progress> earlier, String refusal) {
-        offer(ResultWait.progress(Optional.ofNullable(own).or(() -> earlier), lease.delivery(), refusal));
+        offer(ResultWait.progress(Optional.ofNullable(own).or(() -> earlier), lease, refusal));
     }
 
     /** Returns whether the handler has reported any. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueuedItem.Holder;
 import org.ftqueue.statemachine.queue.items.Deadline;
 import org.ftqueue.statemachine.queue.items.Due;
@@ -85,7 +86,8 @@ final class ItemSample {
             return;
         }
         CheckpointField field = StoredCheckpoints.of(item, listing.store());
-        Optional<String> told = field.progress().flatMap(progress -> ResultWait.refusal(progress, item.deliveries()));
+        Lease lease = new Lease(queue.id(), item.number(), item.deliveries());
+        Optional<String> told = field.progress().flatMap(progress -> ResultWait.refusal(progress, lease));
         if (told.isEmpty()) {
             reports += field.checksum();
         } else if (refusedNumber == StoredItem.NO_NUMBER) {
