@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.ftqueue.Slow;
 import org.ftqueue.api.HostAndPort;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.client.NodeAddress;
@@ -68,6 +69,18 @@ class RelayTest {
     @Test
     void theOtherNodeAnswers() {
         assertThat(askThroughN1(cluster.address(ThreeNodes.N2)).join().id()).isEqualTo(ThreeNodes.N2);
+    }
+
+    @Test
+    void theOtherNodeListsItsQueuesWithTheirDiagnosis() {
+        cluster.patientClient().create(Label.of("jobs")).join();
+        NodeAddress other = throughN1(cluster.address(ThreeNodes.N2));
+
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(
+                                NodeProbe.queues(other, 0, Waits.TIMEOUT).join().queues())
+                        .singleElement()
+                        .matches(queue -> queue.traffic().diagnosis().isPresent()));
     }
 
     @Test

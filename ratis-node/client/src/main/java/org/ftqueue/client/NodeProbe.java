@@ -19,6 +19,8 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.RaftTransport;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
@@ -38,6 +40,7 @@ import org.ftqueue.wire.StatusCodec;
 import org.ftqueue.wire.TransportCodec;
 import org.ftqueue.wire.WorkerList;
 import org.ftqueue.wire.WorkerListCodec;
+import org.ftqueue.wire.queue.QueueOps;
 
 /**
  * Asks one certain node something, on a connection of its own. Fails with {@link RejectedException} if there is no trust between
@@ -117,6 +120,17 @@ public final class NodeProbe {
                         welcome.node(),
                         answer.position().index(),
                         AccessCodec.decodeRevokedCertificates(answer.reply())));
+    }
+
+    /** Reads from the replica of one node the next page of the queues that the caller may read. It needs no leader. */
+    public static CompletableFuture<QueueDetails.Page> queues(NodeAddress node, int afterId, Duration timeout) {
+        byte[] query = QueueOps.encode(new Query.DescribeAll(new Query.ListQueues("*", afterId, Query.MAX_PAGE)));
+        return ask(
+                ClientThreads.SOCKETS,
+                node,
+                timeout,
+                welcome -> new ClientFrame.StaleRead(CORRELATION, Machine.QUEUE, query),
+                (welcome, answer) -> QueueOps.DESCRIBE_ALL.decodeReply(answer.reply()));
     }
 
     /** The digests that the node took at this index; {@link RejectedException} while it has none. */

@@ -21,6 +21,7 @@ import picocli.CommandLine.Command;
             "Show a summary of the cluster: its leader, nodes and queues. Exit code 4 if there is no leader.",
             "This is the status that the nodes report; 'ftq cluster health' tests whether they have a quorum.",
             "A node that is cut off from the leader is named on standard error, or as 'unheard' in JSON.",
+            "If queues are stuck, a last line below the table counts them, also on standard error.",
             "Plain output has seven columns, separated by tabs: cluster, leader, term, answering, nodes, queues,",
             "items. For a sequencer group they are group, standing, turn, answering, members, queues, items;",
             "exit code 4 unless all of its members take part."
@@ -59,6 +60,7 @@ public final class StatusCommand extends ShellCommand {
                 Field.onlyData("unheard", new Cell.Names(Unheard.of(view).names()))));
         CutOffNodes.remark(view, shell);
         ReportedTransport.remark(view, shell);
+        StuckQueueCount.remark(view, shell);
         return view.leader().isPresent() ? ExitCode.APPLIED : ExitCode.UNAVAILABLE;
     }
 }

@@ -1,0 +1,67 @@
+package org.ftqueue.shell.command.cluster;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import org.ftqueue.api.Diagnosis;
+import org.ftqueue.api.QueueDetails;
+import org.ftqueue.client.NodeAddress;
+import org.ftqueue.client.NodeProbe;
+import org.ftqueue.env.Clock;
+import org.ftqueue.shell.environment.ClusterView;
+import org.ftqueue.shell.invocation.Invocation;
+
+/** Counts the stuck queues that the caller may read. It asks the leader's replica, which needs no majority, and it fails no command. */
+final class StuckQueueCount {
+    private StuckQueueCount() {}
+
+    /** Writes one line below a table if a queue is stuck. Blocks for at most twice the timeout of one node. */
+    static void remark(ClusterView view, Invocation shell) {
+        if (!shell.output().forPeople() || view.leader().isEmpty()) {
+            return;
+        }
+        long endNanos = Clock.system().monotonicNanos() + 2 * shell.patience().toNanos();
+        view.members().stream()
+                .filter(member -> member.status().equals(view.leader()))
+                .findFirst()
+                .flatMap(leader -> line(afterId -> page(leader.address(), afterId, endNanos)))
+                .ifPresent(shell.output()::remark);
+    }
+
+    private static Optional<QueueDetails.Page> page(NodeAddress leader, int afterId, long endNanos) {
+        long leftNanos = endNanos - Clock.system().monotonicNanos();
+        return leftNanos <= 0
+                ? Optional.empty()
+                : NodeProbe.queues(leader, afterId, Duration.ofNanos(leftNanos))
+                        .handle((page, unanswered) -> Optional.ofNullable(page))
+                        .join();
+    }
+
+    /**
+     * Returns the line; empty if no queue is known to be stuck.
+     *
+     * @param pages reads the queues after an id; empty if there is no answer
+     */
+    static Optional<String> line(IntFunction<Optional<QueueDetails.Page>> pages) {
+        long stuck = 0;
+        QueueDetails.Page last = new QueueDetails.Page(List.of(), 0, true);
+        while (last.more()) {
+            QueueDetails.Page next = pages.apply(last.lastId()).orElse(null);
+            if (next == null) {
+                break;
+            }
+            List<Diagnosis> diagnoses = next.queues().stream()
+                    .flatMap(queue -> queue.traffic().diagnosis().stream())
+                    .toList();
+            if (diagnoses.size() < next.queues().size()) {
+                // A node before 0.9.0 has none on further pages either.
+                break;
+            }
+            stuck += diagnoses.stream().filter(Diagnosis::isStuck).count();
+            last = next;
+        }
+        String count = (last.more() ? "at least " : "") + stuck + (stuck == 1 ? " queue is" : " queues are");
+        return stuck == 0 ? Optional.empty() : Optional.of(count + " stuck; 'ftq doctor' says why");
+    }
+}
