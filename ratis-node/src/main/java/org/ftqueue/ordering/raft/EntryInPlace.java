@@ -1,14 +1,19 @@
 package org.ftqueue.ordering.raft;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteOutput;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.ftqueue.wire.LogEntryCodec;
 import org.ftqueue.wire.LogEntryCodec.LogEntry;
 
-/** Reads an entry where it lies in Ratis' memory, without a copy: bytes that lie in one piece write themselves in one piece. */
-final class EntryInPlace extends OutputStream {
+/**
+ * Reads an entry where it lies in Ratis' memory, without a copy: bytes that lie in one array write themselves in one piece. An
+ * {@code OutputStream} would get a copy of them.
+ */
+final class EntryInPlace extends ByteOutput {
     private final int length;
     private LogEntry entry;
 
@@ -20,7 +25,7 @@ final class EntryInPlace extends OutputStream {
     static LogEntry decode(ByteString bytes) {
         EntryInPlace place = new EntryInPlace(bytes.size());
         try {
-            bytes.writeTo(place);
+            UnsafeByteOperations.unsafeWriteTo(bytes, place);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -28,12 +33,23 @@ final class EntryInPlace extends OutputStream {
     }
 
     @Override
-    public void write(byte[] bytes, int offset, int count) {
+    public void writeLazy(byte[] bytes, int offset, int count) {
         if (count == length) {
             entry = LogEntryCodec.decode(bytes, offset, count);
         }
     }
 
+    // Bytes in any other form are copied by decode.
+
     @Override
-    public void write(int oneOfMany) {}
+    public void writeLazy(ByteBuffer part) {}
+
+    @Override
+    public void write(byte[] part, int offset, int count) {}
+
+    @Override
+    public void write(ByteBuffer part) {}
+
+    @Override
+    public void write(byte part) {}
 }

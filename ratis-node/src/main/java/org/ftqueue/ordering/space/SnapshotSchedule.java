@@ -24,8 +24,14 @@ public final class SnapshotSchedule {
     /** Bytes of log for each byte that the state has grown, from which on a snapshot is worth it; up to half a byte more. */
     private static final double LOG_FOR_GROWTH = 1.5;
 
-    /** With this much in chunks, a snapshot comes after at most this much log, or after twice its own length. */
+    /** With this much in chunks, a snapshot of a small state comes after at most this much log. */
     static final long BESIDE_CHUNKS_BYTES = 64 * DiskSpace.MEBIBYTE;
+
+    /** A snapshot writes the items in the heap again, and hashes them. So it waits for this multiple of the state in log. */
+    private static final int LOG_FOR_SNAPSHOT = 8;
+
+    /** Bounds that multiple, and so the replay at a restart, unless twice the last snapshot's length is more. */
+    private static final long MOST_BESIDE_CHUNKS_BYTES = 256 * DiskSpace.MEBIBYTE;
 
     /** About ten times what it takes to write an index entry. */
     private static final long PAUSE_NANOS_PER_INDEX_ENTRY = 50_000;
@@ -39,7 +45,7 @@ public final class SnapshotSchedule {
     private final LongSupplier heldBytes;
     private final LongSupplier chunkBytes;
     private final double logForGrowth;
-    private final long everyBytesBesideChunks;
+    private final double partBesideChunks;
 
     private long everyBytes;
     private long entries;
@@ -80,7 +86,7 @@ public final class SnapshotSchedule {
         this.entries = (long) (ahead * everyEntries);
         this.heldBytes = heldBytes;
         this.chunkBytes = chunkBytes;
-        this.everyBytesBesideChunks = (long) ((1 - ahead / 4) * BESIDE_CHUNKS_BYTES);
+        this.partBesideChunks = 1 - ahead / 4;
         this.logForGrowth = LOG_FOR_GROWTH + ahead / 2;
         this.aheadBytes = (long) (ahead * everyBytes);
         this.sinceNanos = clock.monotonicNanos() - (long) (ahead * everyNanos);
@@ -118,10 +124,14 @@ public final class SnapshotSchedule {
 
     private boolean isLogLong(boolean pausing) {
         return bytes + aheadBytes >= disk.mostLogBytes()
-                || !pausing
-                        && bytes >= Math.max(everyBytesBesideChunks, 2 * lastBytes)
-                        && chunkBytes.getAsLong() >= BESIDE_CHUNKS_BYTES
+                || !pausing && bytes >= everyBytesBesideChunks() && chunkBytes.getAsLong() >= BESIDE_CHUNKS_BYTES
                 || bytes + aheadBytes >= everyBytes && bytes >= logForGrowth * growth();
+    }
+
+    private long everyBytesBesideChunks() {
+        long worthBytes = Math.min(LOG_FOR_SNAPSHOT * heldBytes.getAsLong(), MOST_BESIDE_CHUNKS_BYTES);
+        long bounded = Math.max(BESIDE_CHUNKS_BYTES, worthBytes);
+        return Math.max((long) (partBesideChunks * bounded), 2 * lastBytes);
     }
 
     /** Of a snapshot that this process did not write, only the length is known. */

@@ -79,11 +79,14 @@ class SnapshotScheduleTest {
         apply(schedule, 1, MEBIBYTE);
         written(schedule);
 
-        schedule.last(40 * MEBIBYTE);
-        apply(schedule, 79, MEBIBYTE);
-        assertThat(schedule.due(false)).isFalse();
-        apply(schedule, 1, MEBIBYTE);
-        written(schedule);
+        for (int[] lengthAndLog : new int[][] {{20, 160}, {40, 256}, {200, 400}}) {
+            heldBytes = lengthAndLog[0] * (long) MEBIBYTE;
+            schedule.last(heldBytes);
+            apply(schedule, lengthAndLog[1] - 1, MEBIBYTE);
+            assertThat(schedule.due(false)).isFalse();
+            apply(schedule, 1, MEBIBYTE);
+            written(schedule);
+        }
     }
 
     @Test
