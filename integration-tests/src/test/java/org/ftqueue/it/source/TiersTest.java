@@ -31,6 +31,7 @@ class TiersTest {
             Map.entry("/HaltStepsIT.java", "/HaltIT.java"),
             Map.entry("/ImageIT.java", "/ImageBuildTest.java"),
             Map.entry("/JobMutantsTest.java", "/QueueModelTest.java"),
+            Map.entry("/LargePushesIT.java", "/LargeFramesTest.java"),
             Map.entry("/LargestItemsIT.java", "/BacklogIT.java"),
             Map.entry("/PausedLeaderIT.java", "/FaultsIT.java"),
             Map.entry("/PipelineIT.java", "/WorkerIT.java"),

@@ -43,6 +43,11 @@ public final class FrameAssembler {
         return end - start;
     }
 
+    /** Returns the length that the incomplete frame announces, or 0 if that has not arrived; after {@link #drain}. */
+    public int announcedBytes() {
+        return end - start < 4 ? 0 : WireReader.i32(bytes, start);
+    }
+
     /** What it holds, used or not. */
     int capacity() {
         return bytes.length;

@@ -41,8 +41,8 @@ import org.ftqueue.wire.WireWriter;
  * One client, or one node that forwards. Confined to the connection's thread but for each {@link Reply}, which engines
  * give from theirs: replies are collected and sent together.
  *
- * <p>Bounded: a client that does not read its answers, or has {@link #MAX_OUTSTANDING} requests on the way, is not read
- * from until that changes. While {@link #MAX_UNSENT_BYTES} wait for it, what it asked for is to be asked for again.
+ * <p>Bounded: a client that does not read its answers, has {@link #MAX_OUTSTANDING} requests on the way, or waits for a turn of
+ * {@link LargeFrames}, is not read from until that changes. While {@link #MAX_UNSENT_BYTES} wait for it, what it asked for is to be asked for again.
  */
 final class BinaryConnection implements Connection.Handler {
     private static final int MAX_OUTSTANDING = 16_384;
@@ -63,6 +63,7 @@ final class BinaryConnection implements Connection.Handler {
     private final ClusterChanges changes;
     private final KeyCheck keys;
     private final Relays relays;
+    private final LargeFrames largeFrames;
     private final Set<BinaryConnection> connections;
 
     private final FrameAssembler assembler = new FrameAssembler();
@@ -89,6 +90,7 @@ final class BinaryConnection implements Connection.Handler {
     private InboxPushes inboxes;
     private StateDownload download;
     private HelloExchange helloExchange;
+    private LargeFrames.OfConnection large;
 
     /** Null unless the client has asked for one. */
     private Relay relay;
@@ -114,12 +116,14 @@ final class BinaryConnection implements Connection.Handler {
             ClusterChanges changes,
             KeyCheck keys,
             Relays relays,
+            LargeFrames largeFrames,
             Set<BinaryConnection> connections) {
         this.node = node;
         this.router = router;
         this.changes = changes;
         this.keys = keys;
         this.relays = relays;
+        this.largeFrames = largeFrames;
         this.connections = connections;
     }
 
@@ -130,6 +134,7 @@ final class BinaryConnection implements Connection.Handler {
         connection = opened;
         identify(Origin.of(opened));
         download = new StateDownload(node.self(), node.copies(), opened.thread(), line -> router.changed(origin, line));
+        large = largeFrames.open(opened.thread(), this::readIfRoom, this::leadershipChanged);
         connections.add(this);
         helloExchange = new HelloExchange(node, keys, opened, this::welcome, this::goodbye);
     }
@@ -174,6 +179,9 @@ final class BinaryConnection implements Connection.Handler {
             goodbye(Reason.MALFORMED, e.getMessage());
         }
         connection.unfinished(assembler.unfinishedBytes());
+        if (welcomed && !nodeLink && !closing) {
+            large.announced(assembler.announcedBytes());
+        }
         flush();
         readIfRoom();
     }
@@ -199,6 +207,7 @@ final class BinaryConnection implements Connection.Handler {
         closing = true;
         connections.remove(this);
         helloExchange.end();
+        large.frameEnded();
         awaits.cancelAll();
         workers.close();
         inboxes.cancelAll();
@@ -211,10 +220,13 @@ final class BinaryConnection implements Connection.Handler {
     // ---- frames from the client
 
     private void frame(WireReader in) {
-        if (closing) {
-            return;
+        if (!closing) {
+            handle(FrameCodec.decodeClient(in));
         }
-        ClientFrame frame = FrameCodec.decodeClient(in);
+        large.frameEnded();
+    }
+
+    private void handle(ClientFrame frame) {
         if (welcomed) {
             workers.received(frame);
         }
@@ -377,10 +389,10 @@ final class BinaryConnection implements Connection.Handler {
             return;
         }
         outstanding++;
-        router.route(
-                submit.envelope(),
-                origin,
-                new Reply(submit.correlation(), submit.envelope().kind() == Envelope.Kind.READ, true, submit.lazy()));
+        Reply reply =
+                new Reply(submit.correlation(), submit.envelope().kind() == Envelope.Kind.READ, true, submit.lazy());
+        reply.turn = large.submitted(submit.envelope());
+        router.route(submit.envelope(), origin, reply);
     }
 
     private void forward(ClientFrame.Forward forward) {
@@ -486,6 +498,9 @@ final class BinaryConnection implements Connection.Handler {
         private final boolean lazy;
         private Outcome outcome;
 
+        /** Null unless the request has a turn of {@link LargeFrames}. */
+        private Consumer<Outcome> turn;
+
         /** @param toRead whether the request changes nothing, so that it can be asked again */
         Reply(long correlation, boolean toRead) {
             this(correlation, toRead, true, false);
@@ -522,6 +537,9 @@ final class BinaryConnection implements Connection.Handler {
         @Override
         public void accept(Outcome known) {
             outcome = known;
+            if (turn != null) {
+                turn.accept(known);
+            }
             if (known instanceof Outcome.Applied applied) {
                 OutputBudget.ofProcess().holds(applied.reply().length);
             }
@@ -579,7 +597,7 @@ final class BinaryConnection implements Connection.Handler {
 
     private void readIfRoom() {
         slow = isSlow();
-        connection.read(!connection.congested() && outstanding < MAX_OUTSTANDING);
+        connection.read(!connection.congested() && outstanding < MAX_OUTSTANDING && !large.isWaiting());
     }
 
     /** Tells who leads. Any thread. */

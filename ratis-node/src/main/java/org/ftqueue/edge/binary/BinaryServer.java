@@ -1,6 +1,7 @@
 package org.ftqueue.edge.binary;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ftqueue.edge.ClusterChanges;
@@ -35,8 +36,9 @@ public final class BinaryServer implements Listener {
     @Override
     public void listen(ServerSockets sockets, String host, int port) throws IOException {
         Relays relays = new Relays(sockets, node);
+        LargeFrames large = new LargeFrames(() -> node.leader().leader().equals(Optional.of(node.self())));
         listener = sockets.listen(
-                host, port, () -> new BinaryConnection(node, router, changes, keys, relays, connections));
+                host, port, () -> new BinaryConnection(node, router, changes, keys, relays, large, connections));
     }
 
     /** How many clients and forwarding nodes are connected. Any thread. */

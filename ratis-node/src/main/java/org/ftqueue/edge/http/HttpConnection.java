@@ -4,12 +4,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
+import org.ftqueue.edge.BodyTurns;
 import org.ftqueue.env.Connection;
 import org.ftqueue.env.EventThread;
 
 /** One client, whose requests are answered one after the other. Confined to the connection's thread. */
 final class HttpConnection implements Connection.Handler {
     private static final long LOOK_MILLIS = 100;
+
+    /** A large body waits so long for its turn. */
+    private static final long TURN_WAIT_MILLIS = 5_000;
 
     private final HttpConnections all;
     private final HttpLimits limits;
@@ -154,7 +158,8 @@ final class HttpConnection implements Connection.Handler {
 
     private void paceLargeBody() {
         if (turn.isEmpty() && Math.max(codec.announcedBytes(), codec.bodyBytes()) >= BodyTurns.LARGE_BYTES) {
-            turn = Optional.of(turns.request(codec.announcedBytes(), connection.thread(), this::work));
+            turn = Optional.of(
+                    turns.request(codec.announcedBytes(), TURN_WAIT_MILLIS, connection.thread(), this::work));
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.ftqueue.edge.BodyTurns;
 import org.ftqueue.env.Connection;
 
 /** The open connections of one HTTP port, bounded in number. They all live on one event thread; only {@link #count} is for others. */
@@ -58,7 +59,7 @@ public final class HttpConnections {
     public HttpConnections(HttpLimits limits, Supplier<Responder> responders) {
         this.limits = limits;
         this.responders = responders;
-        this.turns = new BodyTurns(limits.pacedBytes());
+        this.turns = new BodyTurns(limits::pacedBytes);
     }
 
     /** Returns the handler for a connection that was just accepted. */

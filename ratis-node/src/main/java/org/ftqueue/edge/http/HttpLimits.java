@@ -9,7 +9,7 @@ package org.ftqueue.edge.http;
  * @param requestMillis time to begin the first request, and to complete each; see {@link #BODY_BYTES_PER_MILLI}
  * @param lingerMillis  after a refusal, input is discarded until it pauses for this long, since closing would reset the connection
  *     before a client that still sends has read the refusal; 0 to close at once
- * @param pacedBytes    total size of the large bodies that are read and answered at once; see {@link BodyTurns}
+ * @param pacedBytes    total size of the large bodies that are read and answered at once; see {@link org.ftqueue.edge.BodyTurns}
  */
 public record HttpLimits(
         int connections, int bodyBytes, long idleMillis, long requestMillis, long lingerMillis, long pacedBytes) {

@@ -77,7 +77,9 @@ final class LoadShedder {
         boolean late = waitedNanos >= LONGEST_WAIT_NANOS;
         boolean deep = numbered && envelope.number() - envelope.acknowledgedThrough() > FAIR_COMMANDS;
         boolean tooMuchWork = deep ? workNanos >= ENOUGH_WORK_NANOS : late && workNanos >= LONGEST_WAIT_NANOS;
-        long mostBytes = late ? MANY_BYTES : MAX_WAITING_BYTES;
+        // Only a deep pipeline shrinks after a refusal. Other clients would send the same bytes again, and slow the
+        // leader further.
+        long mostBytes = late && deep ? MANY_BYTES : MAX_WAITING_BYTES;
         if (!deep && envelope.command().length < SHORT_BYTES) {
             // It has its turn before the large ones that fill the limit.
             mostBytes = MAX_WAITING_BYTES + MAX_WAITING_BYTES / 4;

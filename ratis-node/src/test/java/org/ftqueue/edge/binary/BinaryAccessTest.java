@@ -109,6 +109,7 @@ class BinaryAccessTest {
                     change -> CompletableFuture.completedFuture(new Outcome.Applied(Position.NONE, new byte[0])),
                     new KeyCheck(node, router),
                     new Relays(UNUSED, node),
+                    new LargeFrames(() -> true),
                     new HashSet<>());
             wire.caller = caller;
             connection.opened(wire);

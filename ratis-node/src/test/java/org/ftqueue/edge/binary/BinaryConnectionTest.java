@@ -53,6 +53,7 @@ class BinaryConnectionTest {
                 },
                 new KeyCheck(node, router),
                 new Relays(UNUSED, node),
+                new LargeFrames(() -> true),
                 new HashSet<>());
     }
 

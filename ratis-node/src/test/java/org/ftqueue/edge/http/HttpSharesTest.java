@@ -3,7 +3,6 @@ package org.ftqueue.edge.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -14,7 +13,7 @@ import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
 import org.junit.jupiter.api.Test;
 
-/** One caller cannot take the memory, the turns or the connections of a port from the others. */
+/** One caller cannot take the memory or the connections of a port from the others. */
 class HttpSharesTest {
     private final VirtualThread thread = new VirtualThread(new VirtualClock());
 
@@ -28,18 +27,6 @@ class HttpSharesTest {
         codec.add(chunks.getBytes(StandardCharsets.US_ASCII));
 
         assertThat(codec.heldBytes()).isEqualTo(chunks.length());
-    }
-
-    @Test
-    void stalledLargeBodiesDelayASmallerOneByOneTurn() {
-        BodyTurns turns = new BodyTurns(3 << 20);
-        for (int i = 0; i < 8; i++) {
-            turns.request(8 << 20, thread, () -> {});
-        }
-        BodyTurns.Turn small = turns.request(100_000, thread, () -> {});
-        thread.pass(Duration.ofMillis(BodyTurns.TURN_MILLIS));
-
-        assertThat(small.isWaiting()).isFalse();
     }
 
     private record Owned(String owner) implements HttpConnections.Responder {

@@ -106,6 +106,18 @@ class OverloadTest extends BatcherRig {
     }
 
     @Test
+    void aLongWaitOfLargeCommandsRefusesOnlyDeepPipelines() {
+        for (int session = 100; session < 124; session++) {
+            add(request(session, 1, 1_000_000));
+        }
+        nanos = LoadShedder.LONGEST_WAIT_NANOS;
+
+        assertThat(add(request(2, 1, 1_000_000))).isNotDone();
+        assertThat(add(request(3, LoadShedder.FAIR_COMMANDS + 1, 1_000_000)).getNow(null))
+                .hasFieldOrPropertyWithValue("reason", Reason.BUSY);
+    }
+
+    @Test
     void aPauseWithFewRequestsRefusesNone() {
         addSmall(100);
         nanos = 10 * LoadShedder.LONGEST_WAIT_NANOS;
