@@ -2,17 +2,29 @@ package org.ftqueue.it;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The commands that a Markdown file tells its readers to type: what stands in blocks fenced as {@code sh}. */
+/**
+ * The commands that a Markdown file tells its readers to type. An {@code sh} block has only commands. A {@code console} block has
+ * commands after {@code $}, lines for the prompt after {@code ftq>}, and their output. A {@code text} block that begins with
+ * {@code # NAME.ftq} is a file to save.
+ */
 record ReadmeCommands(List<Block> blocks) {
-    private static final Pattern OPEN = Pattern.compile("\\s*```sh\\s*");
+    private static final Pattern OPEN = Pattern.compile("\\s*```(sh|console|text)\\s*");
+    private static final Pattern FILE = Pattern.compile("# (\\S+\\.ftq)");
+    private static final String COMMAND = "$ ";
+    private static final String PROMPT = "ftq> ";
     private static final Pattern CLOSE = Pattern.compile("\\s*```\\s*");
     private static final Pattern WHOLE_BUILD = Pattern.compile("^\\s*mvn\\b.*\\bverify\\b.*");
     private static final String NOT_RUN = "# not run by the test: ";
 
-    /** @param line number of the first line of the block in the file */
-    record Block(int line, List<String> commands) {
+    /**
+     * @param line   number of the first line of the block in the file
+     * @param output lines that the commands must print in this order, among others
+     */
+    record Block(int line, List<String> commands, List<String> output) {
         /** The author says why it is not run. */
         boolean isExcluded() {
             return !commands.isEmpty() && commands.get(0).strip().startsWith(NOT_RUN);
@@ -31,6 +43,17 @@ record ReadmeCommands(List<Block> blocks) {
                     .reduce("", (script, command) -> script + command + "\n");
         }
 
+        /** Returns whether these printed lines include the output that the block shows. */
+        boolean isShownBy(List<String> printed) {
+            int found = 0;
+            for (String line : printed) {
+                if (found < output.size() && line.stripTrailing().equals(output.get(found))) {
+                    found++;
+                }
+            }
+            return found == output.size();
+        }
+
         boolean isEmpty() {
             return script().lines()
                     .allMatch(command -> command.isBlank() || command.strip().startsWith("#"));
@@ -41,14 +64,21 @@ record ReadmeCommands(List<Block> blocks) {
         List<Block> blocks = new ArrayList<>();
         List<String> lines = markdown.lines().toList();
         List<String> commands = null;
+        String language = "";
         int first = 0;
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
-            if (commands == null && OPEN.matcher(line).matches()) {
+            Matcher open = OPEN.matcher(line);
+            if (commands == null && open.matches()) {
+                language = open.group(1);
                 commands = new ArrayList<>();
                 first = i + 2;
             } else if (commands != null && CLOSE.matcher(line).matches()) {
-                blocks.add(new Block(first, List.copyOf(commands)));
+                switch (language) {
+                    case "sh" -> blocks.add(new Block(first, List.copyOf(commands), List.of()));
+                    case "console" -> blocks.add(session(first, commands));
+                    default -> file(first, commands).ifPresent(blocks::add);
+                }
                 commands = null;
             } else if (commands != null) {
                 commands.add(line);
@@ -58,5 +88,37 @@ record ReadmeCommands(List<Block> blocks) {
             throw new IllegalArgumentException("the block that begins in line " + first + " has no end");
         }
         return new ReadmeCommands(List.copyOf(blocks));
+    }
+
+    /** The lines for the prompt are piped into the last command, which prints tables as on a terminal. */
+    private static Block session(int first, List<String> lines) {
+        List<String> commands = new ArrayList<>();
+        List<String> typed = new ArrayList<>();
+        List<String> output = new ArrayList<>();
+        for (String line : lines) {
+            if (line.startsWith(COMMAND)) {
+                commands.add(line.substring(COMMAND.length()));
+            } else if (line.startsWith(PROMPT)) {
+                typed.add(line.substring(PROMPT.length()));
+            } else {
+                output.add(line);
+            }
+        }
+        if (!typed.isEmpty()) {
+            commands.addAll(withInput(commands.remove(commands.size() - 1) + " -o table", typed));
+        }
+        return new Block(first, List.copyOf(commands), List.copyOf(output));
+    }
+
+    private static Optional<Block> file(int first, List<String> lines) {
+        return lines.stream()
+                .findFirst()
+                .map(FILE::matcher)
+                .filter(Matcher::matches)
+                .map(name -> new Block(first, withInput("cat > " + name.group(1), lines), List.of()));
+    }
+
+    private static List<String> withInput(String command, List<String> input) {
+        return List.of(command + " <<'END'", String.join("\n", input), "END");
     }
 }

@@ -3,6 +3,7 @@ package org.ftqueue.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReadmeCommandsTest {
@@ -34,6 +35,34 @@ class ReadmeCommandsTest {
         assertThat(commands.blocks().get(1).isExcluded()).isTrue();
         assertThat(commands.blocks().get(2).runsTheTests()).isTrue();
         assertThat(commands.blocks().get(2).isEmpty()).isTrue();
+    }
+
+    @Test
+    void typesAtThePromptSavesScriptsAndComparesOutput() {
+        List<ReadmeCommands.Block> blocks = ReadmeCommands.in("""
+                ```console
+                $ ftq
+                ftq> echo a
+                a
+                ftq> echo b
+                b
+                ```
+                ```text
+                only output
+                ```
+                ```text
+                # one.ftq
+                echo c
+                ```
+                """).blocks();
+
+        assertThat(blocks)
+                .map(ReadmeCommands.Block::script)
+                .containsExactly(
+                        "ftq -o table <<'END'\necho a\necho b\nEND\n",
+                        "cat > one.ftq <<'END'\n# one.ftq\necho c\nEND\n");
+        assertThat(blocks.get(0).isShownBy(List.of("a", "a warning", "b"))).isTrue();
+        assertThat(blocks.get(0).isShownBy(List.of("b", "a"))).isFalse();
     }
 
     @Test

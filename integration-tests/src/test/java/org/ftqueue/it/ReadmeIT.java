@@ -85,7 +85,10 @@ class ReadmeIT {
                 "%4d s, line %d of %s%n",
                 TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun), block.line(), page);
         if (ended && bash.exitValue() == 0) {
-            return Optional.empty();
+            return block.isShownBy(Files.readAllLines(output))
+                    ? Optional.empty()
+                    : Optional.of("line " + block.line() + " of " + page + " shows other output than this:\n"
+                            + Files.readString(output));
         }
         bash.destroyForcibly();
         return Optional.of("the commands from line " + block.line() + " of " + page
