@@ -37,6 +37,14 @@ public record Progress(long cursorMillis, List<Span> done) {
         return new Progress(nowMillis, List.of(new Span(nowMillis, nowMillis)));
     }
 
+    /**
+     * Returns the progress of a schedule that is resumed at this time. The pause does not count as done, or a resume under a clock that
+     * is years ahead would stop the schedule for years. Its end does, so that a later jump of the clock does not lead back into it.
+     */
+    Progress resumedAt(long nowMillis) {
+        return new Progress(nowMillis, with(new Span(nowMillis, nowMillis)));
+    }
+
     /** Returns the first span that has one of these times; null if none has. */
     public @Nullable Span doneWithin(long firstMillis, long lastMillis) {
         for (Span span : done) {

@@ -56,12 +56,9 @@ public record StoredSchedule(
         return new StoredSchedule(definition, creator, addedNanos, progress, pushes, failures, last, fromFile, true);
     }
 
-    /**
-     * Returns the schedule resumed at this time of day, in milliseconds since 1970. Only the cursor skips the pause: if its times
-     * counted as done, a resume under a clock that is years ahead would stop the schedule for years.
-     */
+    /** Returns the schedule resumed at this time of day, in milliseconds since 1970. */
     public StoredSchedule resumeAt(long nowMillis) {
-        Progress skipped = new Progress(nowMillis, progress.done());
+        Progress skipped = progress.resumedAt(nowMillis);
         return new StoredSchedule(definition, creator, addedNanos, skipped, pushes, failures, last, fromFile, false);
     }
 

@@ -459,6 +459,23 @@ class SchedulesTest {
     }
 
     @Test
+    void aJumpOfTheClockAfterAResumeDoesNotLeadBackIntoThePause() throws IOException {
+        cluster = ItemRig.at(Level.EIGHTH);
+        add(HOURLY);
+        lead(ofHours(1));
+        pause();
+        elect(ofHours(2).plusMinutes(30));
+        resume();
+
+        elect(ofDays(400));
+        lead(Duration.ZERO);
+        elect(ofDays(-400));
+        lead(ofHours(1));
+
+        assertThat(pushedHours()).containsExactly(1L, 9_603L, 4L);
+    }
+
+    @Test
     void aPausedOneDoesNotCountAsFailing() {
         cluster = ItemRig.at(Level.EIGHTH);
         add(HOURLY);

@@ -52,6 +52,7 @@ public final class RestoreNotes {
         }
         lines.add(
                 "delays, leases and times to live continue where they stood; each schedule pushes once for its missed times");
+        lines.add("a schedule is paused only if it was paused in the backup; 'ftq schedule list' shows that");
         lines.add(
                 "access keys, certificates and rights that were revoked since then are valid again; revoke them again");
         List<Label> pausedBefore = state.restoredQueues().paused();
