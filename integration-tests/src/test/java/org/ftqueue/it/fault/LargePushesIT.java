@@ -22,7 +22,7 @@ import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** More clients push jobs of 1 MB than the leader has memory for. {@code LargeFramesTest} has the rules, in virtual time. */
 @Tag("full")
@@ -31,16 +31,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LargePushesIT {
     private static final Label JOBS = Label.of("jobs");
     private static final Label SMALL = Label.of("small");
-    private static final int CLIENTS = 64;
-    private static final int PUSHES_EACH = 6;
 
     private final byte[] item = new byte[1_000_000];
     private final AtomicInteger failed = new AtomicInteger();
     private final AtomicLong slowestNanos = new AtomicLong();
 
     @ParameterizedTest
-    @ValueSource(ints = {128, 1024})
-    void eachIsStoredAndHardlyAnyIsSentTwiceWhileSmallPushesGoOn(int heapMebibytes) {
+    @CsvSource({"128, 64, 6", "1024, 64, 6", "128, 300, 2"})
+    void eachIsStoredAndHardlyAnyIsSentTwiceWhileSmallPushesGoOn(int heapMebibytes, int senders, int pushesEach) {
         new SplittableRandom(1).nextBytes(item);
         ClusterSpec spec =
                 new ClusterSpec(3, RaftConfig.DEFAULT, Set.of(), 0, heapMebibytes).withElectionTimeout(2_000);
@@ -48,14 +46,14 @@ class LargePushesIT {
         try (TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), spec);
                 FtqClient quiet = FtqClient.connect(ClientOptions.of(cluster.addresses()))) {
             quiet.create(SMALL).join();
-            for (int i = 0; i < CLIENTS; i++) {
+            for (int i = 0; i < senders; i++) {
                 clients.add(FtqClient.connect(ClientOptions.of(cluster.addresses())));
                 clients.get(i).create(JOBS).join();
             }
 
             long began = System.nanoTime();
             CompletableFuture<Void> flood = CompletableFuture.allOf(
-                    clients.stream().map(client -> push(client, PUSHES_EACH)).toArray(CompletableFuture[]::new));
+                    clients.stream().map(client -> push(client, pushesEach)).toArray(CompletableFuture[]::new));
             int small = 0;
             for (; !flood.isDone(); small++) {
                 quiet.push(QueueRef.of(SMALL), List.of(new byte[4])).join();
@@ -69,7 +67,7 @@ class LargePushesIT {
             System.out.printf(
                     "heap of %d MiB: %d pushes in %.1f s, %d failed, %d refusals, the slowest %.1f s; %d small pushes%n",
                     heapMebibytes,
-                    CLIENTS * PUSHES_EACH,
+                    senders * pushesEach,
                     nanos / 1e9,
                     failed.get(),
                     refusals,
@@ -77,11 +75,11 @@ class LargePushesIT {
                     small);
             assertThat(cluster.incidents()).isEmpty();
             assertThat(failed).hasValue(0);
-            assertThat(quiet.size(QueueRef.of(JOBS)).join()).isEqualTo(CLIENTS * PUSHES_EACH);
-            assertThat(refusals).isLessThan(CLIENTS * PUSHES_EACH / 10);
+            assertThat(quiet.size(QueueRef.of(JOBS)).join()).isEqualTo(senders * pushesEach);
+            assertThat(refusals).isLessThan(senders * pushesEach / 10);
             assertThat(small)
                     .as("small pushes, which wait for no round of the large ones")
-                    .isGreaterThan(4 * PUSHES_EACH);
+                    .isGreaterThan(4 * pushesEach);
         } finally {
             clients.forEach(FtqClient::abort);
         }

@@ -15,13 +15,17 @@ import java.util.function.Consumer;
 /**
  * Bounds the memory for messages of which only a part has arrived. A peer that stops in the middle of one is cut off after
  * {@link #SILENT_SECONDS}. If all of them together hold more than the limit, the peer that has been silent for longest is cut
- * off at once, so those that send, however slowly, outlive those that stopped. Thread-safe.
+ * off at once, so those that send, however slowly, outlive those that stopped. Of the peers that are not read from, the one that has
+ * waited least goes first, so that the others keep their places in line. Thread-safe.
  */
 public final class InputBudget {
     /** Long enough for whatever TCP has to send again. */
     static final int SILENT_SECONDS = 30;
 
     private static final int CHECK_SECONDS = 5;
+
+    /** A peer that is not read from counts as silent for this long: it goes after one that has stopped, and before one that sends. */
+    private static final long BLOCKED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final InputBudget PROCESS = new InputBudget(BufferLimit.PARTIAL_MESSAGES.bytes(), Clock.system());
 
@@ -114,7 +118,7 @@ public final class InputBudget {
         }
 
         private long silentNanos() {
-            return clock.monotonicNanos() - heardNanos;
+            return blocked ? BLOCKED_NANOS : clock.monotonicNanos() - heardNanos;
         }
 
         @Override
@@ -126,8 +130,9 @@ public final class InputBudget {
 
     private synchronized void relieve() {
         while (heldBytes.get() > limitBytes) {
-            Optional<Share> silent =
-                    shares.stream().filter(share -> share.bytes > 0).max(Comparator.comparingLong(Share::silentNanos));
+            Optional<Share> silent = shares.stream()
+                    .filter(share -> share.bytes > 0)
+                    .max(Comparator.comparingLong(Share::silentNanos).thenComparingLong(share -> share.heardNanos));
             if (silent.isEmpty()) {
                 return;
             }
@@ -147,7 +152,7 @@ public final class InputBudget {
         checkComing.set(false);
         for (Share share : shares) {
             if (share.bytes > 0) {
-                if (!share.blocked && share.silentNanos() >= TimeUnit.SECONDS.toNanos(SILENT_SECONDS)) {
+                if (share.silentNanos() >= TimeUnit.SECONDS.toNanos(SILENT_SECONDS)) {
                     share.cutOff("the message is incomplete, and no further byte arrived for " + SILENT_SECONDS + " s");
                 } else {
                     checkLater();

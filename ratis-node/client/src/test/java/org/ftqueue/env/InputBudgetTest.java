@@ -90,6 +90,19 @@ class InputBudgetTest {
     }
 
     @Test
+    void ofThoseThatWaitTheLastGoesFirstButOnlyAfterOneThatHasStopped() {
+        peer("stopped").received(LIMIT / 4);
+        for (String name : List.of("first", "second", "last")) {
+            InputBudget.Share waiting = peer(name);
+            waiting.received(LIMIT / 4);
+            waiting.blocked(true);
+            clock.advance(Duration.ofSeconds(2));
+        }
+        peer("sends").received(LIMIT / 2);
+        assertThat(cutOff).containsExactly("stopped", "last");
+    }
+
+    @Test
     void whatIsClosedOrCompleteCountsNoMore() {
         for (int i = 0; i < 10; i++) {
             InputBudget.Share closed = peer("closed");

@@ -613,7 +613,7 @@ final class BinaryConnection implements Connection.Handler {
     /** Repeats who leads if the client waits for an answer. Any thread. */
     void keepAlive() {
         connection.thread().execute(() -> {
-            if (outstanding > 0 && !connection.congested()) {
+            if ((outstanding > 0 || large.isWaiting()) && !connection.congested()) {
                 leadershipChanged();
             }
         });

@@ -31,15 +31,16 @@ final class LargeFrames {
 
     /** Creates the turns for this JVM's heap. {@code leads} is asked on any thread. */
     LargeFrames(BooleanSupplier leads) {
-        this(Math.min(BufferLimit.WAITING_REQUESTS.bytes(), BufferLimit.PARTIAL_MESSAGES.bytes() / 2), leads);
+        this(BufferLimit.WAITING_REQUESTS.bytes(), BufferLimit.PARTIAL_MESSAGES.bytes(), leads);
     }
 
     /**
-     * Creates turns for {@code leaderBytes} at once while the node leads, and for a quarter of that while it forwards. The leader does not
-     * pause the link of a follower, since the small requests of many clients share it.
+     * The turns of a leader and two followers together stay within {@code waitingBytes}, at which the leader refuses. It cannot pause
+     * the link of a follower, since the small requests of many clients share that. Half of {@code partialBytes} is left for the line.
      */
-    LargeFrames(long leaderBytes, BooleanSupplier leads) {
-        this.turns = new BodyTurns(() -> leads.getAsBoolean() ? leaderBytes : leaderBytes / 4);
+    LargeFrames(long waitingBytes, long partialBytes, BooleanSupplier leads) {
+        this.turns = new BodyTurns(
+                () -> Math.min(partialBytes / 2, leads.getAsBoolean() ? waitingBytes * 3 / 4 : waitingBytes / 8));
     }
 
     /**
@@ -73,7 +74,8 @@ final class LargeFrames {
         /** Notes the length of the frame that has partly arrived; 0 if there is none. */
         void announced(int bytes) {
             if (bytes >= BodyTurns.LARGE_BYTES && arriving == null) {
-                arriving = turns.request(bytes, (WAIT_MILLIS + bytes / BYTES_PER_MILLI) / depth, thread, resume);
+                long inFlight = depth + Math.min(1, unanswered.get());
+                arriving = turns.request(bytes, (WAIT_MILLIS + bytes / BYTES_PER_MILLI) / inFlight, thread, resume);
                 if (!watching) {
                     watch();
                 }

@@ -44,7 +44,7 @@ class LargeFramesTest {
     private final FakeNode node = new FakeNode();
     private final RequestRouter router = node.router(clock, thread);
     private boolean leads = true;
-    private final LargeFrames frames = new LargeFrames(4 << 20, () -> leads);
+    private final LargeFrames frames = new LargeFrames(6 << 20, 16 << 20, () -> leads);
     private int sessions;
 
     /** A socket that delivers its bytes in pieces, while the node reads. */
@@ -131,7 +131,7 @@ class LargeFramesTest {
     }
 
     @Test
-    void aFollowerForwardsAQuarterAsMuchAndItsLinkIsNeverPaused() {
+    void aFollowerForwardsFewerAndItsLinkIsNeverPaused() {
         leads = false;
         flood(5);
         assertThat(node.submitted).hasSize(1);
@@ -153,6 +153,14 @@ class LargeFramesTest {
         assertThat(clients.get(0).takeSent()).singleElement().isInstanceOf(NodeFrame.Answer.class);
         assertThat(clients.subList(1, 8))
                 .allSatisfy(client -> assertThat(client.takeSent()).containsExactly(node.leader()));
+    }
+
+    @Test
+    void theKeepAliveOfASlowDiskReachesAClientThatWaitsForItsTurn() {
+        Client waiting = flood(5).get(4);
+        waiting.handler.keepAlive();
+
+        assertThat(waiting.takeSent()).containsExactly(node.leader());
     }
 
     @Test
