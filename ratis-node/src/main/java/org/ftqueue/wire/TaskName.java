@@ -5,8 +5,15 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * Reads the name from a body in the format of Python and Django tasks: {@code {"task": NAME, "args": [], "kwargs": {}}}, with the fields
- * in any order. It stops at the name and does not validate the JSON, so it also reads a body that was cut off. Thread-safe.
+ * Reads the name of a task from a body that is a JSON object, with the fields in any order. The name is the first of these that it has:
+ *
+ * <ol>
+ *   <li>{@code task}, as Python and Django tasks write it
+ *   <li>{@code job_class}, as Active Job does
+ *   <li>{@code displayName} beside {@code job}, as Laravel does. Alone it is usually the name of a person.
+ * </ol>
+ *
+ * It does not validate the JSON, so it also reads a body that was cut off. Thread-safe.
  */
 public final class TaskName {
     /** The name must end within so many bytes of the body. */
@@ -15,7 +22,10 @@ public final class TaskName {
     /** The longest name, in bytes of UTF-8. */
     public static final int MAX_BYTES = 200;
 
-    private static final byte[] KEY = "\"task\"".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] TASK = "\"task\"".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] JOB_CLASS = "\"job_class\"".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] DISPLAY_NAME = "\"displayName\"".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] JOB = "\"job\"".getBytes(StandardCharsets.UTF_8);
     private static final byte[] BYTE_ORDER_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
     private static final String ESCAPES = "\"\\/bfnrt";
     private static final String ESCAPED = "\"\\/\b\f\n\r\t";
@@ -45,21 +55,39 @@ public final class TaskName {
     private String find() {
         skip(BYTE_ORDER_MARK);
         int depth = skipToken('{') ? 1 : 0;
+        String jobClass = "";
+        String displayName = "";
+        boolean hasJob = false;
         while (depth > 0 && at < end) {
-            if (depth == 1 && skip(KEY)) {
-                if (skipToken(':')) {
-                    return skipToken('"') ? name() : "";
+            if (depth > 1 || bytes[at] != '"') {
+                switch (bytes[at++]) {
+                    case '"' -> skipString();
+                    case '{', '[' -> depth++;
+                    case '}', ']' -> depth--;
+                    default -> {}
                 }
-                continue;
-            }
-            switch (bytes[at++]) {
-                case '"' -> skipString();
-                case '{', '[' -> depth++;
-                case '}', ']' -> depth--;
-                default -> {}
+            } else if (skipKey(TASK)) {
+                return name();
+            } else if (skipKey(JOB_CLASS)) {
+                jobClass = name();
+            } else if (skipKey(DISPLAY_NAME)) {
+                displayName = name();
+            } else if (skipKey(JOB)) {
+                hasJob = true;
+            } else {
+                at++;
+                skipString();
             }
         }
-        return "";
+        return jobClass.isEmpty() && hasJob ? displayName : jobClass;
+    }
+
+    /** Skips this string and its colon. Skips nothing if the string is a value. */
+    private boolean skipKey(byte[] key) {
+        int first = at;
+        boolean found = skip(key) && skipToken(':');
+        at = found ? at : first;
+        return found;
     }
 
     private boolean skip(byte[] expected) {
@@ -89,7 +117,11 @@ public final class TaskName {
         at = next + 1;
     }
 
+    /** Returns an empty string if the next value is not a string that can be a name. */
     private String name() {
+        if (!skipToken('"')) {
+            return "";
+        }
         int first = at;
         skipString();
         if (at > end) {

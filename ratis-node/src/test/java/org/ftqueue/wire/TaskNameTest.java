@@ -13,10 +13,12 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TaskNameTest {
     private static final List<String> PIECES = List.of("task", "\"", "\\", "{", "]", ":", "\n", "é", "😀", "/", " ");
+    private static final List<String> KEYS = List.of("task", "job_class", "displayName");
 
     private final Random random = new Random(1);
 
@@ -38,10 +40,12 @@ class TaskNameTest {
             for (int before = random.nextInt(3); before > 0; before--) {
                 json.writeStringField("x" + text(), text());
                 json.writeObjectFieldStart("kwargs");
-                json.writeStringField("task", text());
+                json.writeStringField(KEYS.get(random.nextInt(KEYS.size())), text());
                 json.writeEndObject();
             }
-            json.writeStringField("task", name);
+            String key = KEYS.get(random.nextInt(KEYS.size()));
+            json.writeStringField(key, name);
+            json.writeStringField("job", key);
             json.writeArrayFieldStart("args");
         }
         return body.toString().getBytes(StandardCharsets.UTF_8);
@@ -80,12 +84,25 @@ class TaskNameTest {
                 "task",
                 "[{\"task\":\"a\"}]",
                 "{\"task\":7}",
+                "{\"job_class\":[\"a\"]}",
+                "{\"displayName\":\"Ann Lee\",\"kind\":\"job\",\"data\":{\"job\":1}}",
                 "{} {\"task\":\"a\"}",
                 "{\"task\":\"\\u12\"}",
                 "{\"task\":\"\\ud83d\"}"
             })
     void otherBodiesHaveNoName(String body) {
         assertThat(of(body)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Billing::InvoiceJob | {"job_class":"Billing::InvoiceJob","job_id":"5e1c","arguments":[{"task":"x"}]}
+            App\\Jobs\\Invoice  | {"uuid":"5e1c","displayName":"App\\\\Jobs\\\\Invoice","job":"Illuminate\\\\Queue\\\\Call
+            send                | {"job_class":"A","displayName":"B","job":"C","task":"send"}
+            A                   | {"job":"C","job_class":"A","displayName":"B"}
+            """)
+    void jobClassesAreNamesUnlessThereIsATask(String name, String body) {
+        assertThat(of(body)).isEqualTo(name);
     }
 
     @Test

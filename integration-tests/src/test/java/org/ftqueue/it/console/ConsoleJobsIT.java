@@ -321,7 +321,7 @@ class ConsoleJobsIT {
         client.groups(imports).makeFair().join();
         client.configure(QueueCommand.Configure.keepDone(imports, 3_600_000)).join();
         byte[] call = Item.of(
-                "{\"task\": \"import_rows\", \"args\": [\"args\", 12345678901234567890, {\"a\": []}], \"kwargs\": {\"args\": [1]}}");
+                "{\"job_class\": \"ImportJob\", \"arguments\": [\"args\", 12345678901234567890, {\"a\": []}], \"kwargs\": {\"args\": [1]}}");
         ItemId id = client.pushForIds(imports, List.of(call), PushOptions.NONE.inGroup(Label.of("acme")))
                 .join()
                 .ids()
@@ -335,7 +335,7 @@ class ConsoleJobsIT {
 
         page.await("#items .progress", "10,000 of 100,000");
         assertThat(page.texts("#items td.group, #items .task, #items code"))
-                .containsExactly("acme", "import_rows", "(\"args\", 12345678901234567890, {\"a\": []}, args=[1])");
+                .containsExactly("acme", "ImportJob", "(\"args\", 12345678901234567890, {\"a\": []}, args=[1])");
         report(lease, 20_000);
         page.await("#items progress[value='20000']", "");
         page.assertFitsEveryWindow("running");

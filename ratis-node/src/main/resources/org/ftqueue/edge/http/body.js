@@ -4,6 +4,9 @@ import { counted, visibleLine, visibleLines, whole } from './text.js';
 /** A body of brackets would become gigabytes of blanks. JSON that needs more is shown as text. */
 const MOST_BLANKS = 400000;
 
+/** Active Job writes `arguments`, and Python tasks the other two. */
+const ARGUMENT_FIELDS = ['args', 'arguments', 'kwargs'];
+
 const TOKEN = /"(?:[^"\\]|\\.)*"?|[{[]\s*[}\]]|[{}[\],:]|[^\s{}[\],:"]+/gs;
 const BEGINS_AS_JSON = /^\s*(\[\s*)*(\{\s*"|\[\s*["\d-])/;
 
@@ -98,8 +101,8 @@ export const argumentsOf = item => {
   const bytes = bytesOf(item);
   const isCut = bytes.length < item.length;
   const tokens = decoded(bytes, isCut)?.match(TOKEN) ?? [];
-  if (!tokens.includes('"args"') && !tokens.includes('"kwargs"')) return preview(item);
-  const parts = ['args', 'kwargs'].map(name => asCall(tokensIn(tokens, name)));
+  if (!ARGUMENT_FIELDS.some(name => tokens.includes(`"${name}"`))) return preview(item);
+  const parts = ARGUMENT_FIELDS.map(name => asCall(tokensIn(tokens, name)));
   return `(${visibleLine(parts.filter(Boolean).join(', '))}${isCut ? '…' : ')'}`;
 };
 

@@ -17,6 +17,7 @@ import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Fitting;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.shell.render.Table;
+import org.ftqueue.wire.TaskName;
 
 /**
  * The table of {@code ftq queue items} for a person. A terminal has room for few columns, so they depend on the state that was asked
@@ -28,7 +29,7 @@ import org.ftqueue.shell.render.Table;
  */
 record ItemOverview(Optional<ItemState> state, boolean allQueues, OptionalInt width) {
     /** Most bytes of a body that the table needs. */
-    static final int BODY_BYTES = 400;
+    static final int BODY_BYTES = TaskName.SEARCHED_BYTES;
 
     private static final int LONGEST_TEXT = 100;
     private static final int WIDTH_FOR_ALL_COLUMNS = 100;
@@ -53,6 +54,7 @@ record ItemOverview(Optional<ItemState> state, boolean allQueues, OptionalInt wi
         }
         columns.put(column("progress").rank(2), item -> item.progress().map(ProgressWords::brief));
         columns.put(column("group"), item -> item.group().flatMap(group -> brief(group.toString())));
+        columns.put(column("task"), item -> brief(TaskName.of(item.body())));
         columns.put(column("item"), item -> Optional.of(body(item)));
         if (wide) {
             columns.put(column("batch"), item -> item.batch().flatMap(batch -> brief(batch.toString())));
