@@ -12,13 +12,16 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Rate;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.statemachine.queue.delivery.GroupSearch;
 import org.ftqueue.statemachine.queue.delivery.Next;
 import org.ftqueue.statemachine.queue.delivery.ReadyItems;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.view.QueueListing;
+import org.ftqueue.wire.SqsConsumers;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each thing that the cursor can find at the front of a queue has a cause. {@code DiagnosisTest} has the workers and the time. */
@@ -78,7 +81,27 @@ class ObstacleDiagnosisTest extends FairScenario {
         assertThat(ReadyItems.next(view, listing.stampNanos())).isEqualTo(obstacle);
         Diagnosis diagnosis = details(JOBS).traffic().diagnosis().orElseThrow();
         assertThat(diagnosis.cause()).isEqualTo(row.cause());
-        assertThat(diagnosis.text()).contains(row.words());
+        assertThat(diagnosis.text()).contains(row.words()).doesNotContain("SQS");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, 0, hold the leases, 'ftq queue set --max-leased none --rate RATE jobs'",
+        "false, 1, hold some of the leases, 'ftq queue set --max-leased N jobs'",
+        "true, 0, hold the leases, 'ftq queue set --group-max-leased none --group-rate RATE jobs'"
+    })
+    void sqsConsumersThatFillALimitAreNamed(boolean ofGroup, int otherLeases, String share, String remedy) {
+        queue.apply(
+                ofGroup ? configuring(FAIR.withGroupMaxLeased(2)) : QueueCommand.Configure.pace(JOBS, Rate.NONE, 2));
+        push(ofGroup ? "a" : "", 5);
+        if (otherLeases > 0) {
+            queue.take(otherLeases);
+        }
+        queue.apply(new SqsCommands.SqsReceive(Label.of("jobs"), "", 10, 600, SqsConsumers.workerAt("127.0.0.1")));
+
+        Diagnosis diagnosis = details(JOBS).traffic().diagnosis().orElseThrow();
+        assertThat(diagnosis.cause()).isEqualTo("maxLeased");
+        assertThat(diagnosis.text()).contains("2 jobs are leased", "SQS consumers " + share, remedy);
     }
 
     private PagedQueue takeOneAfter(QueueCommand setting) {

@@ -29,6 +29,7 @@ import org.ftqueue.api.SqsCommands.SqsSettle;
 import org.ftqueue.api.SqsReplies.Delivery;
 import org.ftqueue.api.SqsReplies.Received;
 import org.ftqueue.wire.MessageIds;
+import org.ftqueue.wire.SqsConsumers;
 import org.ftqueue.wire.queue.SqsOps;
 
 /** One {@code ReceiveMessage}. */
@@ -53,7 +54,7 @@ final class Receive {
                 given.number("MaxNumberOfMessages", 1, SqsCommands.MAX_BATCH).orElse(1),
                 given.number("VisibilityTimeout", 0, SqsCommands.MAX_VISIBILITY_SECONDS)
                         .orElse(SqsCommands.OF_QUEUE),
-                "sqs " + call.request().peer());
+                SqsConsumers.workerAt(call.request().peer()));
         this.attributeNames = given.texts("MessageAttributeNames");
         this.systemNames = new HashSet<>(given.texts("AttributeNames"));
         systemNames.addAll(given.texts("MessageSystemAttributeNames"));

@@ -2,6 +2,7 @@ package org.ftqueue.statemachine.queue.view;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -14,6 +15,7 @@ import org.ftqueue.statemachine.queue.items.FairGroup;
 import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.view.Diagnoser.Verdict;
+import org.ftqueue.wire.SqsConsumers;
 import org.ftqueue.wire.SuggestedCommand;
 
 /**
@@ -117,6 +119,21 @@ record DiagnosisText(QueueFacts facts, QueueDetails details, Standstills.Times t
         String raise = ofQueue
                 ? "raise the limit with " + command("queue set --max-leased N")
                 : "see the limits with " + command("group list");
+        List<String> workers = facts.sample().workers();
+        if (workers.stream().anyMatch(SqsConsumers::isOne)) {
+            // SQS has one action for a backoff and for a longer run, so the cluster cannot tell which of these jobs
+            // run.
+            String share = workers.stream().allMatch(SqsConsumers::isOne) ? "the" : "some of the";
+            return new Sentence(
+                    limit + "; " + leased() + "; SQS consumers hold " + share
+                            + " leases, and their jobs stay leased while they wait for a retry",
+                    "replace the limit with a rate, as in "
+                            + command(
+                                    ofQueue
+                                            ? "queue set --max-leased none --rate RATE"
+                                            : "queue set --group-max-leased none --group-rate RATE")
+                            + ", or " + raise);
+        }
         return new Sentence(
                 limit + "; " + leased(), (verdict.isStuck() ? askHolder() + ", or " : "to go faster, ") + raise);
     }

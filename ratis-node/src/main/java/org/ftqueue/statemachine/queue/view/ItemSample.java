@@ -1,8 +1,9 @@
 package org.ftqueue.statemachine.queue.view;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.Objects;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.ItemState;
@@ -38,8 +39,7 @@ final class ItemSample {
 
     private final QueueView queue;
     private final QueueListing listing;
-    private int leases;
-    private @Nullable StoredItem firstLeased;
+    private final List<StoredItem> leased = new ArrayList<>();
     private @Nullable StoredFailure lastFailure;
     private long refusedNumber = StoredItem.NO_NUMBER;
     private String refusal = "";
@@ -63,14 +63,14 @@ final class ItemSample {
         int wanted = Math.min(MOST_LEASES, tracked.leasedCount());
         Iterator<StoredItem> items = tracked.from(Standing.UNREADY, 0);
         long last = -1;
-        for (int seen = 0; items.hasNext() && seen < (leases < wanted ? MOST_UNREADY : FEWEST_UNREADY); seen++) {
+        for (int seen = 0; items.hasNext() && seen < (leased.size() < wanted ? MOST_UNREADY : FEWEST_UNREADY); seen++) {
             StoredItem item = items.next();
             last = item.number();
             add(item);
         }
         // Jobs for next week can hide all others.
         StoredItem due = tracked.nextNanos(Due.READY) == Deadline.NEVER ? null : tracked.next(Due.READY);
-        if (due != null && due.number() > last && (leases == 0 || !due.leaseHolds())) {
+        if (due != null && due.number() > last && (leased.isEmpty() || !due.leaseHolds())) {
             add(due);
         }
     }
@@ -80,8 +80,7 @@ final class ItemSample {
             addWaiting(item);
             return;
         }
-        leases++;
-        firstLeased = Objects.requireNonNullElse(firstLeased, item);
+        leased.add(item);
         if (item.isOnDisk() || !StoredCheckpoints.mayExist(item)) {
             return;
         }
@@ -120,14 +119,25 @@ final class ItemSample {
     /** Returns the leased item with the lowest number; null if the sample has none. */
     @Nullable
     StoredItem firstLeased() {
-        return firstLeased;
+        return leased.isEmpty() ? null : leased.get(0);
     }
 
     /** Returns the holder of {@link #firstLeased}, if the item tells it. */
     Optional<Holder> holder() {
-        return Optional.ofNullable(firstLeased)
-                .filter(item -> item.holder().length > 0)
-                .map(item -> ItemCodec.holder(new WireReader(item.holder())));
+        return Optional.ofNullable(firstLeased()).flatMap(ItemSample::holderOf);
+    }
+
+    /** Returns the worker name of each leased item in the sample; empty for an item that does not tell it. */
+    List<String> workers() {
+        return leased.stream()
+                .map(item -> holderOf(item).map(Holder::worker).orElse(""))
+                .toList();
+    }
+
+    private static Optional<Holder> holderOf(StoredItem item) {
+        return item.holder().length == 0
+                ? Optional.empty()
+                : Optional.of(ItemCodec.holder(new WireReader(item.holder())));
     }
 
     /** Returns the time of day at which {@link #firstLeased} was taken, if the item tells it. */
