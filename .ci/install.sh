@@ -21,7 +21,9 @@ packages() {
   if chosen queues packages; then wanted+=(promtool:prometheus); fi
   if chosen queues; then wanted+=(chromium python3-boto3 awscli python3-celery python3-pycurl); fi
   if chosen shell workers; then wanted+=(jq:jq); fi
-  if chosen workers; then wanted+=(php:php-cli); fi
+  if chosen queues workers; then wanted+=(php:php-cli); fi
+  if chosen queues; then wanted+=(php-{curl,xml} php-symfony-{amazon-sqs-messenger,console,framework-bundle,yaml}); fi
+  if chosen queues; then wanted+=(golang-go golang-github-aws-aws-sdk-go-v2-dev puma ruby-{activejob,railties}); fi
   if chosen workers databases; then wanted+=(python3-{gevent,eventlet,django,gunicorn,click,psycopg2}); fi
   if chosen databases; then wanted+=(postgresql pgbouncer mariadb-server); fi
   if chosen packages; then wanted+=(mmdebstrap python3-setuptools-whl python3-wheel-whl); fi

@@ -175,6 +175,32 @@ class SqsAccessIT {
         assertThat(api.post(jobs + "/" + id + "/cancel", "", staff).status()).isEqualTo(200);
     }
 
+    @Test
+    void theActiveJobAdapterVerifiesTheNodeAndSendsItsKey(@TempDir Path home) throws Exception {
+        admin.done("queue", "create", "rails");
+        String key = key("rails", "push", "rails");
+        try (SqsPrograms programs = new SqsPrograms(home, endpoint)) {
+            programs.set("FTQ_API", endpoint);
+            programs.set("FTQ_AUTHORITY", authority);
+            programs.set("FTQ_ACCESS_KEY", key);
+            String script = """
+                    texts = { authority: File.read(ENV["FTQ_AUTHORITY"]), access_key: ARGV[0] }
+                    [{}, texts, { access_key: nil }, { authority: nil, timeout: 0 }].each do |options|
+                      client = Ftq::Client.new(**options)
+                      puts client.inspect, "stored #{client.push('rails', [{ item: 'a' }]).size}"
+                    rescue Ftq::PushError => e
+                      puts e.message
+                    end
+                    """;
+            Path file = Files.writeString(home.resolve("key"), key + "\n");
+
+            assertThat(programs.start("ruby", "-r", FrameworkPrograms.ADAPTER, "-e", script, file)
+                            .finish())
+                    .containsSubsequence("stored 1", "stored 1", "got 401", "certificate verify failed")
+                    .doesNotContain(key);
+        }
+    }
+
     private static String key(String name, String rights, String queue) {
         admin.done("access", "grant", name, rights, queue);
         return admin.done("access", "key", name).strip();

@@ -91,6 +91,17 @@ class SqsClientsIT {
     }
 
     @Test
+    void theActiveJobAdapterPushesOnceAndRunsJobsOnlyForItsWorker() throws Exception {
+        SCENARIO.client().create(Label.of("default")).join();
+        SCENARIO.client().create(Label.of("a b/ü")).join();
+        programs.set("FTQ_API", endpoint);
+
+        assertThat(programs.start("ruby", SqsPrograms.SOURCES.resolve("active_job_checks.rb"))
+                        .finish())
+                .contains("all checks passed");
+    }
+
+    @Test
     void springCreatesItsQueuesAndItsListenersAcknowledge() {
         SqsAsyncClient client = SCENARIO.opening(SqsSdk.async(endpoint));
         Listeners listeners = new Listeners();

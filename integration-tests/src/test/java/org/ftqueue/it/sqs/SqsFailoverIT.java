@@ -47,8 +47,12 @@ class SqsFailoverIT {
         sqs = SCENARIO.opening(SqsSdk.ASYNC.connect(endpoint));
     }
 
+    /** The two subjects share one kill, since the restart of a node is most of its cost. */
     @Test
-    void receiptHandlesAndLongPollsSurviveADeadLeaderBehindHaproxy() throws Exception {
+    void frameworksBehindTheGatewayAndHandlesAndPollsBehindHaproxySurviveADeadLeader(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+        FrameworkPrograms frameworks = SCENARIO.opening(new FrameworkPrograms(directory, cluster));
+        frameworks.start();
         programs.haproxy(endpoint, cluster);
         SqsTestQueue queue = SqsTestQueue.standard(sqs);
         assertThat(queue.url()).startsWith(endpoint + "/");
@@ -60,12 +64,13 @@ class SqsFailoverIT {
         var poll = CompletableFuture.supplyAsync(queue::next);
         assertThat(queue.counts()).containsExactly(0, 2, 0);
 
-        cluster.kill(leader);
+        frameworks.during(() -> cluster.kill(leader));
         queue.delete(held.get(0));
         queue.changeVisibility(held.get(1), 0);
 
         assertThat(poll.join().body()).isEqualTo("given back");
         assertThat(queue.counts()).containsExactly(0, 1, 0);
+        frameworks.assertNoJobIsLostOrRepeated();
         cluster.heal();
     }
 

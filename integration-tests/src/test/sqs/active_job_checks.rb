@@ -1,0 +1,127 @@
+# frozen_string_literal: true
+
+# Checks conf/http/ftq.rb against the node at FTQ_API, which has the queues "default" and "a b/ü", and no queue "missing".
+require "logger"
+require "socket"
+require "stringio"
+require_relative "../../../../conf/http/ftq"
+
+API = URI(ENV.fetch("FTQ_API"))
+ActiveJob::Base.logger = Logger.new(nil)
+ActiveJob::Base.queue_adapter = :ftq
+
+class TextJob < ActiveJob::Base
+  RUNS = Queue.new
+
+  # Active Job has these from 7.0 on.
+  attr_accessor :successfully_enqueued, :enqueue_error
+  alias successfully_enqueued? successfully_enqueued
+
+  retry_on IOError, wait: 3.days, attempts: 2, jitter: 0
+
+  def perform(text)
+    RUNS << provider_job_id
+    TextJob.perform_later("child") if text == "parent"
+    retry_job if text == "again"
+    raise IOError, "busy \xFF".b if text == "busy"
+    raise NotImplementedError, "too late" if text == "again"
+  end
+end
+
+def check(expected, actual)
+  raise "expected #{expected.inspect}, got #{actual.inspect}" unless expected === actual
+end
+
+def error_of
+  yield
+  raise "no error"
+rescue Ftq::PushError => e
+  e.message
+end
+
+def adapter(**options) = ActiveJob::QueueAdapters::FtqAdapter.new(**options)
+def stored(id) = JSON.parse(Net::HTTP.get(API + "/v1/queues/default/jobs/#{id}"))
+def number(job) = job.provider_job_id.split("-").last.to_i
+
+# Returns the URL of a server that stores each push at the node, and then gives the next of these answers.
+def spoiling(*answers)
+  server = TCPServer.new("127.0.0.1", 0)
+  Thread.new do
+    answers.each do |answer|
+      client = server.accept
+      head = client.gets("\r\n\r\n")
+      body = client.read(head[/^content-length: (\d+)/i, 1].to_i)
+      Net::HTTP.post(API + head.split[1], body, "Idempotency-Key" => head[/^idempotency-key: (\S+)/i, 1], "Content-Type" => "text/plain")
+      client.write(answer)
+      client.close
+    end
+    server.close
+  end
+  "http://127.0.0.1:#{server.addr[1]}"
+end
+
+def post(body, authorization = "Bearer secret")
+  status, _, answer = Ftq::Route.call("HTTP_AUTHORIZATION" => authorization, "rack.input" => StringIO.new(body))
+  status == 200 ? JSON.parse(answer.join) : status
+end
+
+def request(item) = JSON.generate(id: "1-2", item: item)
+def request_of(text) = request(JSON.generate(TextJob.new(text).serialize))
+
+# A push is stored once through three bad answers, and the next push begins at the address that has answered.
+spoiled = [spoiling(""), spoiling("HTTP/1.1 502 Bad Gateway\r\n\r\n"), spoiling("HTTP/1.1 201 Created\r\nContent-Length: 20\r\n\r\n{\"ids\"")]
+listing = adapter(api: [*spoiled, API].join(", "))
+first = TextJob.perform_later("first")
+jobs = [TextJob.new("second"), TextJob.new("third")].each { |job| listing.enqueue(job) }
+check [number(first) + 1, number(first) + 2], jobs.map { |job| number(job) }
+
+# The same job is stored again, also from threads and a forked process.
+Process.wait(fork { first.enqueue })
+check true, $?.success?
+check 4, Array.new(4) { Thread.new { first.dup.enqueue.provider_job_id } }.map(&:value).uniq.size
+check number(first) + 8, number(TextJob.perform_later("next"))
+
+due = Time.now + 3.days
+check (due - 2..due + 2), Time.iso8601(stored(TextJob.set(wait_until: due).perform_later("later").provider_job_id)["dueAt"])
+check "ready", stored(TextJob.set(wait: -60).perform_later("late").provider_job_id)["state"]
+check(/got 404: .*NO_SUCH_QUEUE/, error_of { TextJob.set(queue: "missing").perform_later("lost") })
+
+# enqueue_all splits by number and by size, and a refusal fails only its own jobs.
+many = Array.new(1_001) { TextJob.new("x").tap { |job| job.queue_name = "a b/ü" } }
+large = [400_000, 400_000, 400_000, 1_100_000, 1].map { |length| TextJob.new("é" * (length / 2)) }
+large.last.scheduled_at = due.to_f
+lost = TextJob.new("lost").tap { |job| job.queue_name = "missing" }
+check 1_005, adapter.enqueue_all([lost, *large, *many])
+check [false, true, true, true, false, true], [lost, *large].map(&:successfully_enqueued?)
+check [404, nil, nil, nil, 413, nil], [lost, *large].map { |job| job.enqueue_error&.message&.[](/got (\d+)/, 1)&.to_i }
+check "delayed", stored(large.last.provider_job_id)["state"]
+check 1_001, many.map(&:provider_job_id).uniq.size
+
+# After one timeout, the other slices are not sent.
+check 0, adapter(api: spoiling(""), timeout: 0).enqueue_all(large)
+check 1, large.map { |job| job.enqueue_error.object_id }.uniq.size
+check Ftq::PushTimeout, large.last.enqueue_error
+
+# No job runs without the secret.
+[nil, "", " "].each do |secret|
+  ENV["FTQ_URL_SECRET"] = secret
+  [nil, "Bearer", "Bearer ", "Bearer  "].each { |header| check 401, post(request_of("a"), header) }
+end
+ENV["FTQ_URL_SECRET"] = "secret\n"
+[nil, "secret", "Bearer secreT", "Bearer secret2", "\xFF"].each { |header| check 401, post(request_of("a"), header) }
+check({ "outcome" => "done" }, post('{"probe":true}'))
+["", "[]", "{"].each { |body| check 400, post(body) }
+[nil, "text", "[]", '{"task":"a"}'].each { |item| check "reject", post(request(item))["outcome"] }
+check 0, TextJob::RUNS.size
+
+check({ "outcome" => "done", "push" => [] }, post(request_of("parent")))
+check "1-2", TextJob::RUNS.pop
+check(/Error: .*NewJob/, post(request('{"job_class":"NewJob"}'))["reason"])
+
+# A job's own retry is part of its outcome, and its last exception is the reason.
+again = post(request_of("busy")).fetch("push").first
+check "default", again["queue"]
+check (due..due + 60), Time.iso8601(again["dueAt"]) + 0.001
+check({ "outcome" => "retry", "reason" => "IOError: busy \uFFFD" }, post(request(again["item"])))
+check({ "outcome" => "retry", "reason" => "NotImplementedError: too late" }, post(request_of("again")))
+puts "all checks passed"
