@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** Runs the program and the commands of the page about Celery, through a gateway to a node with TLS and access control. */
 class CeleryPageIT {
@@ -41,7 +43,7 @@ class CeleryPageIT {
 
     @BeforeAll
     static void start() throws IOException {
-        node = SecuredSqsNode.start(shared);
+        node = SecuredSqsNode.startInThisJvm(shared);
         ftq(command(TLS, 0));
         String[] keyAndFile = command(TLS, 1).split(" > ");
         Files.writeString(shared.resolve(keyAndFile[1]), ftq(keyAndFile[0]));
@@ -139,6 +141,14 @@ class CeleryPageIT {
     }
 
     @Test
+    void theGatewayHasOnlyTheRightsOfItsOwnKey() {
+        ftq("ftq queue create private");
+        try (SqsClient sqs = SqsSdk.ASYNC.connect(ENDPOINT)) {
+            SqsAssertions.assertError(SqsException.class, "AccessDenied", new SqsTestQueue(sqs, "private")::receive);
+        }
+    }
+
+    @Test
     void aTaskThatRaisesBecomesADeadLetterAndCanBeRetried() throws Exception {
         createQueue("celery");
         ftq("ftq queue set celery --visibility-timeout 2s --max-deliveries 2");
@@ -212,7 +222,7 @@ class CeleryPageIT {
         awaitOutput(worker, " ready.", 1);
 
         gateway.close();
-        node.cluster().killAll();
+        node.cluster().nodes().forEach(node.cluster()::terminate);
         node.cluster().heal();
         startGateway();
         String task = celery("celery -A tasks call tasks.hopeless").finish().strip();

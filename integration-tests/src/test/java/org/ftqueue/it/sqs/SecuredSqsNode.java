@@ -23,6 +23,15 @@ import org.ftqueue.tls.Tls;
 public record SecuredSqsNode(TestCluster cluster, InProcessFtq admin, Path adminCertificate, Path authority) {
     /** Starts it, with its certificates in this directory. The caller closes the cluster. */
     public static SecuredSqsNode start(Path directory) throws IOException {
+        return start(directory, false);
+    }
+
+    /** As {@link #start}, and cheaper. The node cannot be killed, and has no log of its own. */
+    static SecuredSqsNode startInThisJvm(Path directory) throws IOException {
+        return start(directory, true);
+    }
+
+    private static SecuredSqsNode start(Path directory, boolean embedded) throws IOException {
         Path certs = directory.resolve("certs");
         String names = Files.writeString(
                         directory.resolve("names.yaml"),
@@ -38,7 +47,7 @@ public record SecuredSqsNode(TestCluster cluster, InProcessFtq admin, Path admin
                 directory.resolve("authority.crt"), pem.substring(pem.indexOf("-----BEGIN CERTIFICATE")));
         TestCluster cluster = TestCluster.start(
                 Distribution.ofSystemProperty(),
-                new ClusterSpec(1, RaftConfig.DEFAULT, Set.of(ClusterSpec.Own.SQS_PORT), 0, 0),
+                new ClusterSpec(1, RaftConfig.DEFAULT, Set.of(ClusterSpec.Own.SQS_PORT), 0, 0, embedded),
                 Optional.of(new TlsConfig(certs, TlsConfig.Mode.REQUIRED)));
         cluster.reachAs(Tls.ofClient(certs.resolve("ann.pem")));
         cluster.awaitLeader();

@@ -137,22 +137,6 @@ class SqsAccessIT {
     }
 
     @Test
-    void theGatewayHasTheRightsOfItsOwnKey(@TempDir Path home) throws Exception {
-        admin.done("queue", "create", "beside");
-        URI gateway = SqsPrograms.freeEndpoint();
-        try (SqsPrograms programs = new SqsPrograms(home, gateway);
-                SqsClient sqs = SqsSdk.ASYNC.connect(gateway)) {
-            programs.set("FTQ_AUTHORITY", authority);
-            programs.set("FTQ_ACCESS_KEY", key("gateway", "push", "beside"));
-            programs.gateway(gateway, cluster);
-            SqsTestQueue queue = new SqsTestQueue(sqs, "beside");
-            queue.send("hello");
-            assertDenied(queue::receive);
-        }
-        assertThat(admin.done("queue", "pop", "beside")).isEqualTo("hello\n");
-    }
-
-    @Test
     void theJsonApiTakesTheKeyAsABearerToken() throws Exception {
         admin.done("queue", "create", "json");
         SSLContext tls = SSLContext.getInstance("TLS");

@@ -16,7 +16,6 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.Scenario;
 import org.ftqueue.it.process.SharedCluster;
-import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,30 +23,25 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 
-/** All 23 actions of SQS through both clients of the AWS SDK for Java: the sync one at the leader, the async one at a follower. */
-@ParameterizedClass
-@EnumSource(SqsSdk.class)
+/** All 23 actions of SQS through the AWS SDK for Java. Its two clients differ only in their HTTP, so each gets a part of the cases. */
 class SqsSdkIT {
     @RegisterExtension
     static final Scenario SCENARIO = Scenario.on(SharedCluster.THREE_NODES);
-
-    @Parameter
-    SqsSdk sdk;
 
     private SqsClient sqs;
 
     @BeforeEach
     void connect() {
-        TestCluster cluster = SCENARIO.cluster();
-        NodeId node =
-                sdk == SqsSdk.SYNC ? cluster.awaitLeader() : cluster.followers().get(0);
-        sqs = SCENARIO.opening(sdk.connect(SqsSdk.endpoint(cluster, node)));
+        sqs = connect(SqsSdk.ASYNC, SCENARIO.cluster().awaitLeader());
+    }
+
+    private static SqsClient connect(SqsSdk sdk, NodeId node) {
+        return SCENARIO.opening(sdk.connect(SqsSdk.endpoint(SCENARIO.cluster(), node)));
     }
 
     @Nested
@@ -60,6 +54,11 @@ class SqsSdkIT {
 
     @Nested
     class Messages extends SqsMessageCases {
+        @BeforeEach
+        void useTheOtherClientAtAFollower() {
+            sqs = connect(SqsSdk.SYNC, SCENARIO.cluster().followers().get(0));
+        }
+
         @Override
         SqsClient sqs() {
             return sqs;
@@ -79,8 +78,9 @@ class SqsSdkIT {
                         assertThat(ftq.run("doctor", "-o", "json").out()).contains("queue " + name, "have no effect"));
     }
 
-    @Test
-    void aRetryThroughAnotherNodeStoresNothingTwiceAndHidesNothing() throws IOException {
+    @ParameterizedTest
+    @EnumSource
+    void aRetryThroughAnotherNodeStoresNothingTwiceAndHidesNothing(SqsSdk sdk) throws IOException {
         AnswerLosingProxy proxy = SCENARIO.opening(new AnswerLosingProxy(SCENARIO.cluster()));
         SqsTestQueue queue = SqsTestQueue.standard(sqs).through(SCENARIO.opening(sdk.connect(proxy.endpoint())));
 
