@@ -42,7 +42,10 @@ class RouteTest(WithFakeNodes):
         # With its backlog full, a listener leaves further connections unanswered.
         with socket.create_server(("127.0.0.1", 0), backlog=0) as silent, socket.create_connection(silent.getsockname()):
             found = [(socket.AF_INET, socket.SOCK_STREAM, 0, "", each) for each in (silent.getsockname(), ("127.0.0.1", port))]
-            with mock.patch("socket.getaddrinfo", return_value=found), ftqueue.connect(f"localhost:{port}", timeout=LIMIT) as client:
+            with (
+                mock.patch("socket.getaddrinfo", return_value=found),
+                ftqueue.connect(f"localhost:{port}", timeout=LIMIT) as client,
+            ):
                 self.assertEqual(self.serving(client), "n1")
         self.assertEqual(len(self.fake.commands()), 1)
 
