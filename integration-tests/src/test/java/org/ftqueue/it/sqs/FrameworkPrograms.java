@@ -9,11 +9,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ftqueue.FreePorts;
+import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.config.SqsConfig;
+import org.ftqueue.edge.sqs.GatewayCallers;
+import org.ftqueue.edge.sqs.SqsServer;
+import org.ftqueue.edge.sqs.action.SqsActions;
 import org.ftqueue.it.PageBlocks;
 import org.ftqueue.it.process.ClassArchive;
 import org.ftqueue.it.process.Python;
@@ -32,12 +38,17 @@ final class FrameworkPrograms implements AutoCloseable {
     static final Path ADAPTER = Python.repository().resolve("conf/http/ftq.rb");
 
     private static final int JOBS = 200;
+    private static final int MAX_CONNECTIONS = 100;
 
     private final URI gateway = SqsPrograms.freeEndpoint();
     private final Path directory;
     private final TestCluster cluster;
     private final UserEnvironment user;
     private final InProcessFtq ftq;
+
+    /** The server of {@code ftq sqs gateway}, which costs less in this JVM. */
+    private final SqsServer server;
+
     private final List<SqsPrograms> opened = new ArrayList<>();
     private final List<Application> applications = new ArrayList<>();
 
@@ -63,11 +74,16 @@ final class FrameworkPrograms implements AutoCloseable {
         this.cluster = cluster;
         this.user = UserEnvironment.at(directory).with("FTQ_CONNECT", NodeAddress.join(cluster.addresses()));
         this.ftq = new InProcessFtq(user);
+        this.server = new SqsServer(
+                SqsConfig.DEFAULT,
+                new GatewayCallers(ClientOptions.of(cluster.addresses())),
+                SqsActions::answer,
+                MAX_CONNECTIONS);
     }
 
     /** Starts the applications, and waits until each is in the middle of a job. */
     void start() throws IOException {
-        programsIn("gateway").gateway(gateway, cluster);
+        server.listen(Optional.empty(), gateway.getHost(), gateway.getPort());
         startGo();
         startRails();
         startSymfony();
@@ -125,11 +141,7 @@ final class FrameworkPrograms implements AutoCloseable {
                 write(SqsPrograms.SOURCES.relativize(file).toString(), Files.readString(file));
             }
         }
-        return programsIn(name);
-    }
-
-    private SqsPrograms programsIn(String folder) throws IOException {
-        SqsPrograms programs = new SqsPrograms(Files.createDirectories(directory.resolve(folder)), gateway);
+        SqsPrograms programs = new SqsPrograms(directory.resolve(name), gateway);
         opened.add(programs);
         user.variables().forEach(programs::set);
         ClassArchive.variables(cluster.distribution()).forEach(programs::set);
@@ -206,5 +218,6 @@ final class FrameworkPrograms implements AutoCloseable {
     @Override
     public void close() {
         opened.forEach(SqsPrograms::close);
+        server.close();
     }
 }
