@@ -411,7 +411,10 @@ def pause_schedule(name: str) -> Command[bool]:
 
 
 def resume_schedule(name: str) -> Command[bool]:
-    """Lets a schedule push again from its next due time, without catching up. Returns False if it was not paused. Needs level 8."""
+    """Lets a schedule push again from its next due time, without catching up. Needs level 8.
+
+    Returns False if it was not paused.
+    """
     return Command(b"\x55" + _label(name, "name"), _replies.changed)
 
 

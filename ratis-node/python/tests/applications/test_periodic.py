@@ -94,6 +94,17 @@ class PeriodicTest(WithProject):
         Schedules(self.client, [self.queue], [], overrule=True).declare()
         self.assertEqual(self.hours(), {})
 
+    def test_a_pause_outlasts_restarts_new_versions_and_the_absence_of_its_workers(self):
+        name = f"{self.queue}.report"
+        self.worker(report=1)
+        self.assertEqual([self.client.pause_schedule(name) for _ in range(2)], [True, False])
+        self.assertEqual(self.rounds(self.worker(report=1)), [{"report": 1}])
+        self.assertEqual(self.rounds(self.worker()), [{"report": 1}])
+        self.assertEqual(self.rounds(self.worker(report=2)), [{"report": 2}])
+        self.assertEqual([(each.paused, each.next_times) for each in self.schedules()], [(True, ())])
+        self.assertTrue(self.client.resume_schedule(name))
+        self.assertEqual(self.rounds(self.worker())[-1], {})
+
     def test_a_schedule_that_the_cluster_has_lost_comes_back(self):
         worker = self.worker(report=1)
         self.client.remove_schedule(f"{self.queue}.report")

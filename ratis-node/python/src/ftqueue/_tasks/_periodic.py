@@ -7,7 +7,8 @@ of its attributes. `declared` has the digest of the definition, followed by thos
 - A new definition takes effect at once.
 - A replaced one returns only when its successor is no longer confirmed, as after a rollback.
 - One for another queue waits in the same way, since the name may belong to another application.
-- A schedule that is neither declared here nor confirmed elsewhere is removed. A paused one stays, or it could return without its pause.
+- A schedule that is neither declared here nor confirmed elsewhere is removed.
+- A paused schedule is never removed, since it would return without its pause.
 
 Workers count their own rounds, so neither a wrong clock nor an outage of the cluster ages a schedule.
 """
