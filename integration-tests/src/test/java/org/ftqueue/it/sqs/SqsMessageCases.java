@@ -334,6 +334,15 @@ abstract class SqsMessageCases {
     }
 
     @Test
+    void oneMessageCanWaitLongerThanAtAmazon() {
+        SqsTestQueue queue = SqsTestQueue.standard(sqs());
+        sqs().sendMessage(r -> r.queueUrl(queue.url()).messageBody("later").delaySeconds(86_400));
+        queue.send("now");
+        queue.changeVisibility(queue.next(), 3 * 86_400);
+        assertThat(queue.counts()).containsExactly(0, 1, 1);
+    }
+
+    @Test
     void aFifoSendNeedsAGroupAndADeduplicationIdAndHasNoDelay() {
         SqsTestQueue queue = SqsTestQueue.fifo(sqs());
         assertError(SqsException.class, "MissingParameter", () -> queue.send("job"));

@@ -64,6 +64,7 @@ class RestoreDrillIT {
         assertThat(type("cat n?.log"))
                 .containsPattern("changed by 'backup' from .*: backup at index \\d+ completed")
                 .containsPattern("changed by 'ann' from .*: pause.*held")
+                .containsPattern("changed by 'ann' from .*: pause-schedule 'stopped'")
                 .containsPattern("changed by 'ann' from .*: purge.*held")
                 .containsPattern("changed by 'ann' from .*: destroy.*held");
 
@@ -73,10 +74,11 @@ class RestoreDrillIT {
         type("rm -r /var/lib/ftqueue; : > done");
 
         assertThat(type(page.next() + page.next()))
-                .containsPattern("the backup is from 2[-0-9T:]+Z, .* ago; queues: 3, items: \\d+, schedules: 1")
+                .containsPattern("the backup is from 2[-0-9T:]+Z, .* ago; queues: 3, items: \\d+, schedules: 2")
                 .contains("run again", "are valid again", "ftq queue resume --all --except=held");
         assertThat(ftq("access keys")).contains(keyId);
         assertThat(ftq("queue show imports -o json")).contains("\"paused\":true");
+        assertThat(ftq("schedule list -o json")).containsOnlyOnce("\"paused\":true");
         ftq("queue purge reports --yes");
         Awaitility.await("the schedule")
                 .atMost(TIMEOUT)
@@ -134,6 +136,8 @@ class RestoreDrillIT {
         ftq("queue push held kept");
         ftq("queue pause held");
         ftq("schedule add report --every 1s reports report");
+        ftq("schedule add stopped --every 366d reports never");
+        ftq("schedule pause stopped");
         // These are running at the time of the backup, and their worker never returns.
         ftq("queue take imports --count 3 --lease 8s");
     }

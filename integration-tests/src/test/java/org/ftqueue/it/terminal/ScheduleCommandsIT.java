@@ -3,6 +3,8 @@ package org.ftqueue.it.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -15,6 +17,7 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.protocol.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ftq schedule} on a real cluster. */
 class ScheduleCommandsIT {
@@ -53,17 +56,51 @@ class ScheduleCommandsIT {
     }
 
     @Test
-    void optionsAreListedAndPushed() throws IOException {
-        done("queue create syncs");
-        done("schedule add sync --every 1s syncs x --unique --ttl 1h --group g --attr tenant=acme");
+    void aPauseOutlastsAReplacementAndAnApplyAndRunPushesMeanwhile(@TempDir Path directory) throws IOException {
+        done("queue create holds");
+        String add = "schedule add held --every 366d holds x --unique --ttl 1h --group g --attr tenant=acme";
+        done(add);
         assertThat(done("schedule list -o json"))
                 .contains("\"unique\":true,\"ttlMillis\":3600000,\"group\":\"g\",\"attributes\":{\"tenant\":\"acme\"}");
         assertThat(DESK.inProcess().runWatched(List.of("schedule", "list")).err())
-                .contains("sync pushes with --unique --ttl 1h --group g --attr tenant=acme");
-        assertThat(JsonFields.of(done("queue take syncs --wait 1m -o json")).values())
+                .contains("held pushes with --unique --ttl 1h --group g --attr tenant=acme");
+        assertThat(done("complete-words zsh -- schedule pause he")).contains("held");
+        assertThat(done("schedule pause held -o json")).contains("\"paused\":true,\"changed\":true");
+
+        Path file = Files.writeString(
+                directory.resolve("holds.yaml"),
+                "queues: {holds: {}}\nschedules: {held: {every: 1s, queue: holds, item: y}}");
+        assertThat(DESK.inProcess().done("definitions", "apply", file.toString(), "--yes", "--force"))
+                .contains("schedule 'held' stays paused");
+        assertThat(listed("held").get("when")).isEqualTo("every 1s");
+        assertThat(DESK.inProcess()
+                        .runWatched(List.of((add + " --replace").split(" ")))
+                        .err())
+                .contains("stays paused");
+        assertThat(listed("held").get("paused")).isEqualTo("true");
+        assertThat((List<?>) listed("held").get("nextTimes")).isEmpty();
+        assertThat(done("schedule list -o table")).containsPattern("held .* paused");
+
+        String id = done("schedule run held");
+        assertThat(done("schedule run held -o json")).contains(id.strip(), "\"pushed\":false");
+        assertThat(JsonFields.of(done("queue items holds -o json")).values())
+                .containsEntry("items[].id", id.strip())
                 .containsEntry("items[].group", "g")
-                .containsEntry("items[].attributes.tenant", "acme");
-        done("schedule remove sync");
+                .containsEntry("items[].attributes.tenant", "acme")
+                .containsEntry("items[].attributes.schedule", "held")
+                .containsKey("items[].attributes.scheduled_for");
+        assertThat(listed("held").get("pushes")).isEqualTo("0");
+
+        done("schedule resume held");
+        assertThat((List<?>) listed("held").get("nextTimes")).hasSize(3);
+        done("schedule remove held");
+        for (String verb : List.of("pause", "resume", "run")) {
+            FtqCommand.Ended missing = DESK.inProcess().run("schedule", verb, "held");
+            assertThat(missing.err()).contains("there is no schedule 'held'", "NO_SUCH_SCHEDULE");
+            assertThat(missing.code())
+                    .isEqualTo(
+                            DESK.inProcess().run("schedule", "remove", "held").code());
+        }
     }
 
     @Test

@@ -248,6 +248,7 @@ class SharedByTeamsIT {
                 "schedule add nightly --every 1d own x",
                 "schedule add nightly --every 1d own x --replace",
                 "schedule remove nightly --yes",
+                "schedule pause nightly",
                 "batch open import-7 --then own x",
                 "queue push own x --batch import-7",
                 "batch close import-7",
