@@ -126,8 +126,8 @@ class Schedules:
             raise refusal
         for name, (_, rounds) in self._seen.items():
             abandoned = (rounds >= ABANDONED_AFTER_ROUNDS or self._overrule) and name not in self._declared
-            removable = stored[name].label in self._queues and not stored[name].paused
-            if abandoned and removable and self._change(name, commands.remove_schedule(name)):
+            removable = abandoned and stored[name].label in self._queues and not stored[name].paused
+            if removable and self._change(name, commands.remove_schedule(name)):
                 log.info("the periodic task %s is removed, since no worker declares it any more", name)
 
     def _update(self, periodic: Periodic, stored: Schedule | None, first: bool) -> None:
