@@ -95,9 +95,14 @@ public final class Browser implements AutoCloseable {
 
     /** Sets the width of the window in CSS pixels, and the colour scheme: {@code light} or {@code dark}. */
     public void display(int width, String scheme) throws Exception {
+        display(width, 900, scheme);
+    }
+
+    /** Also sets the height of the window, in CSS pixels. */
+    public void display(int width, int height, String scheme) throws Exception {
         command(
                 "Emulation.setDeviceMetricsOverride",
-                "\"width\":" + width + ",\"height\":900,\"deviceScaleFactor\":1,\"mobile\":false");
+                "\"width\":" + width + ",\"height\":" + height + ",\"deviceScaleFactor\":1,\"mobile\":false");
         command(
                 "Emulation.setEmulatedMedia",
                 "\"features\":[{\"name\":\"prefers-color-scheme\",\"value\":\"" + scheme + "\"}]");

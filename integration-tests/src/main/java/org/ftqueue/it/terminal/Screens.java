@@ -86,9 +86,9 @@ public final class Screens {
         return open(ROWS, "bench", "queue", "--clients", "8", "--operation", operation, "--seconds", "30");
     }
 
-    /** A row of a queue with three digits of pushes a second; behind them come pops, growth and the label. */
+    /** A row of a queue with three digits of pushes a second; after them come pops, growth, the cause and the label. */
     private static boolean isBusy(String line) {
-        return line.matches(".* [0-9]{3,} +[0-9]+ +[-+.0-9]+ +bench-.*");
+        return line.matches(".* [0-9]{3,} +[0-9]+ +[-+.0-9]+ .*bench-.*");
     }
 
     private TerminalSession shell() {
