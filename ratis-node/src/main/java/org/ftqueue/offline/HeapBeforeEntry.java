@@ -14,10 +14,12 @@ record HeapBeforeEntry(long usedBytes, long maxBytes) {
     /** Runs a full garbage collection. */
     static HeapBeforeEntry holding(Replica state) {
         Runtime runtime = Runtime.getRuntime();
-        runtime.gc();
-        HeapBeforeEntry heap = new HeapBeforeEntry(runtime.totalMemory() - runtime.freeMemory(), runtime.maxMemory());
-        Reference.reachabilityFence(state);
-        return heap;
+        try {
+            runtime.gc();
+            return new HeapBeforeEntry(runtime.totalMemory() - runtime.freeMemory(), runtime.maxMemory());
+        } finally {
+            Reference.reachabilityFence(state);
+        }
     }
 
     /** Returns cause and remedy for a replay that runs out of memory through no entry's fault. */
