@@ -22,10 +22,10 @@ items:
           image: ftqueue:0.9.0
           command: [tini, --, sleep, infinity]
           workingDir: /var/lib/ftqueue
-          # As much memory as a node has.
+          # As much memory as a node has. The limit also fits a command with twice a node's heap.
           resources:
             requests: {cpu: 500m, memory: 2Gi}
-            limits: {memory: 2Gi}
+            limits: {memory: 3Gi}
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}

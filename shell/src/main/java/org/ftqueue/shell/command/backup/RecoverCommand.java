@@ -162,16 +162,15 @@ public final class RecoverCommand extends ShellCommand {
     private static void tryReplay(Recovery recovery, List<String> story, Invocation shell) {
         try {
             recovery.tryReplay();
+            story.add("Nothing has to be recovered: " + majority(recovery) + ".");
         } catch (Recovery.FailingEntryException e) {
             warn("The log of " + recovery.newest().id() + " cannot be replayed: " + e.getMessage() + ".", story, shell);
-            return;
         } catch (IOException e) {
             warn(
                     "The entries of " + recovery.newest().id() + " were not checked: " + FileErrors.line(e) + ".",
                     story,
                     shell);
         }
-        story.add("Nothing has to be recovered: " + majority(recovery) + ".");
     }
 
     private void runPlan(Recovery recovery, RecoveryPlan.Changes changes, List<String> story, Invocation shell)
