@@ -187,8 +187,8 @@ class LongWaitsTest implements SqsBackend {
     @Test
     void aWaitThatAmazonAcceptsMayOutlastRetention() {
         machine.setLevel(Level.EIGHTH);
-        setAttribute("MessageRetentionPeriod", ofSeconds(60));
-        send(ofSeconds(900));
+        setAttribute("MessageRetentionPeriod", Duration.ofMinutes(1));
+        send(Duration.ofMinutes(15));
         send(Duration.ZERO);
         hide(receive("ReceiptHandle").get(0), ofHours(12));
         assertThat(machine.itemCount()).isEqualTo(2);

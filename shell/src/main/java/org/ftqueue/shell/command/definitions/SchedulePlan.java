@@ -62,7 +62,7 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
             }
             if (other.fromFile() && plan.prunes()) {
                 remove(
-                        omitted,
+                        other,
                         count-- > ScheduleDefinition.MAX_SCHEDULES
                                 ? Plan.Phase.FREE_SCHEDULE
                                 : Plan.Phase.REMOVE_SCHEDULE);
@@ -172,14 +172,15 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
                 new QueueCommand.AddSchedule(wanted, change.action() != Change.Action.ADD, true));
     }
 
-    private void remove(ScheduleDefinition schedule, Plan.Phase phase) {
+    private void remove(ScheduleInfo listed, Plan.Phase phase) {
+        ScheduleDefinition schedule = listed.definition();
         Change change =
                 Change.of(Change.Action.REMOVE, "schedule", schedule.name(), ScheduleKeys.written(schedule), Map.of());
         plan.changes().add(change);
         new HarmWarnings(file, cluster, plan).removes(schedule);
         plan.require(cluster, Right.MANAGE, schedule.queue());
         plan.send(phase, change, new QueueCommand.RemoveSchedule(schedule.name()));
-        if (cluster.schedules().get(schedule.name()).paused()) {
+        if (listed.paused()) {
             plan.warnings()
                     .add("--prune removes the paused schedule '" + schedule.name()
                             + "'; a schedule that takes its place is not paused");
