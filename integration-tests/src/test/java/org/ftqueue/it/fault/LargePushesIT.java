@@ -75,7 +75,7 @@ class LargePushesIT {
                     small);
             assertThat(cluster.incidents()).isEmpty();
             assertThat(failed).hasValue(0);
-            assertThat(quiet.size(QueueRef.of(JOBS)).join()).isEqualTo(senders * pushesEach);
+            assertThat(quiet.size(QueueRef.of(JOBS)).join()).isEqualTo((long) senders * pushesEach);
             assertThat(refusals).isLessThan(senders * pushesEach / 10);
             assertThat(small)
                     .as("small pushes, which wait for no round of the large ones")

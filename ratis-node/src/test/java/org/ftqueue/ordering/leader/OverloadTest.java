@@ -108,7 +108,7 @@ class OverloadTest extends BatcherRig {
     @Test
     void aLongWaitOfLargeCommandsRefusesOnlyDeepPipelines() {
         for (int session = 100; session < 124; session++) {
-            add(request(session, 1, 1_000_000));
+            batcher.add(request(session, 1, 1_000_000), outcome -> {});
         }
         nanos = LoadShedder.LONGEST_WAIT_NANOS;
 

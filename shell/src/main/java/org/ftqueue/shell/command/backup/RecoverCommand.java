@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
             "Recover a cluster from one surviving node, after a majority is lost or a bug halts it.",
             "Stop all surviving nodes and pass their data directories. Without --apply this is a dry run: it",
             "shows which node has the newest log, which changes may be lost, and which unconfirmed changes may",
-            "take effect. It also replays the log, and reports an entry that fails and chunks without an intact copy.",
+            "take effect. It also replays the log, and reports a failing entry and chunks with no intact copy.",
             "Plain output has five columns, separated by tabs: id, term, index, committed, newest."
         },
         footer = {
