@@ -177,6 +177,8 @@ module Ftq
         job = object_in(request["item"])
         return { outcome: "reject", reason: "the item is not a job of Active Job" } unless job&.key?("job_class")
 
+        # The item of a schedule needs only the class and its arguments.
+        job = { "job_id" => request["id"], "queue_name" => request["queue"] }.merge(job.compact)
         run = Thread.current[:ftq_run] = Run.new(job["job_id"], [])
         # Rails wraps this in its executor and reloader.
         ActiveJob::Base.execute(job.merge("provider_job_id" => request["id"]))
@@ -184,7 +186,9 @@ module Ftq
       rescue StandardError, ScriptError, SystemStackError => e
         # The executor of the request does not see this exception.
         ActiveSupport.try(:error_reporter)&.report(e, handled: false)
-        { outcome: "retry", reason: "#{e.class}: #{String.new(e.message, encoding: Encoding::UTF_8).scrub[0, 1_000]}" }
+        # Listings show only the last line of a reason.
+        message = String.new(e.message, encoding: Encoding::UTF_8).scrub[0, 1_000].gsub(/\s+/, " ")
+        { outcome: "retry", reason: "#{e.class}: #{message}" }
       ensure
         Thread.current[:ftq_run] = nil
       end

@@ -24,7 +24,7 @@ class TextJob < ActiveJob::Base
     TextJob.perform_later("child") if text == "parent"
     retry_job if text == "again"
     raise IOError, "busy \xFF".b if text == "busy"
-    raise NotImplementedError, "too late" if text == "again"
+    raise NotImplementedError, "too\n  late" if text == "again"
   end
 end
 
@@ -65,7 +65,7 @@ def post(body, authorization = "Bearer secret")
   status == 200 ? JSON.parse(answer.join) : status
 end
 
-def request(item) = JSON.generate(id: "1-2", item: item)
+def request(item) = JSON.generate(id: "1-2", queue: "served", item: item)
 def request_of(text) = request(JSON.generate(TextJob.new(text).serialize))
 
 # A push is stored once through three bad answers, and the next push begins at the address that has answered.
@@ -124,4 +124,5 @@ check "default", again["queue"]
 check (due..due + 60), Time.iso8601(again["dueAt"]) + 0.001
 check({ "outcome" => "retry", "reason" => "IOError: busy \uFFFD" }, post(request(again["item"])))
 check({ "outcome" => "retry", "reason" => "NotImplementedError: too late" }, post(request_of("again")))
+check "served", post(request('{"job_class":"TextJob","arguments":["busy"]}')).fetch("push").first["queue"]
 puts "all checks passed"
