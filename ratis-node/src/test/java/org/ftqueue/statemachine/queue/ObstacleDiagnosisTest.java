@@ -94,6 +94,8 @@ class ObstacleDiagnosisTest extends FairScenario {
         queue.apply(
                 ofGroup ? configuring(FAIR.withGroupMaxLeased(2)) : QueueCommand.Configure.pace(JOBS, Rate.NONE, 2));
         push(ofGroup ? "a" : "", 5);
+        // Failed runs do not hide the limit.
+        queue.take(1).forEach(item -> queue.apply(new QueueCommand.Release(item.lease(), 0)));
         if (otherLeases > 0) {
             queue.take(otherLeases);
         }

@@ -10,6 +10,7 @@ import org.ftqueue.statemachine.queue.delivery.Next;
 import org.ftqueue.statemachine.queue.state.BlockedGroups;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.SqsConsumers;
 
 /**
  * Decides why the jobs of a frozen queue run or wait. Every command, page and metric shows this one answer; {@link DiagnosisText} has
@@ -127,7 +128,12 @@ final class Diagnoser {
         long overdueMillis = Math.max(STUCK_MILLIS, Standstills.OVERDUE_FACTOR * times.usualMillis());
         boolean overdue = runMillis >= overdueMillis;
         boolean advances = reports && !overdue;
-        if (recent.failed() > 0 && recent.acknowledged() == 0 && !advances) {
+        boolean atLimit = facts.next() == Next.MAX_LEASED || facts.next() == Next.GROUP_MAX_LEASED;
+        Verdict limited = new Verdict(Cause.MAX_LEASED, overdue ? runMillis : 0);
+        if (atLimit && facts.sample().workers().stream().anyMatch(SqsConsumers::isOne)) {
+            // Each of their backoffs counts as a failed run, which must not hide that it fills the limit.
+            return limited;
+        } else if (recent.failed() > 0 && recent.acknowledged() == 0 && !advances) {
             return failing();
         } else if (fails() && !advances && times.finishedMillis() >= overdueMillis) {
             return failing();
@@ -136,8 +142,8 @@ final class Diagnoser {
         } else if (manyFail() || isStranded()) {
             // Others finish, so the time since the last did is no standstill.
             return moving(failing().cause());
-        } else if (facts.next() == Next.MAX_LEASED || facts.next() == Next.GROUP_MAX_LEASED) {
-            return new Verdict(Cause.MAX_LEASED, overdue ? runMillis : 0);
+        } else if (atLimit) {
+            return limited;
         } else if (overdue && facts.leasedMillis().orElse(runMillis) < STUCK_MILLIS) {
             return failing();
         } else if (overdue) {
