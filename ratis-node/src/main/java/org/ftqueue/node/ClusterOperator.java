@@ -106,7 +106,7 @@ final class ClusterOperator implements ClusterChanges {
         if (level.isAbove(who.levels().node())) {
             return Optional.of(Outcome.rejected(
                     Reason.NOT_JOINING,
-                    there + " and runs FTQueue " + who.levels().node().since() + ", but the cluster is at level "
+                    there + " and runs FTQueue " + who.levels().node().versions() + ", but the cluster is at level "
                             + level.number() + " and needs " + level.since() + " or newer"));
         }
         boolean waits =

@@ -90,7 +90,7 @@ final class LevelChange {
                 common = common.orLower(other.level());
                 if (!other.level().isAbove(now)) {
                     against.add(other.member().id() + " runs FTQueue "
-                            + other.level().since());
+                            + other.level().versions());
                 }
             }
         }

@@ -58,6 +58,11 @@ public record Level(int number, String since) {
         }
     }
 
+    /** Returns the releases whose highest level this is, for a message about a node that has told only its level. */
+    public String versions() {
+        return equals(SEVENTH) ? since + " or 0.8.0" : since;
+    }
+
     /** Whether something at this level cannot be done at the other one. */
     public boolean isAbove(Level other) {
         return number > other.number;

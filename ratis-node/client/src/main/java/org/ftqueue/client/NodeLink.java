@@ -173,7 +173,7 @@ final class NodeLink implements Connection.Handler {
     }
 
     private String earlierVersion() {
-        return "the node at " + address + " runs FTQueue " + levels.node().since();
+        return "the node at " + address + " runs FTQueue " + levels.node().versions();
     }
 
     /** As if the node had. Not at once: whoever sends is not done yet. */
@@ -327,7 +327,7 @@ final class NodeLink implements Connection.Handler {
                 send(new ClientFrame.Relay(RELAY_CORRELATION, new HostAndPort(address.host(), address.port())));
                 flush();
             } else {
-                drop(welcome.node() + " at " + entry + " runs FTQueue " + newest.since() + ", which cannot relay to "
+                drop(welcome.node() + " at " + entry + " runs FTQueue " + newest.versions() + ", which cannot relay to "
                         + address);
             }
         } else if (frame instanceof NodeFrame.Answer answer && answer.outcome() instanceof Outcome.Rejected refusal) {

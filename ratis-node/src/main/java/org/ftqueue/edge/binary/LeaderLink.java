@@ -147,7 +147,7 @@ final class LeaderLink implements Connection.Handler {
             forwarded
                     .answer()
                     .accept(CommandLevels.notYet(
-                            forwarded.envelope(), "the leader, " + leader + ", runs FTQueue " + newest.since()));
+                            forwarded.envelope(), "the leader, " + leader + ", runs FTQueue " + newest.versions()));
             return;
         }
         long correlation = ++lastCorrelation;
