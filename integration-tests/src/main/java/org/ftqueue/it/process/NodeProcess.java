@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 
 /** One node, as a process of its own or an {@link EmbeddedNode}. Not thread-safe; every method returns when its effect is there. */
 final class NodeProcess {
@@ -145,7 +147,24 @@ final class NodeProcess {
     synchronized void pause() {
         expect(State.RUNNING);
         signal("STOP");
+        // On a busy machine, the other threads go on until the one that gets the signal has a processor.
+        Awaitility.await("the pause of process " + process.pid())
+                .atMost(SIGNAL_SECONDS, TimeUnit.SECONDS)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(1))
+                .pollInSameThread()
+                .until(this::hasStopped);
         state = State.PAUSED;
+    }
+
+    /** Also true if the process has ended, or if the system cannot tell. */
+    private boolean hasStopped() {
+        try {
+            String stat = Files.readString(Path.of("/proc", Long.toString(process.pid()), "stat"));
+            return "TtZ".indexOf(stat.charAt(stat.lastIndexOf(')') + 2)) >= 0;
+        } catch (IOException noSuchFile) {
+            return true;
+        }
     }
 
     /** SIGCONT. */
