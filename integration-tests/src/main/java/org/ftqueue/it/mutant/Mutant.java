@@ -73,17 +73,14 @@ public enum Mutant {
             "strict reads are answered from what the node has, without asking anybody",
             List.of(FaultKind.ISOLATE_LEADER, FaultKind.SLOW_LINKS, FaultKind.ISOLATE_FOLLOWER),
             new Patch("edge/binary/BinaryConnection.java", """
-                            router.route(
-                                    submit.envelope(),
+                            reply.turn = large.submitted(submit.envelope());
                     """, """
                             if (submit.envelope().kind() == Envelope.Kind.READ) {
                                 Envelope read = submit.envelope();
-                                new Reply(submit.correlation(), true)
-                                        .accept(node.local().staleRead(read.machine(), read.command()));
+                                reply.accept(node.local().staleRead(read.machine(), read.command()));
                                 return;
                             }
-                            router.route(
-                                    submit.envelope(),
+                            reply.turn = large.submitted(submit.envelope());
                     """)),
 
     FORGETS_SESSIONS(

@@ -58,6 +58,9 @@ class LoadBalancerIT {
             queue failures jobs
             schedule add yearly --every 366d jobs x
             schedule list
+            schedule pause yearly
+            schedule resume yearly
+            schedule run yearly
             schedule remove yearly
             queue id jobs
             queue top jobs

@@ -60,6 +60,7 @@ class SharedByTeamsIT {
     /** What each client of the manual does, by page and name. {@code @} is its queue, which has a ready job and a dead one. */
     private static final Map<String, Use> USES = Map.of(
             "clients/celery.md tasks", new Use("celery", "push @ x; take @", false),
+            "clients/sqs.md shop", new Use("default", "push @ x; take @", false),
             "operating/access.md billing", new Use("billing.invoices", "push @ x; take @", false),
             "operating/definitions.md billing", new Use("shop.mail", "push @ x", false),
             "operating/teams.md shop-relay", new Use("shop.mail", "push @ x", true),

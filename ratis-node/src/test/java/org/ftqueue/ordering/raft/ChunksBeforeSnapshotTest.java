@@ -110,7 +110,7 @@ class ChunksBeforeSnapshotTest {
             assertThat(leader.write("meanwhile").get()).isTrue();
         }
         long last = leader.division().getRaftLog().getLastCommittedIndex();
-        assertThat(pins.purgeLimit(last - 1)).isEqualTo(snapshot.getIndex());
+        assertThat(pins.purgeLimit(last - 1)).isEqualTo(snapshot.getIndex() - 1);
         assertThat(late.getLatestSnapshot()).isNull();
         copied.complete(null);
 
@@ -125,7 +125,7 @@ class ChunksBeforeSnapshotTest {
         start(2, false, late, TestServer.NEVER_MILLIS);
         long snapshotIndex = chosen.get().getIndex();
 
-        assertThat(pins.purgeLimit(100_000)).isEqualTo(snapshotIndex);
+        assertThat(pins.purgeLimit(100_000)).isEqualTo(snapshotIndex - 1);
         assertThat(pins.purgeLimit(1_000_000)).isEqualTo(1_000_000);
     }
 

@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
         name = "start",
         description = {
             "Start a cluster as processes on this machine, or restart its dead nodes.",
-            "Returns when a leader serves and the started nodes have caught up. The cluster becomes the current one:",
+            "Returns when a leader serves and the nodes have caught up. The cluster becomes the current one:",
             "later commands use it by default, except in other shells that are already open.",
             "Without --dir, it reuses the cluster in your state directory.",
             "--transport and --set are saved in DIR/cluster.yaml; to change them, stop the nodes first.",
