@@ -200,8 +200,20 @@ public record LocalProcess(Path pidFile, Path log, List<String> words) {
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start()
                 .waitFor();
+        if (code == 0 && signal == Signal.STOP) {
+            awaitStopped(pid.getAsLong());
+        }
         // It also fails if the process has ended meanwhile.
         return code == 0 || !pid().equals(pid);
+    }
+
+    /** On a busy machine, a process answers further requests until one of its threads has taken the signal. */
+    private static void awaitStopped(long pid) throws InterruptedException {
+        Path proc = Path.of("/proc", Long.toString(pid));
+        long deadlineNanos = System.nanoTime() + GRACE.toNanos();
+        while ("RS".indexOf(threadState(proc)) >= 0 && System.nanoTime() < deadlineNanos) {
+            TimeUnit.MILLISECONDS.sleep(1);
+        }
     }
 
     /** Returns whether it was gone in time. */
