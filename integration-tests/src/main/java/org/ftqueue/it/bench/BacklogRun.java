@@ -137,7 +137,17 @@ final class BacklogRun {
                         return true;
                     }
                 });
-        return (System.nanoTime() - from) / 1e9;
+        double seconds = (System.nanoTime() - from) / 1e9;
+        // A majority serves before the last node listens, and the next load connects to each.
+        Awaitility.await("all nodes to accept clients")
+                .atMost(START)
+                .pollInSameThread()
+                .ignoreExceptions()
+                .until(() -> {
+                    system.connect(system.directories().size(), 1).close();
+                    return true;
+                });
+        return seconds;
     }
 
     private void conclude(String name) throws IOException, InterruptedException {
