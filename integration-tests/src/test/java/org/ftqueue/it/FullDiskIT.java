@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import org.apache.ratis.util.FileUtils;
 import org.awaitility.Awaitility;
 import org.ftqueue.NeedsRoot;
 import org.ftqueue.api.Label;
@@ -21,6 +23,7 @@ import org.ftqueue.it.check.Operation;
 import org.ftqueue.it.load.Load;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.TestCluster;
+import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -223,11 +226,15 @@ class FullDiskIT {
         NodeId node = cluster.followers().get(0);
         Path raft = cluster.dataOf(node).resolve("raft");
         Path away = cluster.dataOf(node).resolve("away");
+        Path group = RaftDirectory.in(raft).get(0).root();
         Files.move(raft, away);
+        // As a snapshot from the leader does.
+        Files.createDirectories(group.resolve("tmp"));
 
         assertThat(cluster.awaitEnded(node)).isEqualTo(HALTED);
 
-        assertThat(cluster.log(node)).contains("halts: " + raft + " is gone");
+        assertThat(cluster.log(node)).containsPattern("halts: " + Pattern.quote(raft.toString()) + "\\S* is gone");
+        FileUtils.deleteFully(raft);
         Files.move(away, raft);
         cluster.smallDisk(node).readOnly();
         assertRefusesToStart(node, "Read-only file system");

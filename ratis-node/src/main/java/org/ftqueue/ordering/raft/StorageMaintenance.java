@@ -199,10 +199,16 @@ final class StorageMaintenance implements AutoCloseable {
         }
     }
 
-    /** Open files can be written on where their names are gone, and the next start would find nothing of it. */
+    /**
+     * Open files can be written on where their names are gone, and the next start would find nothing of it. A snapshot that arrives
+     * creates the directories above the log again, so only that of the log itself tells.
+     */
     void requireDirectory() {
-        if (!Files.isWritable(directory) || (mark != null && mark.foundReadOnly())) {
-            halt.accept(directory + (Files.exists(directory) ? " cannot be written any more" : " is gone"), null);
+        Path needed = machine == null || !Files.isWritable(directory)
+                ? directory
+                : machine.directory().current();
+        if (!Files.isWritable(needed) || (mark != null && mark.foundReadOnly())) {
+            halt.accept(needed + (Files.exists(needed) ? " cannot be written any more" : " is gone"), null);
         }
     }
 

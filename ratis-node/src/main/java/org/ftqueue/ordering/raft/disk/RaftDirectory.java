@@ -81,7 +81,8 @@ public record RaftDirectory(Path root) {
         DurableFiles.forceDirectory(root.getParent());
     }
 
-    Path current() {
+    /** The log. No running node creates this directory again. */
+    public Path current() {
         return root.resolve("current");
     }
 
