@@ -107,12 +107,15 @@ class HostileInputIT {
     private void withstand(StalledPeers peers) throws IOException {
         try (peers;
                 SlowClient slow = new SlowClient(cluster.address(node))) {
-            String told = "";
-            while (!told.contains("incomplete messages exceed")) {
-                peers.add();
-                slow.sendPart();
-                told += peers.toldToFirst();
-            }
+            StringBuilder told = new StringBuilder();
+            Awaitility.await("the first peer to be cut off")
+                    .pollInSameThread()
+                    .pollInterval(5, TimeUnit.MILLISECONDS)
+                    .until(() -> {
+                        peers.addUnlessEnough();
+                        slow.sendPart();
+                        return told.append(peers.toldToFirst()).indexOf("incomplete messages exceed") >= 0;
+                    });
             assertThat(slow.finish().outcome())
                     .isInstanceOfSatisfying(
                             Outcome.Rejected.class,

@@ -25,7 +25,7 @@ import org.ftqueue.wire.queue.QueueOps;
 final class SlowClient implements AutoCloseable {
     private static final int PATIENCE_MILLIS = Waits.MILLIS;
     private static final long PUSH = 5;
-    private static final int PART = 1_000;
+    private static final int PART = 50;
 
     private final Socket socket;
     private final byte[] bytes;

@@ -17,6 +17,12 @@ final class StalledPeers implements AutoCloseable {
     /** Below what HTTP/2 lets a client send ahead. */
     private static final int LENGTH = 1_000_000;
 
+    /**
+     * A little more than a node with 1 GiB of heap keeps of incomplete messages. Frames wait in their sockets for a turn, so without a bound
+     * they would use up the TCP memory of the machine.
+     */
+    private static final int ENOUGH_BYTES = 72 << 20;
+
     private static final int LINE_LENGTH = 130_000;
     private static final int HTTP2_FRAME = 16_384;
 
@@ -57,7 +63,10 @@ final class StalledPeers implements AutoCloseable {
         return new StalledPeers(address, out.toByteArray());
     }
 
-    void add() throws IOException {
+    void addUnlessEnough() throws IOException {
+        if (sockets.size() > ENOUGH_BYTES / beginning.length) {
+            return;
+        }
         Socket socket = new Socket(address.host(), address.port());
         sockets.add(socket);
         socket.getOutputStream().write(beginning);
@@ -67,10 +76,6 @@ final class StalledPeers implements AutoCloseable {
     String toldToFirst() throws IOException {
         InputStream in = sockets.get(0).getInputStream();
         return new String(in.readNBytes(in.available()), StandardCharsets.ISO_8859_1);
-    }
-
-    int count() {
-        return sockets.size();
     }
 
     @Override
