@@ -82,7 +82,7 @@
     <japicmp.version>0.27.0</japicmp.version>
     <!-- The last Error Prone that runs on JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.12.10</nullaway.version>
+    <nullaway.version>0.12.15</nullaway.version>
     <palantir-format.version>2.103.0</palantir-format.version>
     <!-- The profile "lint" checks the format. -->
     <spotless.check.skip>true</spotless.check.skip>
