@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 import org.apache.ratis.util.FileUtils;
 import org.awaitility.Awaitility;
 import org.ftqueue.NeedsRoot;
@@ -233,7 +232,7 @@ class FullDiskIT {
 
         assertThat(cluster.awaitEnded(node)).isEqualTo(HALTED);
 
-        assertThat(cluster.log(node)).containsPattern("halts: " + Pattern.quote(raft.toString()) + "\\S* is gone");
+        assertThat(cluster.log(node)).contains("halts: " + group.resolve("current") + " is gone");
         FileUtils.deleteFully(raft);
         Files.move(away, raft);
         cluster.smallDisk(node).readOnly();

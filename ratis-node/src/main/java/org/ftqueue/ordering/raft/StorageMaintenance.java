@@ -204,9 +204,7 @@ final class StorageMaintenance implements AutoCloseable {
      * creates the directories above the log again, so only that of the log itself tells.
      */
     void requireDirectory() {
-        Path needed = machine == null || !Files.isWritable(directory)
-                ? directory
-                : machine.directory().current();
+        Path needed = machine == null ? directory : machine.directory().current();
         if (!Files.isWritable(needed) || (mark != null && mark.foundReadOnly())) {
             halt.accept(needed + (Files.exists(needed) ? " cannot be written any more" : " is gone"), null);
         }
