@@ -181,6 +181,8 @@ final class RollingUpgrade implements AutoCloseable {
         if (from.hasWorkQueues()) {
             requireWorkOfEveryKind();
         }
+        // The manual replaces the leader last.
+        operator.admin().handOver(Optional.of(nodes.get(2)));
         replace(nodes.get(2), nodes.subList(2, 3));
         compareReplicas();
     }

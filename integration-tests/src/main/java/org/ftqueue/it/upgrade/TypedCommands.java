@@ -57,8 +57,10 @@ final class TypedCommands {
     /** @throws IllegalStateException if the level can be raised, or the refusal names none of the old nodes */
     void requireNoUpgrade(Distribution version, List<NodeId> old) {
         FtqCommand.Ended ended = run(version, "cluster upgrade");
-        if (ended.code() == 0 && Integer.parseInt(ended.out().strip()) < Level.NEWEST.number()) {
-            // An old leader that knows levels answers that the cluster is at the newest one that it knows.
+        if (old.size() == cluster.nodes().size()
+                && ended.code() == 0
+                && Integer.parseInt(ended.out().strip()) < Level.NEWEST.number()) {
+            // No upgrade has begun, and the cluster is at the highest level that its nodes know.
             return;
         }
         boolean named = old.stream()

@@ -30,6 +30,9 @@ final class ClusterUpgrade extends ShellCommand {
     protected ExitCode run(Invocation shell) throws InterruptedException {
         var cluster = shell.raftCluster("'cluster upgrade'");
         Level level = new ClusterAdmin(cluster.nodes(), shell.deadline()).upgrade();
+        if (Level.NEWEST.isAbove(level)) {
+            UnfinishedUpgrade.refuse(level, shell.view());
+        }
         ExitCode printed = shell.print(
                 Result.one(Field.everywhere("level", level.number()), Field.notPlain("since", level.since())));
         if (level.isAtLeast(Level.THIRD)) {
