@@ -16,6 +16,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueueSpace;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeProbe;
@@ -55,11 +56,14 @@ class FullDiskUpgradeIT {
 
             try (FtqClient client = FtqClient.connect(options)) {
                 long jobs = client.size(JOBS).join();
-                NodeSpace space =
-                        NodeProbe.space(cluster.address(node), Waits.TIMEOUT).join();
-                assertThat(space.disk().isFull()).isTrue();
-                Label largest = space.largest().byHeap().get(0).label();
-                assertThat(largest).hasToString("jobs.dead");
+                assertThat(space(cluster, node).disk().isFull()).isTrue();
+                // A node keeps a ranking for a second or more, also the one from before it loaded its state.
+                Label largest = Label.of("jobs.dead");
+                Awaitility.await("a ranking of the loaded state")
+                        .untilAsserted(
+                                () -> assertThat(space(cluster, node).largest().byHeap())
+                                        .extracting(QueueSpace::label)
+                                        .startsWith(largest));
                 client.purge(QueueRef.of(largest)).join();
                 Awaitility.await("space for a push").until(() -> send(client, PUSH) instanceof Outcome.Applied);
                 assertThat(new Operator(cluster).admin().upgrade()).isEqualTo(Level.NEWEST);
@@ -69,6 +73,10 @@ class FullDiskUpgradeIT {
             }
             cluster.assertNoneDied();
         }
+    }
+
+    private static NodeSpace space(TestCluster cluster, NodeId node) {
+        return NodeProbe.space(cluster.address(node), Waits.TIMEOUT).join();
     }
 
     private static void wedge(FtqClient client) {
