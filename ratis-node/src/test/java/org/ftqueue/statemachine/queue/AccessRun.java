@@ -76,6 +76,7 @@ final class AccessRun {
     private final List<Given> given = new ArrayList<>();
     private final QueueStateMachine open = machine();
     private final QueueStateMachine guarded = machine();
+    private QueueStateMachine labelled = open;
     private AccessStateMachine access = new AccessStateMachine();
 
     /** Knows the callers' names, which items remember, and lets each of them do everything. */
@@ -281,7 +282,7 @@ final class AccessRun {
     }
 
     private Optional<QueueDetails> details(QueueRef queue) {
-        return now(open, new Query.Details(queue), null) instanceof Outcome.Applied applied
+        return now(labelled, new Query.Details(queue), null) instanceof Outcome.Applied applied
                 ? Optional.of(QueueReplies.decodeDetails(applied.reply()))
                 : Optional.empty();
     }
@@ -296,13 +297,17 @@ final class AccessRun {
 
     /** Returns what the command would answer, and changes nothing. */
     private Outcome tried(QueueCommand command) {
+        return copy().apply(at, 0, QueueOps.encode(command));
+    }
+
+    private QueueStateMachine copy() {
         QueueStateMachine copy = machine();
         try {
             copy.restore(new DataInputStream(new ByteArrayInputStream(write(open.freeze()))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return copy.apply(at, 0, QueueOps.encode(command));
+        return copy;
     }
 
     private Optional<QueuedItem> item(QueueRef queue, ItemId id) {
@@ -422,7 +427,8 @@ final class AccessRun {
         } else if (command instanceof QueueCommand.Move move) {
             return has(caller, Right.TAKE, move.from()) && has(caller, Right.PUSH, move.to());
         } else if (command instanceof QueueCommand.Transaction transaction) {
-            return transaction.operations().stream().allMatch(operation -> may(caller, operation));
+            return transaction.operations().stream().allMatch(operation -> may(caller, operation))
+                    && mayUseNewQueues(caller, transaction.operations());
         } else if (command instanceof QueueCommand.Create create) {
             QueueRef queue = QueueRef.of(create.label());
             return open.idOf(queue).isPresent() ? hasAny(caller, queue) : has(caller, Right.MANAGE, queue);
@@ -438,6 +444,21 @@ final class AccessRun {
         }
         assertThat(command).isInstanceOfAny(QueueCommand.SetLimits.class, QueueCommand.ChangeLimits.class);
         return isAdmin(caller);
+    }
+
+    /** An item that is given back can make a dead-letter queue, which a later operation can name by its id. */
+    private boolean mayUseNewQueues(Identity caller, List<QueueCommand> operations) {
+        boolean allowed = true;
+        for (int i = 1; allowed && i < operations.size(); i++) {
+            if (operations.subList(0, i).stream().anyMatch(QueueCommand.GiveBack.class::isInstance)) {
+                labelled = copy();
+                byte[] earlier = QueueOps.encode(new QueueCommand.Transaction(operations.subList(0, i)));
+                allowed = !(labelled.apply(at, stampNanos, earlier) instanceof Outcome.Applied)
+                        || may(caller, operations.get(i));
+                labelled = open;
+            }
+        }
+        return allowed;
     }
 
     private boolean redirects(QueueCommand.SetOptions set) {
