@@ -121,7 +121,8 @@ class FakeNode:
             levels = (struct.pack(">H", cluster.level) + sized(1, b"0")) * 2
             welcome = b"\x81\x00\x02" + cluster.id.bytes + sized(1, self.name.encode()) + sized(1, cluster.name.encode()) + levels
             term = struct.pack(">Q", self.term)
-            leader = b"\x83" + term + sized(1, cluster.leader.name.encode()) + sized(1, cluster.leader.reported.encode())
+            name, address = (cluster.leader.name, cluster.leader.reported) if cluster.leader else ("", "")
+            leader = b"\x83" + term + sized(1, name.encode()) + sized(1, address.encode())
             return frame(welcome) + frame(leader) if self.greeting is None else self.greeting
         if body[0] == 0x0B:
             members = [b"\x01n" + bytes(5) + sized(1, node.reported.encode()) + bytes(4) for node in cluster.nodes]

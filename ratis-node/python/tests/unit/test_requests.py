@@ -174,6 +174,15 @@ class RequestTest(WithFakeNodes):
             self.assertRaisesRegex(RejectedError, "too many sessions", self.connect(*self.fake.nodes, timeout=2).push, "q", "a")
         self.assertEqual(self.fake.opened, 3)
 
+    def test_without_a_leader_only_an_answered_opening_counts_as_a_session(self):
+        self.fake.leader = None
+        self.fake.script = lambda attempt: DROP if len(self.fake.attempts) < 6 else None
+        with mock.patch.object(_dispatcher, "_SESSIONS_AT_ONCE", 3), mock.patch.object(_dispatcher, "_SECONDS_PER_SESSION", 3600):
+            self.assertEqual(self.client.push("q", "a").ready, 1)
+            self.fake.script = lambda attempt: EXECUTE_AND_SAY_UNKNOWN
+            self.assertRaisesRegex(RejectedError, "too many sessions", self.connect(*self.fake.nodes, timeout=2).push, "q", "a")
+        self.assertEqual(self.fake.opened, 4)
+
     def test_an_idle_session_is_kept_alive(self):
         with mock.patch.object(_dispatcher, "_KEEP_ALIVE_SECONDS", 0.02):
             self.client.push("q", "a")

@@ -70,7 +70,7 @@ class Dispatcher:
         self._holds: dict[int, Callable[[bytes | Refusal | None], None]] = {}
         self._correlations = count(1)
         self._why_unsent = Refusal(Reason.NO_LEADER, "no node answered in time; tried " + ", ".join(settings.addresses))
-        self._opening = self._retrying = self._ticking = self.closed = False
+        self._opening = self._opening_counts = self._retrying = self._ticking = self.closed = False
         self._retry_factor = 1
         #: How often another cluster has taken the place of this client's. A request id means nothing there.
         self.replacements = 0
@@ -283,11 +283,19 @@ class Dispatcher:
         self.flush()
 
     def _may_open_session(self, now: float) -> bool:
-        used_until = max(self._sessions_used_until, now) + _SECONDS_PER_SESSION
-        if used_until - now > _SESSIONS_AT_ONCE * _SECONDS_PER_SESSION:
+        if self._sessions_used_until - now > (_SESSIONS_AT_ONCE - 1) * _SECONDS_PER_SESSION:
             return False
-        self._sessions_used_until = used_until
+        # Without a leader, only an answer counts. The client leaves such nodes again and again without their refusal.
+        self._opening_counts = False
+        self._count_opening(self._route.is_led())
         return True
+
+    def _count_opening(self, counts: bool) -> None:
+        """Sets whether the last attempt to open a session may have done so."""
+        if counts != self._opening_counts:
+            self._opening_counts = counts
+            change = _SECONDS_PER_SESSION if counts else -_SECONDS_PER_SESSION
+            self._sessions_used_until = max(self._sessions_used_until, self._loop.time()) + change
 
     def _retry_soon(self, busy: bool = False) -> None:
         def retry() -> None:
@@ -365,6 +373,8 @@ class Dispatcher:
         if request is None or request.abandoned:
             return
         request.in_flight = False
+        if _opens_own_session(request):
+            self._count_opening(not rejection)
         if not rejection or rejection.reason not in (Reason.BUSY, Reason.OUT_OF_ORDER):
             self._retry_factor = 1
             now, session = self._loop.time(), self._session
@@ -403,8 +413,6 @@ class Dispatcher:
 
     def _rejected(self, request: Request, refusal: Refusal) -> None:
         in_session = request not in self._unnumbered
-        if _opens_own_session(request):
-            self._sessions_used_until -= _SECONDS_PER_SESSION
         if refusal.reason.retryable or (in_session and refusal.reason is Reason.OUT_OF_ORDER):
             request.last_refusal = self._why_unsent = refusal
             self._retry_soon(refusal.reason is Reason.BUSY)

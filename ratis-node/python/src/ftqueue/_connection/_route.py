@@ -65,6 +65,10 @@ class Route:
     def is_ready(self) -> bool:
         return self._link is not None and self._leader_link is None
 
+    def is_led(self) -> bool:
+        """Tells whether the node names a leader."""
+        return bool(self._link and self._link.leader[0])
+
     def takes_lazy_submits(self) -> bool:
         """Tells whether the node is known to understand them. One of 0.7.0 has the same level, so this asks for its version."""
         if (link := self._link) and link.takes_lazy_submits is None:

@@ -508,6 +508,11 @@ final class UnreliableCluster implements EventThread {
         }
 
         @Override
+        public boolean isLed() {
+            return isReady() && !leaderless;
+        }
+
+        @Override
         public NodeAddress address() {
             throw new UnsupportedOperationException("nobody asks");
         }

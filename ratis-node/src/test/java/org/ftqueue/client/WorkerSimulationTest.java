@@ -11,7 +11,8 @@ class WorkerSimulationTest {
     @Test
     void eachSeedPasses() {
         // Seed 6: the listener heard events after the worker's end.
-        SimulatedSeeds.check(JavaWorkers::new, Tier.sized(40, 2_000), LongStream.of(6));
+        // Seed 3638360666: a time without a leader used up the client's sessions.
+        SimulatedSeeds.check(JavaWorkers::new, Tier.sized(40, 2_000), LongStream.of(6, 3_638_360_666L));
     }
 
     @Test

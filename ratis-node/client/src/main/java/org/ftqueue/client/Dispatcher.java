@@ -288,7 +288,7 @@ final class Dispatcher {
             return;
         }
         long now = clock.monotonicNanos();
-        if (operation == opening && !allowance.take(now)) {
+        if (operation == opening && !allowance.take(now, route.isLed())) {
             whyUnsent = TOO_MANY_SESSIONS;
             operation.refused(whyUnsent);
             retrySoon();
@@ -336,8 +336,8 @@ final class Dispatcher {
             return;
         }
         pause.heard(outcome);
-        if (operation == opening && outcome instanceof Outcome.Rejected) {
-            allowance.giveBack();
+        if (operation == opening) {
+            allowance.answered(nowNanos(), outcome instanceof Outcome.Rejected);
         }
         if (outcome instanceof Outcome.Unknown) {
             operation.lost();

@@ -13,30 +13,42 @@ class SessionAllowanceTest {
     @Test
     void thereAreManyAtOnceAndThenOneAfterTheOther() {
         for (int i = 0; i < SessionAllowance.AT_ONCE; i++) {
-            assertThat(allowance.take(NOW)).isTrue();
+            assertThat(allowance.take(NOW, true)).isTrue();
         }
-        assertThat(allowance.take(NOW)).isFalse();
-        assertThat(allowance.take(NOW + SessionAllowance.EACH_NANOS)).isTrue();
-        assertThat(allowance.take(NOW + SessionAllowance.EACH_NANOS)).isFalse();
+        assertThat(allowance.take(NOW, true)).isFalse();
+        assertThat(allowance.take(NOW + SessionAllowance.EACH_NANOS, true)).isTrue();
+        assertThat(allowance.take(NOW + SessionAllowance.EACH_NANOS, true)).isFalse();
     }
 
     @Test
     void whatIsGivenBackCanBeTakenAgain() {
         for (int i = 0; i < SessionAllowance.AT_ONCE; i++) {
-            allowance.take(NOW);
+            allowance.take(NOW, true);
         }
-        allowance.giveBack();
+        allowance.answered(NOW, true);
 
-        assertThat(allowance.take(NOW)).isTrue();
-        assertThat(allowance.take(NOW)).isFalse();
+        assertThat(allowance.take(NOW, true)).isTrue();
+        assertThat(allowance.take(NOW, true)).isFalse();
+    }
+
+    @Test
+    void withoutALeaderOnlyAnAnswerCountsThatIsNoRefusal() {
+        for (int i = 0; i < SessionAllowance.AT_ONCE; i++) {
+            allowance.take(NOW, false);
+            allowance.take(NOW, false);
+            allowance.answered(NOW, true);
+            assertThat(allowance.take(NOW, false)).isTrue();
+            allowance.answered(NOW, false);
+        }
+        assertThat(allowance.take(NOW, false)).isFalse();
     }
 
     @Test
     void nothingIsSavedForLater() {
         long muchLater = NOW + 1_000 * SessionAllowance.EACH_NANOS;
         for (int i = 0; i < SessionAllowance.AT_ONCE; i++) {
-            assertThat(allowance.take(muchLater)).isTrue();
+            assertThat(allowance.take(muchLater, true)).isTrue();
         }
-        assertThat(allowance.take(muchLater)).isFalse();
+        assertThat(allowance.take(muchLater, true)).isFalse();
     }
 }
