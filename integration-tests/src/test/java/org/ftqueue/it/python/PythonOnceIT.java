@@ -61,8 +61,9 @@ class PythonOnceIT {
                     Distribution.ofSystemProperty().home().resolve("bin/ftq").toString());
             shell.set("PYTHONPATH", Python.project().resolve("src") + ":" + Python.project());
 
+            // With -f, a failure and its seed are printed also if the later tests would run out of time.
             String printed =
-                    shell.run(System.getProperty(interpreter, "python3") + " -B -m unittest tests.once." + module);
+                    shell.run(System.getProperty(interpreter, "python3") + " -B -m unittest -f tests.once." + module);
             System.out.println(printed);
             assertThat(printed).contains("\nOK\n").doesNotContain("Ran 0 tests");
         }
