@@ -4,6 +4,7 @@ import asyncio
 import os
 import sqlite3
 import time
+from functools import partial
 from unittest import TestCase, mock
 
 import aiosqlite
@@ -253,6 +254,18 @@ class Alchemy(SessionCases):
 
 class PostgresDeploymentTest(DeploymentCases, TestCase):
     url, switch = POSTGRES.replace(":", "+psycopg:", 1), "SET search_path = {}"
+
+    def test_a_sweep_that_changes_the_row_of_pushes_costs_no_attempt(self):
+        def change_the_row_after_the_snapshot(connection, cursor, statement, *rest):
+            if statement.startswith("UPDATE ftq_once SET runs = runs + 1 WHERE") and not changed:
+                changed.append(cursor.execute("SELECT 1"))
+                self.sql("UPDATE ftq_once SET runs = runs")
+
+        self.kill(partial(self.bill, killed_after=2))
+        changed, self.engine = [], create_engine(self.url, poolclass=NullPool, isolation_level="REPEATABLE READ")
+        event.listen(self.engine, "before_cursor_execute", change_the_row_after_the_snapshot)
+        self.client.work(self.jobs, self.bill, count=1)
+        self.assertEqual((len(changed), self.outcome()), (1, (list(range(10)), list(range(10)))))
 
     def test_a_local_switch_in_the_function_gives_one_bill(self):
         for switch, has_table in (("SET LOCAL search_path = {}", True), ("SELECT set_config('search_path', '{}', true)", False)):

@@ -78,6 +78,11 @@ def is_contention(error: BaseException) -> bool:
     return _has_code(error, "55P03", "40P01", "40001", "57014", 1205, 1213, 1020, 1969, "database is locked")
 
 
+def is_outdated(error: BaseException) -> bool:
+    """Tells whether another transaction has changed a row since this one began. A new transaction need not wait."""
+    return _has_code(error, "40001", 1020)
+
+
 def is_read_only(error: BaseException) -> bool:
     return _has_code(error, "25006", 1290, 1792)
 

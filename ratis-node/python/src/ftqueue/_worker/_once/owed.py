@@ -22,7 +22,7 @@ from ...errors import FtqError, Reason, RejectedError
 from .._messages import Save
 from .._output import Committed, Origin, commands_of
 from .._run import Cluster, Run
-from . import outcome, replays
+from . import dialects, outcome, replays
 from .database import Database, text_of
 from .outcome import Outcome
 from .row import Row, explaining_missing_table
@@ -43,6 +43,7 @@ _NAME = re.compile(r"ftq\.pushes ([0-9a-f]{16}) [0-9a-f]{8} ([0-9a-f]{16}) [0-9a
 _MARGIN_MILLIS = 120_000
 #: Each has up to 1 MiB.
 _CLAIMED_AT_ONCE = 16
+_CLAIM_ATTEMPTS = 5
 #: Pushes should be safe soon after the level is raised.
 _FRESH_SECONDS, _FRESH_BELOW_LEVEL_SECONDS = 10, 1
 _TOO_NEW = (Reason.NOT_YET, Reason.MALFORMED)
@@ -207,6 +208,17 @@ async def unsent(
 
 
 async def _claim(database: Database, rows: Sequence[Head]) -> list[tuple[str, Committed]]:
+    """A worker that starts sweeps these rows meanwhile. Above READ COMMITTED, that must not cost the job an attempt."""
+    for _ in range(_CLAIM_ATTEMPTS - 1):
+        try:
+            return await _claim_once(database, rows)
+        except Exception as error:
+            if not dialects.is_outdated(error):
+                raise
+    return await _claim_once(database, rows)
+
+
+async def _claim_once(database: Database, rows: Sequence[Head]) -> list[tuple[str, Committed]]:
     """A commit can be visible before the disk or the standby has it. This one writes, and so waits for both."""
     claimed, by_key = [], "WHERE job_key = ? AND name = ?"
     async with database.transaction():

@@ -19,6 +19,8 @@ record OwedPushes(OnceTransactions transactions, String schema, JobStates cluste
     /** Each has up to 1 MiB. */
     private static final int CLAIMED_AT_ONCE = 16;
 
+    private static final int CLAIM_ATTEMPTS = 5;
+
     /** A job owes pushes, and its cluster was restored from a backup below level 7. */
     static final class LevelTooLow extends IllegalStateException {
         private static final long serialVersionUID = 1;
@@ -81,8 +83,21 @@ record OwedPushes(OnceTransactions transactions, String schema, JobStates cluste
                 .toList();
     }
 
-    /** Returns the commands of the rows that still exist, once they are durable. */
+    /** A worker that starts sweeps these rows meanwhile. Above READ COMMITTED, that must not cost the job an attempt. */
     private List<JobRun.Output> claim(List<Head> heads) throws Exception {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return claimOnce(heads);
+            } catch (SQLException e) {
+                if (attempt == CLAIM_ATTEMPTS || !OnceDialect.isOutdated(e)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Returns the commands of the rows that still exist, once they are durable. */
+    private List<JobRun.Output> claimOnce(List<Head> heads) throws Exception {
         List<JobRun.Output> claimed = new ArrayList<>();
         transactions.commit(connection -> {
             OwedRows rows = new OwedRows(new OnceTable(connection, schema));

@@ -54,6 +54,7 @@ class AdoptionTest {
         volatile Commit nextCommit;
         volatile Runnable beforeInsert = () -> {};
         volatile Runnable beforeConnection = () -> {};
+        final AtomicBoolean nextClaimIsOutdated = new AtomicBoolean();
 
         Database(String name) {
             real.setURL("jdbc:h2:mem:adoption-" + name + ";DB_CLOSE_DELAY=-1");
@@ -79,6 +80,12 @@ class AdoptionTest {
                 }
                 if (arguments != null && arguments[0] instanceof String sql && sql.startsWith("INSERT")) {
                     beforeInsert.run();
+                }
+                if (arguments != null
+                        && arguments[0] instanceof String sql
+                        && sql.contains("SET runs = runs + 1 WHERE")
+                        && nextClaimIsOutdated.getAndSet(false)) {
+                    throw new SQLException("could not serialize access due to concurrent update", "40001");
                 }
                 return method.invoke(connection, arguments);
             });
@@ -137,6 +144,19 @@ class AdoptionTest {
         ftq.runDueJobs();
         assertThat(ftq.items("jobs")).isEmpty();
         assertThat(ftq.texts("next")).containsExactly(expected);
+    }
+
+    @Test
+    void aSweepThatChangesTheRowOfPushesCostsNoAttempt() {
+        ftq.client().work("jobs", item -> {
+            loseAnswer(first, item, "a", AdoptionTest::commitNow);
+            first.nextClaimIsOutdated.set(true);
+            once(first, item, "b");
+        });
+        ftq.runDueJobs();
+        assertThat(first.nextClaimIsOutdated).isFalse();
+        assertThat(ftq.items("jobs")).isEmpty();
+        assertThat(ftq.texts("next")).containsExactly("a", "b");
     }
 
     @ParameterizedTest
