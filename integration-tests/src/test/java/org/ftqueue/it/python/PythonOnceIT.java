@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.Tier.sized;
 
 import java.nio.file.Path;
+import org.ftqueue.Tier;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.MySql;
 import org.ftqueue.it.process.PgBouncer;
@@ -56,6 +57,7 @@ class PythonOnceIT {
             shell.set("PGBOUNCER_URL", pooler.url());
             shell.set("MYSQL_URL", mySql.url());
             shell.set("EVERY_SCENARIO", String.valueOf(sized(0, 1)));
+            shell.set("DEPLOYMENT_SEED", String.valueOf(Tier.seed()));
             shell.set(
                     "FTQ",
                     Distribution.ofSystemProperty().home().resolve("bin/ftq").toString());
