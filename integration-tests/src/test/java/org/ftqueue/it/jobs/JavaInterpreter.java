@@ -42,7 +42,7 @@ final class JavaInterpreter implements Interpreter {
                 return losingAnswers(super.getConnection());
             }
         };
-        source.setUrl(database.url());
+        database.configure(source);
         this.database = database;
         this.once = Once.in(source).withKeep(Duration.ofSeconds(24));
     }

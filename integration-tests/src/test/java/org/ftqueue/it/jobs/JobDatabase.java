@@ -24,7 +24,7 @@ final class JobDatabase implements AutoCloseable {
 
     JobDatabase(Path file) throws SQLException {
         this.file = file;
-        source.setUrl(url());
+        configure(source);
         reader = source.getConnection();
         Sql.run(reader, "PRAGMA journal_mode = WAL");
         Sql.run(reader, "CREATE TABLE writes (job TEXT, name TEXT)");
@@ -37,8 +37,10 @@ final class JobDatabase implements AutoCloseable {
         return file;
     }
 
-    String url() {
-        return "jdbc:sqlite:" + file + "?synchronous=OFF&busy_timeout=" + Waits.MILLIS;
+    /** Points the source at this file. It would ignore a {@code busy_timeout} in the URL, and wait for only 3 s. */
+    void configure(SQLiteDataSource target) {
+        target.setUrl("jdbc:sqlite:" + file + "?synchronous=OFF");
+        target.setBusyTimeout(Waits.MILLIS);
     }
 
     /** Returns the names that the job in this queue has written, in the order of their commits. */
