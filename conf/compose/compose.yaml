@@ -11,7 +11,7 @@
 name: ftqueue
 
 x-ftq: &ftq
-  image: ftqueue:0.9.0
+  image: ftqueue:0.10.0
   pull_policy: never
 
 x-node: &node

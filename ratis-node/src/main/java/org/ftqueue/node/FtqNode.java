@@ -75,7 +75,7 @@ public final class FtqNode implements AutoCloseable {
     /** Starting it again would not help: it runs under the wrong version, directory or configuration. */
     public static final int EXIT_CANNOT_START = 7;
 
-    private static final String VERSION = "0.9.0";
+    private static final String VERSION = "0.10.0";
     private static final int EVENT_THREADS = 2;
 
     /** Less than supervisors wait before they kill a process, and more than it takes to write and close everything. */
