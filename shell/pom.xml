@@ -220,6 +220,7 @@
                 <copy file="../README.md" todir="${project.build.directory}/packaging/manual" overwrite="true" encoding="UTF-8">
                   <filterchain>
                     <replacestring from="ratis-node/docs/" to="docs/"/>
+                    <replacestring from="ratis-node/CHANGELOG.md" to="docs/CHANGELOG.md"/>
                     <replacestring from="](integration-tests/" to="](docs/"/>
                     <replacestring from=" ([architecture](ratis-node/README.md))" to=""/>
                     <replacestring from="export PYTHONPATH=$PWD/ratis-node/python/src" to="pip install python/ftqueue-*.whl"/>
@@ -228,6 +229,7 @@
                 </copy>
                 <copy todir="${project.build.directory}/packaging/manual/docs" overwrite="true">
                   <fileset dir="../ratis-node/docs"/>
+                  <fileset dir="../ratis-node" includes="CHANGELOG.md"/>
                   <fileset dir="../integration-tests" includes="BENCHMARKS.md,FAULTS.md"/>
                 </copy>
                 <replace dir="${project.build.directory}/packaging/manual/docs" includes="**/*.md" encoding="UTF-8">
@@ -236,6 +238,8 @@
                   <replacefilter token="../../integration-tests/BENCHMARKS.md" value="BENCHMARKS.md"/>
                   <replacefilter token="../../integration-tests/FAULTS.md" value="FAULTS.md"/>
                   <replacefilter token="](../ratis-node/docs/" value="]("/>
+                  <replacefilter token="](docs/" value="]("/>
+                  <replacefilter token="../CHANGELOG.md" value="CHANGELOG.md"/>
                   <replacefilter token="[Architecture](../README.md)" value="Architecture"/>
                 </replace>
                 <replaceregexp match="\[([^\]\[]+)\]\((?:\.\./)+((?:upstream|(?:[a-z-]+/)?src/)[^)]*)\)" replace="\1 (`\2` in the sources)"
@@ -417,19 +421,6 @@
                     <type>perm</type>
                     <prefix>/usr/share/doc/ftqueue</prefix>
                   </mapper>
-                </data>
-                <!-- Messages and unit files of 0.2.0 to 0.4.0 name these two paths. -->
-                <data>
-                  <type>link</type>
-                  <linkName>/usr/share/doc/ftqueue/installing.md</linkName>
-                  <linkTarget>operating/installing.md</linkTarget>
-                  <symlink>true</symlink>
-                </data>
-                <data>
-                  <type>link</type>
-                  <linkName>/usr/share/doc/ftqueue/upgrading.md</linkName>
-                  <linkTarget>operating/upgrading.md</linkTarget>
-                  <symlink>true</symlink>
                 </data>
                 <data>
                   <type>file</type>

@@ -84,8 +84,7 @@ class DistributionArchiveIT {
         Pattern link = Pattern.compile("\\]\\(([^)#:]+)[)#]");
         List<Path> targets = new ArrayList<>();
         try (Stream<Path> files = Files.walk(root).filter(f -> f.toString().endsWith(".md"))) {
-            for (Path file : files.toList()) {
-                Path page = file.toRealPath();
+            for (Path page : files.toList()) {
                 String text = Files.readString(page);
                 link.matcher(text).results().forEach(found -> targets.add(page.resolveSibling(found.group(1))));
             }

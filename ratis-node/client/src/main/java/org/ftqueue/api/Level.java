@@ -20,22 +20,22 @@ public record Level(int number, String since) {
     /** Adds work queues and access control. */
     public static final Level SECOND = new Level(2, "0.2.0");
 
-    /** The level of FTQueue 0.3.0; {@code changes.md} lists what it changes. */
+    /** The level of FTQueue 0.3.0; {@code internals/levels.md} lists what it changes. */
     public static final Level THIRD = new Level(3, "0.3.0");
 
-    /** The level of FTQueue 0.4.0; {@code changes.md} lists what it changes. */
+    /** The level of FTQueue 0.4.0; {@code internals/levels.md} lists what it changes. */
     public static final Level FOURTH = new Level(4, "0.4.0");
 
-    /** The level of FTQueue 0.5.0; {@code changes.md} lists what it changes. */
+    /** The level of FTQueue 0.5.0; {@code internals/levels.md} lists what it changes. */
     public static final Level FIFTH = new Level(5, "0.5.0");
 
-    /** The level of FTQueue 0.6.0; {@code changes.md} lists what it changes. */
+    /** The level of FTQueue 0.6.0; {@code internals/levels.md} lists what it changes. */
     public static final Level SIXTH = new Level(6, "0.6.0");
 
-    /** The level of FTQueue 0.7.0; {@code changes.md} lists what it changes. */
+    /** The level of FTQueue 0.7.0; {@code internals/levels.md} lists what it changes. */
     public static final Level SEVENTH = new Level(7, "0.7.0");
 
-    /** The level of FTQueue 0.9.0; {@code changes.md} lists what it changes. */
+    /** The level of FTQueue 0.9.0; {@code internals/levels.md} lists what it changes. */
     public static final Level EIGHTH = new Level(8, "0.9.0");
 
     /** What this version can do. */

@@ -164,7 +164,7 @@ class OnceTest extends OnceCases {
         assertThat(balance(database())).isEqualTo(570);
     }
 
-    /** The steps of {@code docs/operating/earlier-versions.md}. */
+    /** The steps of "Changing over from ids" in the change log. */
     @Test
     void aChangeOverFromStoredIdsNeitherRepeatsNorSkips() throws SQLException {
         Instant changeOver = Instant.parse("2027-02-01T00:00:00Z");

@@ -117,7 +117,7 @@ public enum LevelRule {
     IMPORT_KEYS_GO_WITH_QUEUE(Level.SEVENTH, "`LABEL.import-keys`"),
 
     /** The first entry of a restored or recovered cluster skips queue ids and item numbers. Below this level, the restore itself does. */
-    RESTORE_SKIPS_NUMBERS(Level.SEVENTH, "a second restore of one backup"),
+    RESTORE_SKIPS_NUMBERS(Level.SEVENTH, "the first entry of a restored or recovered cluster"),
     /** A retry from the start keeps the checkpoint that names the stored pushes of once. */
     RESTART_KEEPS_SENT_SERIALS(Level.SEVENTH, "the pushes of `once` after `retry --from-start`"),
     /** When a queue becomes fair, the own group of each of its schedules keeps one lease at a time. */
@@ -131,7 +131,7 @@ public enum LevelRule {
     private final int firstLevel;
     private final @Nullable String upgradeNote;
 
-    /** A rule that needs no row in the upgrade notes. */
+    /** A rule that needs no row in {@code levels.md}. */
     LevelRule(Level first) {
         this(first, null);
     }
@@ -150,7 +150,7 @@ public enum LevelRule {
         return firstLevel;
     }
 
-    /** Returns how the rule's row begins in the table "Changes at level N" of {@code changes.md}; empty if it has no row. */
+    /** Returns how the rule's row begins in the table "Changes at level N" of {@code levels.md}; empty if it has no row. */
     Optional<String> upgradeNote() {
         return Optional.ofNullable(upgradeNote);
     }

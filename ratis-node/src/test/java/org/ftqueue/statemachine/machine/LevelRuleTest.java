@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** The table of rules is the one place that says what a level changes. */
 class LevelRuleTest {
-    private static final Path CHANGES = Path.of("docs/reference/changes.md");
+    private static final Path PAGE = Path.of("docs/internals/levels.md");
 
     private static final Set<String> COMPARISONS =
             Set.of("isAbove", "isAtLeast", "orLower", "number", "since", "equals");
@@ -64,8 +64,8 @@ class LevelRuleTest {
     }
 
     @Test
-    void theReferenceHasEachVisibleRuleUnderItsLevel() throws IOException {
-        String page = Files.readString(CHANGES);
+    void thePageHasEachVisibleRuleUnderItsLevel() throws IOException {
+        String page = Files.readString(PAGE);
         assertThat(missingIn(page)).isEmpty();
         assertThat(missingIn(page.replace("# Changes at level 4", "# Changes at level 9")))
                 .contains(LevelRule.TAKE_REPORTS_STALL)

@@ -67,7 +67,7 @@ final class PackageFiles {
 
     private static String changes(String version, OffsetDateTime time) {
         return "ftqueue (" + version + ") stable; urgency=medium\n\n"
-                + "  * The changes are listed in /usr/share/doc/ftqueue/operating/upgrading.md.\n\n"
+                + "  * The changes are listed in /usr/share/doc/ftqueue/CHANGELOG.md.\n\n"
                 + " -- " + MAINTAINER + "  " + CHANGED.format(time) + "\n";
     }
 
