@@ -590,7 +590,7 @@ tests:
               summary: "Items of a queue were dropped unprocessed"
               description: "They expired, or were skipped with a lost chunk; start more workers, or raise the time to live or the SQS retention period."
       - {eval_time: 15m, alertname: FtqueueItemsDropped, exp_alerts: []}
-  # Below level 4, only the totals count.
+  # For a queue without series of its own, only the totals count.
   - interval: 1m
     input_series:
       - {series: 'ftqueue_failed_attempts_total{job="ftqueue", instance="n1:7301"}', values: '0+5x20 100x20'}

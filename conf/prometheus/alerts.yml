@@ -272,7 +272,7 @@ groups:
           summary: The work of {{ with $labels.queue }}queue '{{ . }}'{{ else }}a queue{{ end }} has stood still for {{ $value | humanizeDuration }}
           description: Read the cause and the remedy with 'ftq doctor' or 'ftq queue show LABEL'.
 
-      # Items in dead-letter queues wait for a person; nodes before 0.4.0 do not mark these queues. A pause has the next alerts.
+      # Items in dead-letter queues wait for a person. A pause has the next alerts.
       # More workers do not help a tenant that its own limit holds back. Such a tenant is deliverable only for moments.
       - alert: FtqueueItemsWaitLong
         expr: >-
@@ -313,7 +313,7 @@ groups:
           summary: Queue '{{ $labels.queue }}' is paused, and an item has been ready for {{ $value | humanizeDuration }}
           description: If the pause is no longer needed, end it with 'ftq queue resume LABEL'.
 
-  # Queues without series of their own raise these alerts without a name. The totals cover destroyed queues, and levels below 4.
+  # Queues without series of their own raise these alerts without a name. The totals cover destroyed queues.
   - name: ftqueue-jobs
     rules:
       # One failure stays in the ratio for 10 minutes at most, so it raises no alert.
