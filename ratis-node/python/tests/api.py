@@ -1,12 +1,10 @@
-"""Lists the public API of the package, and compares it with that of a release. `python3 -m tests.api` prints the list."""
+"""Lists the public API of the package, and compares it with that of a release."""
 
 import ast
 import dataclasses
 import enum
 import inspect
 import textwrap
-
-import ftqueue
 
 PROTOCOLS = ("__enter__", "__exit__", "__aenter__", "__aexit__")
 
@@ -16,6 +14,13 @@ def describe(module):
     names = {}
     _add(names, module.__name__, module)
     return names
+
+
+def shown(names: dict[str, str], words: set[str]) -> dict[str, str]:
+    """Returns the entries of `describe` without the functions and methods that are not among the words."""
+    known = {*words, *PROTOCOLS}
+    hidden = {name for name, meaning in names.items() if meaning.endswith("function") and name.split(".")[-1] not in known}
+    return {name: meaning for name, meaning in names.items() if name.split("(")[0] not in hidden}
 
 
 def broken(before, now):
@@ -75,8 +80,3 @@ def _add_parameters(names, name, function):
         if parameter.kind not in (parameter.VAR_POSITIONAL, parameter.VAR_KEYWORD):
             meaning += ", required" if parameter.default is parameter.empty else f", default {parameter.default!r}"
         names[f"{name}({parameter.name})"] = meaning
-
-
-if __name__ == "__main__":
-    for entry in sorted(describe(ftqueue).items()):
-        print(*entry, sep=" = ")

@@ -1,4 +1,4 @@
-"""The backend keeps the names of each release, and runs the jobs that a release has enqueued."""
+"""The backend keeps the names of the previous release, and runs the jobs that a release has enqueued."""
 
 import unittest
 
@@ -22,8 +22,7 @@ class ReleasedBackendTest(unittest.TestCase):
         now = api.describe(ftqueue.django) | released.flags(usage)
         now |= dict.fromkeys(_options._NAMES, "option")
         now |= {".".join(key): "migration" for key in MigrationLoader(None).disk_migrations if key[0].startswith("ftq")}
-        for release in released.records("django-api.txt", now):
-            self.assertEqual(api.broken(release, now), [])
+        self.assertEqual(released.unlisted_breaks("django-api.txt", now), [])
 
     def test_jobs_from_a_push_and_from_the_outbox_run(self):
         call_command("migrate", verbosity=0)

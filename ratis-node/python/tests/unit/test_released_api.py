@@ -1,4 +1,4 @@
-"""A program that was written for the client of a release runs with this one."""
+"""A program that follows the manual of the previous release runs with this client."""
 
 import importlib.util
 import tempfile
@@ -6,7 +6,7 @@ import unittest
 from pathlib import Path
 
 import ftqueue
-from tests import REPOSITORY, api
+from tests import api, released
 
 SAMPLE = """
 import enum, typing
@@ -36,12 +36,24 @@ def describe(source):
 
 
 class ReleasedApiTest(unittest.TestCase):
-    def test_nothing_that_a_release_had_has_changed(self):
-        lists = sorted(REPOSITORY.glob("integration-tests/src/test/resources/releases/*/python-api.txt"))
-        self.assertTrue(lists)
-        for file in lists:
-            released = dict(line.split(" = ", 1) for line in file.read_text().splitlines())
-            self.assertEqual(api.broken(released, api.describe(ftqueue)), [], f"keep these as in {file}")
+    def test_shown_names_are_kept(self) -> None:
+        self.assertEqual(released.unlisted_breaks("python-api.txt", api.describe(ftqueue)), [])
+
+    def test_only_shown_names_are_recorded(self) -> None:
+        names = describe(SAMPLE + "def top(queue): ...")
+        self.assertEqual(names.keys() - api.shown(names, {"pop"}).keys(), {"m.Client.close", "m.top", "m.top(queue)"})
+        self.assertEqual(api.shown(names, {"pop", "close", "top"}), names)
+
+    def test_a_break_passes_only_with_its_step(self) -> None:
+        broken = ["m.pop(wait)", "m.top", "m.top(queue)"]
+        for change_log, expected in (
+            ("## 2.0.0\n### Breaks\n- `wait=` and `m.top()` are gone.", []),
+            ("## 2.0.0\n### Breaks\n- `top` is gone, and `pop` has no wait. See `it`.", ["m.pop(wait)"]),
+            ("## 2.0.0\n### Breaks\n- `...`\n### Changes\n- `wait`, `top`", broken),
+            ("## 2.0.0\n## 1.0.0\n### Breaks\n- `wait`, `top`", broken),
+        ):
+            with self.subTest(change_log):
+                self.assertEqual(released.unlisted(broken, change_log, "2.0.0"), expected)
 
     def test_the_comparison_finds_breaks_and_allows_additions(self):
         for old, new, expected in (

@@ -31,5 +31,4 @@ class ReleasedTasksTest(unittest.TestCase):
         command = [sys.executable, "-B", "-m", "ftqueue", "work", "--help"]
         usage = subprocess.check_output(command, env={**os.environ, "PYTHONPATH": str(SOURCE)}, text=True, timeout=LIMIT)
         now = released.flags(usage) | api.describe(testing)
-        for release in released.records("tasks-api.txt", now):
-            self.assertEqual(api.broken(release, now), [])
+        self.assertEqual(released.unlisted_breaks("tasks-api.txt", now), [])

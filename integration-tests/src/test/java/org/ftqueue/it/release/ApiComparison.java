@@ -4,6 +4,7 @@ import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.model.JApiBehavior;
+import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChange;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
 
 /** What a program that was compiled against one jar, or is compiled again, misses in another. */
 final class ApiComparison {
-    private final Set<String> broken = new LinkedHashSet<>();
+    private final Set<Break> broken = new LinkedHashSet<>();
     private final Predicate<String> isSealed;
 
     private ApiComparison(Predicate<String> isSealed) {
@@ -26,18 +27,20 @@ final class ApiComparison {
     }
 
     /**
-     * One line for each change that breaks a program, with the member.
+     * Returns each change that breaks a program.
      *
      * @param isSealed whether programs cannot implement the interface of this name, so that it may get methods
      */
-    static List<String> broken(Path before, Path now, Predicate<String> isSealed) {
+    static List<Break> broken(Path before, Path now, Predicate<String> isSealed) {
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
         options.setClassPathMode(JarArchiveComparatorOptions.ClassPathMode.TWO_SEPARATE_CLASSPATHS);
         ApiComparison comparison = new ApiComparison(isSealed);
         new JarArchiveComparator(options)
-                .compare(new JApiCmpArchive(before.toFile(), "before"), new JApiCmpArchive(now.toFile(), "now"))
-                .forEach(comparison::look);
+                        .compare(new JApiCmpArchive(before.toFile(), "before"), new JApiCmpArchive(now.toFile(), "now"))
+                        .stream()
+                        .filter(type -> type.getChangeStatus() != JApiChangeStatus.NEW)
+                        .forEach(comparison::look);
         return List.copyOf(comparison.broken);
     }
 
@@ -72,8 +75,8 @@ final class ApiComparison {
             boolean added = change.getType() == JApiCompatibilityChangeType.METHOD_ADDED_TO_INTERFACE
                     || change.getType() == JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_TO_CLASS;
             if (!(change.isBinaryCompatible() && change.isSourceCompatible()) && !(added && isSealed.test(type))) {
-                broken.add(member + ": "
-                        + change.getType().name().toLowerCase(Locale.ROOT).replace('_', ' '));
+                String what = change.getType().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+                broken.add(new Break(member.replaceFirst("\\(.*", ""), member + ": " + what));
             }
         }
     }

@@ -18,7 +18,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
-import org.ftqueue.it.PageBlocks;
 import org.ftqueue.it.process.Distribution;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,25 +26,17 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /** The Javadoc of the libraries shows their API and no internal type, and opens with an example that compiles. */
 class JavadocIT {
-    private static final List<String> LIBRARIES = List.of("client", "outbox", "spring", "testing");
+    private static final List<String> LIBRARIES = JavaApi.LIBRARIES;
 
-    /** The manual names it, but no signature does. */
-    private static final String THROWN_IN_HANDLERS = "org.ftqueue.client.JobInterruptedError";
-
-    private static final Pattern TOP_LEVEL_TYPE = Pattern.compile("(org/ftqueue/[a-z/]+/[A-Z]\\w*)\\.(?:html|class)");
+    private static final Pattern TOP_LEVEL_TYPE = Pattern.compile("(org/ftqueue/[a-z/]+/[A-Z]\\w*)\\.html");
     private static final Pattern EXAMPLE = Pattern.compile("(?s)<pre><code>(.*?)</code></pre>");
 
     @Test
-    void thePagesAreThoseOfTheReleasedAndDocumentedTypes() throws IOException {
-        ClientApi client = new ClientApi(JavadocIT.class.getClassLoader());
-        client.addNamedIn(PageBlocks.text("clients/java.md") + PageBlocks.text("reference/java.md"));
-        client.add(THROWN_IN_HANDLERS);
-        Set<String> api = new TreeSet<>(client.types());
-        for (String recorded : List.of("api", "client", "outbox", "spring", "testing")) {
-            for (Path release : Releases.files(recorded + "-api.jar")) {
-                api.addAll(typesIn(release));
-            }
-        }
+    void thePagesAreThoseOfTheShownTypes() throws IOException {
+        Set<String> api = new TreeSet<>(JavaApi.ofThisBuild()
+                .keepShown(ShownCode.ofRepository(Path.of("..")))
+                .types()
+                .keySet());
         // Nested types have no source file, and the test kit's copy of the node's types has none in a library.
         api.removeIf(type -> LIBRARIES.stream()
                 .noneMatch(library -> Files.exists(in(library, "src/main/java/" + type.replace('.', '/') + ".java"))));
@@ -101,7 +92,7 @@ class JavadocIT {
         }
     }
 
-    /** Returns the top-level types of which a jar has classes or pages. */
+    /** Returns the top-level types of which a jar has pages. */
     private static List<String> typesIn(Path file) throws IOException {
         try (JarFile jar = new JarFile(file.toFile())) {
             return jar.stream()

@@ -1,12 +1,12 @@
 package org.ftqueue.it.release;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,13 +14,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The lists of names that each release promised: a line is a name and what it means, {@code NAME = MEANING}. Later builds
- * may have more names; none may go away or mean something else.
+ * The data that each release stored, and the names that the previous release showed. In a list of names, a line is {@code NAME = MEANING}.
+ * A name may go away or change its meaning only if the {@link ChangeLog} has the step.
  *
  * <p>Every build leaves its own lists in {@code target/release}; {@code integration-tests/keep-release} makes them those of
  * a release.
  */
 public final class Releases {
+    /** The names of the previous release. */
+    static final Path SHOWN = Path.of("src", "test", "resources", "shown");
+
     private static final Path KEPT = Path.of("src", "test", "resources", "releases");
     private static final Path OF_THIS_BUILD = Path.of("target", "release");
     private static final String MEANS = " = ";
@@ -45,11 +48,17 @@ public final class Releases {
         try (Stream<Path> releases = Files.list(KEPT)) {
             return releases.map(release -> release.resolve(name))
                     .filter(Files::exists)
-                    .sorted()
+                    .sorted(Comparator.comparing(Releases::versionOf, Arrays::compare))
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static int[] versionOf(Path file) {
+        return Stream.of(file.getParent().getFileName().toString().split("\\."))
+                .mapToInt(Integer::parseInt)
+                .toArray();
     }
 
     /** Where this build leaves the file that the next release has under this name. */
@@ -63,7 +72,7 @@ public final class Releases {
         }
     }
 
-    /** Fails if a name of a release is gone or means something else, and leaves {@code now} for the next one. */
+    /** Fails if a shown name is gone or changed without a step in the change log, and leaves {@code now} for the next one. */
     public static void check(String list, SortedMap<String, String> now, Keeping keeping) {
         write(ofThisBuild(list), now);
         check(list, name -> true, now, keeping);
@@ -75,22 +84,14 @@ public final class Releases {
         check(list, name -> name.equals(command) || name.startsWith(command + ": "), now, keeping);
     }
 
-    private static void check(
-            String list, Predicate<String> concerned, SortedMap<String, String> now, Keeping keeping) {
-        List<Path> files = files(list);
-        assertThat(files).as("releases with " + list).isNotEmpty();
-        List<String> broken = new ArrayList<>();
-        for (Path file : files) {
-            read(file).forEach((name, before) -> {
-                if (concerned.test(name) && !keeping.keeps(name, before, now)) {
-                    broken.add(file.getParent().getFileName() + " has '" + name + MEANS + before + "', this build "
-                            + (now.containsKey(name) ? "'" + now.get(name) + "'" : "nothing of that name"));
-                }
-            });
-        }
-        assertThat(broken)
-                .as("People's scripts and programs rely on these. Keep each as it was, and add what is new beside it")
-                .isEmpty();
+    static void check(String list, Predicate<String> concerned, SortedMap<String, String> now, Keeping keeping) {
+        List<Break> breaks = new ArrayList<>();
+        read(SHOWN.resolve(list)).forEach((name, before) -> {
+            if (concerned.test(name) && !keeping.keeps(name, before, now)) {
+                breaks.add(new Break(name, "was '" + before + "', is " + now.getOrDefault(name, "gone")));
+            }
+        });
+        ChangeLog.ofThisVersion().assertLists(breaks);
     }
 
     private static void write(Path file, SortedMap<String, String> names) {
