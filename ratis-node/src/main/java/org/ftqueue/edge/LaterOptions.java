@@ -1,6 +1,5 @@
 package org.ftqueue.edge;
 
-import java.util.List;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
@@ -13,14 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Recognises a known operation with an option that begins above the cluster's level. Replicas would only call it malformed. */
 final class LaterOptions {
-    private static final List<Op<?, ?>> WITH_OPTIONS = List.of(
-            QueueOps.PUSH_TAGGED,
-            QueueOps.PUSH_FOR_IDS,
-            QueueOps.TRANSACTION,
-            QueueOps.CONFIGURE,
-            QueueOps.ADD_SCHEDULE,
-            QueueOps.ITEMS);
-
     private LaterOptions() {}
 
     /** Returns null unless the request has such an option. Any thread. */
@@ -28,7 +19,7 @@ final class LaterOptions {
         Op<?, ?> op = Level.NEWEST.isAbove(level) && request.machine() == Machine.QUEUE
                 ? QueueOps.find(request.command())
                 : null;
-        if (op == null || !WITH_OPTIONS.contains(op) || decodes(op, request, level)) {
+        if (op == null || decodes(op, request, level)) {
             return null;
         }
         return Level.KNOWN.stream()
@@ -41,9 +32,8 @@ final class LaterOptions {
     private static Outcome notYet(Op<?, ?> op, Level needed, Level level) {
         return Outcome.rejected(
                 Reason.NOT_YET,
-                "an option of this '" + op.name() + "' needs level " + needed.number()
-                        + ", and this cluster is at level " + level.number() + "; once all its nodes run FTQueue "
-                        + Level.NEWEST.since() + ", 'ftq cluster upgrade' raises it");
+                "an option of this '" + op.name() + "' needs level " + needed.number() + ", and "
+                        + LevelCheck.remedy(level));
     }
 
     private static boolean decodes(Op<?, ?> op, Envelope request, Level level) {

@@ -111,7 +111,7 @@ public final class RequestRouter {
             if (turnedAway) {
                 park(this);
             } else {
-                answer(outcome);
+                answer(levels.explained(envelope, outcome));
             }
         }
 
@@ -196,6 +196,13 @@ public final class RequestRouter {
         refusal(envelope).ifPresentOrElse(answer, () -> order(envelope, answer));
     }
 
+    /** Returns the outcome of a stale read, as {@link Reason#NOT_YET} if the cluster's level has caused its rejection. Any thread. */
+    public Outcome explained(Machine machine, byte[] query, Outcome outcome) {
+        return query.length > Envelope.MAX_COMMAND_BYTES
+                ? outcome
+                : levels.explained(Envelope.read(machine, query), outcome);
+    }
+
     /** Why nobody may ask for it, whoever leads. */
     private static Optional<Outcome> refusal(Envelope envelope) {
         if (envelope.kind().isOfLeader()) {
@@ -214,7 +221,6 @@ public final class RequestRouter {
         }
     }
 
-    /** Also before forwarding: the leader may be of an earlier version. */
     private Envelope limited(Envelope envelope) {
         return TakeLimit.at(level.get().orElse(Level.FIRST), TimetableCheck.portable(envelope));
     }
@@ -265,7 +271,7 @@ public final class RequestRouter {
             return true;
         }
         Optional<NodeId> leader = engine.leadership().leader().filter(node -> !node.equals(self));
-        leader.ifPresent(node -> forwarding.forward(node, limited(request.envelope), request));
+        leader.ifPresent(node -> forwarding.forward(node, request.envelope, request));
         return leader.isPresent();
     }
 

@@ -27,7 +27,7 @@ public final class TimetableCheck {
         }
     }
 
-    /** Returns the request with a timetable that a leader of any version can run. It must have passed {@link #refusal}. */
+    /** Returns the request with its timetable in the stored spelling. It must have passed {@link #refusal}. */
     public static Envelope portable(Envelope envelope) {
         Optional<AddSchedule> add = addOf(envelope);
         if (add.isEmpty()) {

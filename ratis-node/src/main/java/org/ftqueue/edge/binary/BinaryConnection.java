@@ -354,7 +354,7 @@ final class BinaryConnection implements Connection.Handler {
     private void staleRead(ClientFrame.StaleRead read) {
         Outcome outcome = isSlow() ? SLOW_READER : LargeAnswers.ifItFits(local.staleRead(read.machine(), read.query()));
         if (outcome instanceof Outcome.Rejected) {
-            refuse(read.correlation(), "stale read", outcome);
+            refuse(read.correlation(), "stale read", router.explained(read.machine(), read.query(), outcome));
         } else {
             reply(read.correlation(), outcome);
         }

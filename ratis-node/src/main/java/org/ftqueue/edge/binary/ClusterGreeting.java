@@ -55,8 +55,7 @@ final class ClusterGreeting implements Connection.Handler {
             return;
         }
         WireWriter out = new WireWriter();
-        // Nodes of all releases speak the first version.
-        FrameCodec.encode(out, new ClientFrame.Hello(FrameCodec.FIRST_VERSION, false, cluster, "relay"));
+        FrameCodec.encode(out, new ClientFrame.Hello(FrameCodec.VERSION, false, cluster, "relay"));
         opened.send(out.array(), 0, out.length());
     }
 

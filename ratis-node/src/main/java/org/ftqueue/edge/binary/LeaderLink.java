@@ -58,12 +58,8 @@ final class LeaderLink implements Connection.Handler {
     private Connection connection;
     private boolean connecting;
     private boolean welcomed;
-    private int version = FrameCodec.VERSION;
     private Level newest = Level.FIRST;
     private boolean abandoned;
-
-    /** The leader is of an earlier version, and gets another connection in its words. */
-    private boolean again;
 
     /** What the leader said when it closed the last connection. */
     private Optional<String> refusal = Optional.empty();
@@ -142,21 +138,19 @@ final class LeaderLink implements Connection.Handler {
     private void send(Forwarded forwarded) {
         if (CommandLevels.of(forwarded.envelope()) > newest.number()
                 && CommandLevels.of(forwarded.envelope()) != CommandLevels.UNKNOWN) {
-            // It would order what its replica calls malformed.
+            // During a rolling upgrade: the leader would only call the request malformed.
             outstandingBytes -= forwarded.envelope().command().length;
             forwarded
                     .answer()
                     .accept(CommandLevels.notYet(
-                            forwarded.envelope(), "the leader, " + leader + ", runs FTQueue " + newest.versions()));
+                            forwarded.envelope(),
+                            "the leader, " + leader + ", runs FTQueue " + newest.versions()
+                                    + "; upgrade all nodes, then run 'ftq cluster upgrade'"));
             return;
         }
         long correlation = ++lastCorrelation;
         awaitingAnswer.put(correlation, forwarded);
-        // Nodes of the first level know no callers.
-        Envelope envelope = newest.isAbove(Level.FIRST)
-                ? forwarded.envelope()
-                : forwarded.envelope().by(Optional.empty());
-        FrameCodec.encode(out, new ClientFrame.Forward(correlation, envelope));
+        FrameCodec.encode(out, new ClientFrame.Forward(correlation, forwarded.envelope()));
     }
 
     private void flush() {
@@ -186,7 +180,10 @@ final class LeaderLink implements Connection.Handler {
         FrameCodec.encode(
                 out,
                 new ClientFrame.Hello(
-                        version, true, self.clusterId(), "node " + self.self().value()));
+                        FrameCodec.VERSION,
+                        true,
+                        self.clusterId(),
+                        "node " + self.self().value()));
         flush();
     }
 
@@ -218,7 +215,6 @@ final class LeaderLink implements Connection.Handler {
             }
         } else if (frame instanceof NodeFrame.Goodbye goodbye) {
             refusal = Optional.of(goodbye.hint());
-            again = goodbye.reason() == Reason.UNSUPPORTED_VERSION && version > FrameCodec.FIRST_VERSION;
         } else if (frame instanceof NodeFrame.Welcome welcome) {
             welcomed = true;
             newest = welcome.levels().node();
@@ -240,14 +236,6 @@ final class LeaderLink implements Connection.Handler {
         connecting = false;
         welcomed = false;
         connection = null;
-        boolean inItsWords = again && !abandoned;
-        again = false;
-        // Next time it may have been upgraded.
-        version = inItsWords ? FrameCodec.FIRST_VERSION : FrameCodec.VERSION;
-        if (inItsWords) {
-            connect();
-            return;
-        }
         List<Forwarded> sent = List.copyOf(awaitingAnswer.values());
         List<Forwarded> unsent = List.copyOf(beforeWelcome);
         awaitingAnswer.clear();

@@ -56,7 +56,7 @@ final class Calls {
             Outcome outcome =
                     LargeAnswers.ifItFits(local.forCaller(origin.identity()).staleRead(machine, query));
             requests.refusedIfDenied(origin, "stale read", outcome);
-            answer.accept(outcome);
+            answer.accept(requests.explained(machine, query, outcome));
         } else {
             requests.route(Envelope.read(machine, query), origin, answer);
         }

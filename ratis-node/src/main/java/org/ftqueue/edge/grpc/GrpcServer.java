@@ -101,7 +101,7 @@ public final class GrpcServer implements Listener {
                 .addTransportFilter(new ConnectionCounter())
                 .intercept(new CallOrigin(node, keys, sockets::currentThread))
                 .addService(MessageGuard.before(queues))
-                .addService(MessageGuard.before(new WorkService(node, calls, ends)))
+                .addService(MessageGuard.before(new WorkService(calls, ends)))
                 .addService(MessageGuard.before(chat))
                 .addService(MessageGuard.before(ProtoReflectionServiceV1.newInstance()));
         if (sockets.tls().isPresent()) {

@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.RequestRouter;
@@ -36,6 +37,11 @@ final class OpenRequests {
     /** Notes a refusal of what is not ordered, if it is for want of a right. */
     void refusedIfDenied(Origin origin, String operation, Outcome outcome) {
         router.refusedIfDenied(origin, operation, outcome);
+    }
+
+    /** See {@link RequestRouter#explained}. */
+    Outcome explained(Machine machine, byte[] query, Outcome outcome) {
+        return router.explained(machine, query, outcome);
     }
 
     /** Answers all of them; what the engine says later goes nowhere. */

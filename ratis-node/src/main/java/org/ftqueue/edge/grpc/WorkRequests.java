@@ -83,8 +83,8 @@ final class WorkRequests {
 
     // ---- reads
 
-    static Query.Details getQueue(GetQueueRequest request) {
-        return new Query.Details(Requests.queue(request.getQueue()));
+    static Query.Describe getQueue(GetQueueRequest request) {
+        return new Query.Describe(Requests.queue(request.getQueue()));
     }
 
     static Query.ListQueues listQueues(ListQueuesRequest request) {

@@ -84,37 +84,27 @@ final class WorkResponses {
 
     // ---- reads
 
-    /** @param described whether the query was the one of level 3, whose reply has the settings */
-    static GetQueueResponse queue(Outcome outcome, boolean described) {
-        var query = described ? QueueOps.DESCRIBE : QueueOps.DETAILS;
+    static GetQueueResponse queue(Outcome outcome) {
         return Responses.of(
                 outcome,
                 GetQueueResponse.getDefaultInstance(),
                 done -> GetQueueResponse.Applied.newBuilder()
-                        .setQueue(details(query.decodeReply(done.reply()), described)));
+                        .setQueue(details(QueueOps.DESCRIBE.decodeReply(done.reply()))));
     }
 
-    /** @param described as in {@link #queue} */
-    static ListQueuesResponse page(Outcome outcome, boolean described) {
+    static ListQueuesResponse page(Outcome outcome) {
         return Responses.of(outcome, ListQueuesResponse.getDefaultInstance(), done -> {
-            org.ftqueue.api.QueueDetails.Page page = decodePage(done.reply(), described);
+            org.ftqueue.api.QueueDetails.Page page = QueueOps.DESCRIBE_ALL.decodeReply(done.reply());
             ListQueuesResponse.Applied.Builder applied =
                     ListQueuesResponse.Applied.newBuilder().setLastId(page.lastId());
-            page.queues().forEach(queue -> applied.addQueues(details(queue, described)));
+            page.queues().forEach(queue -> applied.addQueues(details(queue)));
             return applied;
         });
     }
 
-    static org.ftqueue.api.QueueDetails.Page decodePage(byte[] reply, boolean described) {
-        return described ? QueueOps.DESCRIBE_ALL.decodeReply(reply) : QueueOps.LIST_DETAILS.decodeReply(reply);
-    }
-
-    private static QueueDetails details(org.ftqueue.api.QueueDetails details, boolean described) {
+    private static QueueDetails details(org.ftqueue.api.QueueDetails details) {
         QueueSummary queue = details.summary();
-        QueueDetails.Builder shown = QueueDetails.newBuilder();
-        if (described) {
-            shown.setSettings(SettingFields.message(details.settings()));
-        }
+        QueueDetails.Builder shown = QueueDetails.newBuilder().setSettings(SettingFields.message(details.settings()));
         if (!details.outcomes().equals(QueueOutcomes.NONE)) {
             shown.setOutcomes(JobResponses.outcomes(details.outcomes()));
         }

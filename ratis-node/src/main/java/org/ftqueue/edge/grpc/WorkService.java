@@ -4,13 +4,11 @@ import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Lease;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
-import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.grpc.v1.AckRequest;
 import org.ftqueue.grpc.v1.AckResponse;
 import org.ftqueue.grpc.v1.AckWithRequest;
@@ -88,12 +86,10 @@ import org.ftqueue.wire.queue.QueueOps;
 
 /** Items that stay until their work is done. Called and answering as {@link QueuesService}. */
 final class WorkService extends WorkGrpc.WorkImplBase {
-    private final NodeDirectory node;
     private final Calls calls;
     private final EndWaits waits;
 
-    WorkService(NodeDirectory node, Calls calls, EndWaits waits) {
-        this.node = node;
+    WorkService(Calls calls, EndWaits waits) {
         this.calls = calls;
         this.waits = waits;
     }
@@ -209,32 +205,22 @@ final class WorkService extends WorkGrpc.WorkImplBase {
 
     @Override
     public void getQueue(GetQueueRequest request, StreamObserver<GetQueueResponse> call) {
-        boolean described = hasSettings();
         calls.read(
                 call,
                 Machine.QUEUE,
                 request.getStale(),
-                () -> {
-                    Query.Details details = WorkRequests.getQueue(request);
-                    return QueueOps.encode(described ? new Query.Describe(details.queue()) : details);
-                },
-                outcome -> WorkResponses.queue(outcome, described));
+                () -> QueueOps.encode(WorkRequests.getQueue(request)),
+                WorkResponses::queue);
     }
 
     @Override
     public void listQueues(ListQueuesRequest request, StreamObserver<ListQueuesResponse> call) {
-        boolean described = hasSettings();
         PageStream.Listing<Query.ListQueues, ListQueuesResponse> queues = new PageStream.Listing<>(
                 Machine.QUEUE,
-                query -> QueueOps.encode(described ? new Query.DescribeAll(query) : new Query.ListDetails(query)),
-                outcome -> WorkResponses.page(outcome, described),
-                (query, reply) -> nextPage(query, WorkResponses.decodePage(reply, described)));
+                query -> QueueOps.encode(new Query.DescribeAll(query)),
+                WorkResponses::page,
+                (query, reply) -> nextPage(query, QueueOps.DESCRIBE_ALL.decodeReply(reply)));
         PageStream.list(calls, call, queues, request.getStale(), () -> WorkRequests.listQueues(request));
-    }
-
-    /** Only reads may depend on the level: a repeated command must have the same bytes at every node and at any time. */
-    private boolean hasSettings() {
-        return node.levels().cluster().isAtLeast(Level.THIRD);
     }
 
     private static Optional<Query.ListQueues> nextPage(Query.ListQueues query, QueueDetails.Page page) {

@@ -2,7 +2,6 @@ package org.ftqueue.edge.binary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -12,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.HostAndPort;
-import org.ftqueue.api.Identity;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.NodeId;
@@ -20,17 +18,14 @@ import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.edge.FakeNode;
 import org.ftqueue.env.ServerSockets;
 import org.ftqueue.harness.Waits;
-import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
-import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.AfterEach;
@@ -99,44 +94,22 @@ class LeaderLinkTest {
         link.getOutputStream().write(out.toByteArray());
     }
 
-    /** It would order a command that it does not know, and its replica would call that malformed. */
+    /** It would only call the command malformed. */
     @Test
-    void aLeaderOfTheFirstReleaseIsSpokenToInItsVersionAndGetsNothingThatItDoesNotKnow() throws Exception {
+    void aLeaderWithALowerNewestLevelGetsNothingThatItDoesNotKnow() throws Exception {
         CompletableFuture<Outcome> answer = new CompletableFuture<>();
         RequestId request = new RequestId(new SessionId(new Position(1, 0)), 1);
-        QueueCommand move = new QueueCommand.Move(QueueRef.of(1), QueueRef.of(2), 1);
-        links.forward(STOPPED, Envelope.command(Machine.QUEUE, request, 0, QueueOps.encode(move)), answer::complete);
-        try (Socket first = silent.accept()) {
-            hangUp(first, Reason.UNSUPPORTED_VERSION, "this node speaks protocol version 1, not 2");
-        }
-        try (Socket second = silent.accept()) {
-            send(second, new NodeFrame.Welcome(1, STOPPED, Optional.empty(), "demo", NodeLevels.FIRST));
+        byte[] pause = QueueOps.encode(new QueueCommand.PauseSchedule("nightly"));
+        links.forward(STOPPED, Envelope.command(Machine.QUEUE, request, 0, pause), answer::complete);
+        try (Socket link = silent.accept()) {
+            NodeLevels levels = new NodeLevels(Level.SIXTH, Level.SIXTH);
+            send(link, new NodeFrame.Welcome(FrameCodec.VERSION, STOPPED, Optional.empty(), "demo", levels));
             assertThat(answer.get(Waits.SECONDS, TimeUnit.SECONDS))
                     .isEqualTo(Outcome.rejected(
                             Reason.NOT_YET,
-                            "'move' begins at level 2, and the leader, n2, runs FTQueue " + Level.FIRST.since()));
+                            "'pause-schedule' begins at level 8, and the leader, n2, runs FTQueue 0.6.0;"
+                                    + " upgrade all nodes, then run 'ftq cluster upgrade'"));
         }
-    }
-
-    /** Its replicas could not read them. */
-    @Test
-    void aLeaderOfTheFirstReleaseHearsNoNames() throws Exception {
-        Envelope named = Envelope.open().by(Optional.of(Identity.client("billing")));
-        links.forward(STOPPED, named, outcome -> {});
-        try (Socket link = silent.accept()) {
-            send(link, new NodeFrame.Welcome(1, STOPPED, Optional.empty(), "demo", NodeLevels.FIRST));
-            assertThat(nextFrame(link)).isInstanceOf(ClientFrame.Hello.class);
-            assertThat(nextFrame(link))
-                    .isInstanceOfSatisfying(
-                            ClientFrame.Forward.class,
-                            forward -> assertThat(forward.envelope().caller()).isEmpty());
-        }
-    }
-
-    private static ClientFrame nextFrame(Socket link) throws IOException {
-        DataInputStream in = new DataInputStream(link.getInputStream());
-        byte[] frame = in.readNBytes(in.readInt());
-        return FrameCodec.decodeClient(new WireReader(frame, Integer.BYTES, frame.length - Integer.BYTES));
     }
 
     @Test

@@ -11,7 +11,6 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Level;
-import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.PushOptions;
@@ -21,7 +20,8 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueTraffic;
-import org.ftqueue.edge.FakeNode;
+import org.ftqueue.api.Reason;
+import org.ftqueue.edge.ObservedNode;
 import org.ftqueue.grpc.v1.ListQueuesRequest;
 import org.ftqueue.grpc.v1.WorkGrpc;
 import org.ftqueue.harness.Waits;
@@ -131,28 +131,16 @@ class WorkCallsTest {
     }
 
     @Test
-    void belowLevelThreeAQueueIsShownWithoutSettings() {
-        QueueDetails details = new QueueDetails(
-                new QueueSummary(3, Label.of("jobs"), 0, 0, 0, 0),
-                0,
-                0,
-                0,
-                0,
-                QueueOptions.DEFAULT,
-                new QueueTraffic(0, OptionalDouble.empty(), OptionalDouble.empty()));
-        FakeNode earlier = new FakeNode() {
-            @Override
-            public NodeLevels levels() {
-                return new NodeLevels(Level.SECOND, Level.NEWEST);
-            }
-        };
+    void whatTheLevelLacksIsRefusedWithTheCommandThatRaisesIt() {
+        ObservedNode earlier = new ObservedNode(Level.SECOND);
+        earlier.stale = query -> Outcome.rejected(AT, Reason.MALFORMED, "unknown tag");
         try (GrpcTestServer atLevelTwo = new GrpcTestServer(earlier)) {
-            earlier.answersAll(new Outcome.Applied(AT, QueueReplies.details(details)));
-            assertThat(GrpcCall.answer(atLevelTwo.call("GetQueue queue { id: 3 }")))
-                    .endsWith("max_deliveries: 20 } }");
-            earlier.answersAll(
-                    new Outcome.Applied(AT, QueueReplies.page(new QueueDetails.Page(List.of(details), 3, false))));
-            assertThat(GrpcCall.answer(atLevelTwo.call("ListQueues"))).endsWith("max_deliveries: 20 } } last_id: 3");
+            for (String call :
+                    List.of("GetQueue queue { id: 3 }", "GetQueue queue { id: 3 } stale: true", "ListQueues")) {
+                assertThat(GrpcCall.outcome(atLevelTwo.call(call)).toString())
+                        .as(call)
+                        .contains("NOT_YET", "ftq cluster upgrade");
+            }
         }
     }
 

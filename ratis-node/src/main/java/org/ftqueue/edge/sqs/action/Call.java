@@ -76,16 +76,6 @@ record Call(SqsRequest request, SqsBackend backend) {
         return backend.submit(command).thenApply(outcome -> op.decodeReply(reply(outcome)));
     }
 
-    /** Submits a command of level 4. If the cluster's level is lower, returns the result of {@code below} instead. */
-    <C extends QueueCommand, R> CompletableFuture<R> submitOr(
-            Op<C, R> op, C command, Supplier<CompletableFuture<R>> below) {
-        return backend.submit(command)
-                .thenCompose(outcome -> outcome instanceof Outcome.Rejected rejected
-                                && rejected.reason().mayMeanLowerLevel()
-                        ? below.get()
-                        : CompletableFuture.completedFuture(op.decodeReply(reply(outcome))));
-    }
-
     <Q extends QueueCommand.Query, R> CompletableFuture<R> query(Op<Q, R> op, Q query) {
         return backend.query(query).thenApply(outcome -> op.decodeReply(reply(outcome)));
     }

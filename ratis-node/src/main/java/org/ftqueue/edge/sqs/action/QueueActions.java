@@ -94,7 +94,7 @@ record QueueActions(Call call) {
                         accepted -> submit(command, Policies.targetArn(attributes.getOrDefault(Policies.REDRIVE, ""))));
     }
 
-    /** Stores the ARN too, if it has another region or account, and the cluster's level allows that. */
+    /** Stores the ARN too, if it has another region or account. */
     private CompletableFuture<String> submit(SqsSetQueue set, String targetArn) {
         if (targetArn.equals(
                 set.redrive().flatMap(QueueOptions::deadLetters).map(call::arn).orElse(""))) {
@@ -111,7 +111,7 @@ record QueueActions(Call call) {
                         set.tags(),
                         set.untagged(),
                         targetArn));
-        return call.submitOr(SqsOps.SET_QUEUE_WITH_ARN, withArn, () -> call.submit(SqsOps.SET_QUEUE, set));
+        return call.submit(SqsOps.SET_QUEUE_WITH_ARN, withArn);
     }
 
     private CompletableFuture<Void> requireAccepts(Label deadLetters, Label source) {

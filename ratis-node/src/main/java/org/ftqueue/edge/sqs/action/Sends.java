@@ -36,10 +36,10 @@ final class Sends {
     static Entries<?, ?> of(Call call) {
         Label queue = call.queue();
         boolean fifo = QueueNames.isFifo(queue);
-        return new Entries<Outgoing, Optional<Result>>(
+        return new Entries<Outgoing, Result>(
                 entry -> parse(entry, fifo, call.request()),
                 entries -> send(call, queue, entries),
-                (entry, result) -> answer(entry, result.orElseThrow(() -> needsUpgrade(entry.message())), fifo));
+                (entry, result) -> answer(entry, result, fifo));
     }
 
     private static Outgoing parse(Parameters entry, boolean fifo, SqsRequest request) {
@@ -92,10 +92,6 @@ final class Sends {
                 .orElse(SqsCommands.OF_QUEUE);
     }
 
-    private static SqsException needsUpgrade(Message message) {
-        return LongWaits.needsUpgrade("DelaySeconds", message.delaySeconds(), SqsCommands.MAX_DELAY_SECONDS);
-    }
-
     private static Message ofStandard(
             Parameters entry, byte[] body, List<MessageAttribute> attributes, Map<String, String> stored, int size) {
         if (!entry.text("MessageDeduplicationId").isEmpty()) {
@@ -131,13 +127,12 @@ final class Sends {
                 all.large());
     }
 
-    private static CompletableFuture<List<Optional<Result>>> send(Call call, Label queue, List<Outgoing> entries) {
+    private static CompletableFuture<List<Result>> send(Call call, Label queue, List<Outgoing> entries) {
         List<Message> all = entries.stream().map(Outgoing::message).toList();
-        LongWaits<Message, Result> sends = new LongWaits<>(
-                Message::waitsLong,
-                messages -> Call.bounded(BATCH_TOO_LONG, () -> new SqsSend(queue, call.token(), messages)),
-                reply -> results(SqsOps.SEND.decodeReply(reply)));
-        return requireDeduplicationIds(call, queue, all).thenCompose(checked -> sends.submit(call, all));
+        SqsSend send = Call.bounded(BATCH_TOO_LONG, () -> new SqsSend(queue, call.token(), all));
+        return requireDeduplicationIds(call, queue, all)
+                .thenCompose(checked -> call.submit(SqsOps.SEND, send))
+                .thenApply(Sends::results);
     }
 
     private static List<Result> results(Stored stored) {

@@ -3,7 +3,6 @@ package org.ftqueue.edge.sqs.action;
 import static org.ftqueue.edge.sqs.action.SqsError.INVALID_RECEIPT_HANDLE;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
@@ -36,7 +35,7 @@ final class Settlements {
                 + (delivery.moved() ? BEFORE_ID + delivery.item().id() : "");
     }
 
-    /** From level 4 on, a delete succeeds only if its message is gone afterwards. */
+    /** A delete succeeds only if its message is gone afterwards. */
     static Entries<?, ?> deletes(Call call) {
         Label queue = call.queue();
         return new Entries<Handle, Status>(
@@ -49,7 +48,7 @@ final class Settlements {
                 });
     }
 
-    /** Every level accepts the first command. Level 3 cannot tell a repeated delete from a late one, and both succeed there. */
+    /** Only handles whose lease has ended need the second command, which looks for their messages. */
     private static CompletableFuture<List<Status>> delete(Call call, Label queue, List<Handle> handles) {
         List<Change> changes = handles.stream()
                 .map(handle -> new Change(handle.epoch(), handle.lease(), Change.DELETE))
@@ -62,10 +61,7 @@ final class Settlements {
             if (late.isEmpty()) {
                 return CompletableFuture.completedFuture(statuses);
             }
-            return call.submitOr(
-                            SqsOps.DELETE,
-                            new SqsDelete(queue, late),
-                            () -> CompletableFuture.completedFuture(Collections.nCopies(late.size(), Status.DONE)))
+            return call.submit(SqsOps.DELETE, new SqsDelete(queue, late))
                     .thenApply(ofLate -> replaceLost(statuses, ofLate.iterator()));
         });
     }
@@ -78,16 +74,8 @@ final class Settlements {
 
     static Entries<?, ?> changesOfVisibility(Call call) {
         Label queue = call.queue();
-        LongWaits<Change, Status> settles = new LongWaits<>(
-                Change::waitsLong, changes -> new SqsSettle(queue, "", changes), SqsOps.SETTLE::decodeReply);
-        return new Entries<Change, Optional<Status>>(
-                Settlements::change,
-                changes -> settles.submit(call, changes),
-                (change, status) -> answer(status.orElseThrow(() -> needsUpgrade(change))));
-    }
-
-    private static SqsException needsUpgrade(Change change) {
-        return LongWaits.needsUpgrade("VisibilityTimeout", change.seconds(), SqsCommands.MAX_VISIBILITY_SECONDS);
+        return new Entries<Change, Status>(
+                Settlements::change, changes -> settle(call, queue, changes), (change, status) -> answer(status));
     }
 
     private static CompletableFuture<List<Status>> settle(Call call, Label queue, List<Change> changes) {

@@ -89,8 +89,8 @@ public final class SqsSends {
     }
 
     /**
-     * Returns the bit of the message at this place. Messages with a long delay get the highest bits: below level 8 a listener leaves
-     * them out, and a retry after the upgrade must find the others under the same bits.
+     * Returns the bit of the message at this place. Messages with a long delay get the highest bits: below level 8 a listener of 0.9.0
+     * leaves them out, and a retry after the upgrade must find the others under the same bits.
      */
     private static int bitOf(List<Message> messages, int place) {
         boolean waitsLong = messages.get(place).waitsLong();

@@ -195,26 +195,8 @@ class LongWaitsTest implements SqsBackend {
     }
 
     @Test
-    void belowLevelEightEachLongEntryFailsAloneAndNamesTheUpgrade() {
-        assertInvalid(() -> send(ofSeconds(901)), "from 0 to 900 below level 8");
-        send(Duration.ZERO);
-        send(Duration.ZERO);
-        List<String> handles = receive("ReceiptHandle");
-        List<Object> entries = List.of(
-                Map.of("Id", "long", "ReceiptHandle", handles.get(0), "VisibilityTimeout", "43201"),
-                Map.of("Id", "short", "ReceiptHandle", handles.get(1), "VisibilityTimeout", "43200"));
-
-        Parameters answer = ask("ChangeMessageVisibilityBatch", Map.of("QueueUrl", "q", "Entries", entries));
-
-        assertThat(texts(answer, "Successful", "Id")).containsExactly("short");
-        assertThat(texts(answer, "Failed", "Code")).containsExactly("InvalidParameterValue");
-        assertThat(texts(answer, "Failed", "Message").get(0)).contains("'ftq cluster upgrade' lifts this bound");
-        pass(ofHours(1));
-        assertThat(receive("Body")).hasSize(1);
-    }
-
-    @Test
-    void aBatchThatIsRetriedAcrossTheUpgradeStoresEachMessageOnce() {
+    void aRetriedBatchWithLongDelaysStoresEachMessageOnce() {
+        machine.setLevel(Level.EIGHTH);
         invocationId = Optional.of("same");
         Map<String, Object> batch = Map.of(
                 "QueueUrl",
@@ -225,22 +207,12 @@ class LongWaitsTest implements SqsBackend {
                         Map.of("Id", "b", "MessageBody", "b"),
                         Map.of("Id", "c", "MessageBody", "c", "DelaySeconds", "86400"),
                         Map.of("Id", "d", "MessageBody", "d")));
-        Parameters before = ask("SendMessageBatch", batch);
-        assertThat(texts(before, "Failed", "Id")).containsExactly("a", "c");
-
-        machine.setLevel(Level.EIGHTH);
         List<String> ids = texts(ask("SendMessageBatch", batch), "Successful", "MessageId");
-        assertThat(List.of(ids.get(1), ids.get(3))).isEqualTo(texts(before, "Successful", "MessageId"));
-        assertThat(texts(ask("SendMessageBatch", batch), "Successful", "MessageId"))
-                .isEqualTo(ids);
-
-        invocationId = Optional.of("another");
-        ids = texts(ask("SendMessageBatch", batch), "Successful", "MessageId");
         assertThat(texts(ask("SendMessageBatch", batch), "Successful", "MessageId"))
                 .isEqualTo(ids);
         invocationId = Optional.empty();
         pass(DAY);
-        assertThat(receive("Body")).containsExactly("b", "d", "a", "c", "a", "b", "c", "d");
+        assertThat(receive("Body")).containsExactly("a", "b", "c", "d");
     }
 
     /** The hints are those of FTQueue 0.8.0, whose replicas compare theirs with ours. */

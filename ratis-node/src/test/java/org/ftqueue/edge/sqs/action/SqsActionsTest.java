@@ -280,13 +280,17 @@ class SqsActionsTest implements SqsBackend {
     }
 
     @Test
-    void atLevelThreeHandlesAndAnswersAreThoseOfItsRelease() {
+    void whatTheLevelLacksIsAnUnsupportedOperation() {
         level = Level.THIRD;
         machine.setLevel(level);
-        String handle = handleAfterARedrive();
-        assertThat(handle).matches("[0-9a-f]{16}-1-1-1");
-        ask("DeleteMessage", Map.of("QueueUrl", "q", "ReceiptHandle", handle));
-        assertThat(shownPolicy()).isEqualTo(policy("arn:aws:sqs:r:000000000000:dead"));
+        ask("SendMessage", Map.of("QueueUrl", "q", "MessageBody", "a"));
+        String late = receiveAndReturn();
+        receive();
+        assertFails(SqsError.UNSUPPORTED_OPERATION, "DeleteMessage", Map.of("QueueUrl", "q", "ReceiptHandle", late));
+        assertFails(
+                SqsError.UNSUPPORTED_OPERATION,
+                "SetQueueAttributes",
+                Map.of("QueueUrl", "q", "Attributes", Map.of("RedrivePolicy", policy(ARN + "dead"))));
         ask("SendMessage", withAttributes(15_900, "a"));
         assertFails(SqsError.UNSUPPORTED_OPERATION, "SendMessage", withAttributes(16_000, "a"));
     }
