@@ -21,7 +21,6 @@ import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.raft.InitialSnapshot;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.statemachine.Replica;
-import org.ftqueue.statemachine.queue.RestoredQueues;
 
 /**
  * A new cluster that begins with the state of another one. Its members need not talk to each other to agree on who they are:
@@ -47,24 +46,21 @@ public final class ClusterSeed {
      * @param cluster name of the new cluster
      * @param origin  the same for all its members, and for no other cluster of this name
      * @param members with which it begins
-     * @param state   of the old one; it is changed
+     * @param state   of the old one, after {@link Replica#raiseRestored}; it is changed
      * @param chunks  of that state
      */
     public ClusterSeed(String cluster, UUID origin, List<Member> members, Replica state, ChunkSource chunks) {
         this.chunks = chunks;
         this.cluster = cluster;
-        RestoredQueues queues = state.restoredQueues();
-        // Earlier versions skip no numbers, so a node that one of them has restored must get another cluster id.
-        String skips = queues.skipsNumbersItself() ? "" : " with skipped numbers";
-        this.clusterId = UUID.nameUUIDFromBytes(
-                ("ftqueue cluster " + cluster + " out of " + origin + skips).getBytes(StandardCharsets.UTF_8));
-        if (!queues.skipsNumbersItself()) {
-            queues.skipNumbers((int) clusterId.getLeastSignificantBits());
+        this.level = state.level().orElseThrow();
+        if (Replica.RESTORED_LEVEL.isAbove(level)) {
+            throw new IllegalArgumentException("a state at level " + level.number() + " must be raised first");
         }
+        this.clusterId = UUID.nameUUIDFromBytes(
+                ("ftqueue cluster " + cluster + " out of " + origin).getBytes(StandardCharsets.UTF_8));
         this.members = List.copyOf(members);
         state.refound(clusterId);
         this.state = state.freeze();
-        this.level = state.level().orElseThrow();
     }
 
     public UUID clusterId() {

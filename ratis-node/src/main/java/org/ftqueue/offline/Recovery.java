@@ -453,6 +453,7 @@ public final class Recovery implements AutoCloseable {
         try (RecoveredChunks chunks = new RecoveredChunks(chunksOf(survivor), collected)) {
             Replica state = steps.replay(chunks);
             lostChunks = chunks.complete(state.freeze().chunks(), otherChunks(), state.heldBytes());
+            state.raiseRestored();
             steps.change(state, chunks, work);
             cluster = new ClusterSeed(
                     survivor.cluster(), origin, List.of(self), state, only -> move(collected, only.get(0)));

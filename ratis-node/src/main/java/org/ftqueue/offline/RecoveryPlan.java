@@ -174,13 +174,14 @@ public final class RecoveryPlan {
         ReplayedChunks chunks = new ReplayedChunks();
         Replica state = replay(chunks);
         lostChunks = recovery.lostChunksOf(state, chunks);
+        state.raiseRestored();
         state.restoredQueues().withUniqueKeys().stream()
                 .filter(label -> !doubts.isEmpty() && !changes.emptied().contains(label))
                 .forEach(label -> lines.add("The waiting jobs of queue '" + label + "' lose their unique keys."));
         lines.addAll(emptyQueues(state));
         if (changes.paused()) {
             lines.addAll(pauseNotes.apply(state));
-            pause(state);
+            state.restoredQueues().pauseAll();
         }
         Optional<BrokenState> again = failed.map(entry ->
                         new OrderedEntry(entry.index(), entry.stampNanos(), entry.dayMillis(), List.of(), entry.crc()))
@@ -247,15 +248,8 @@ public final class RecoveryPlan {
     private static QueueContents contents(Replica state, Label label) {
         return state.restoredQueues()
                 .contents(label)
-                .orElseThrow(() -> new NodeStartException("there is no queue '" + label
-                        + "', or the cluster is below level 3; check the label of --empty-queue"));
-    }
-
-    private static void pause(Replica state) {
-        if (!state.restoredQueues().pauseAll()) {
-            throw new NodeStartException(
-                    "the cluster is below level 3, so its queues cannot be paused; stop the workers, and omit --paused");
-        }
+                .orElseThrow(() ->
+                        new NodeStartException("there is no queue '" + label + "'; check the label of --empty-queue"));
     }
 
     /** Returns what the plan does, for an operator. */
@@ -324,7 +318,7 @@ public final class RecoveryPlan {
             }
             emptyQueues(state);
             if (changes.paused()) {
-                pause(state);
+                state.restoredQueues().pauseAll();
             }
             if (doubts.isEmpty()) {
                 state.keepUniqueKeys((int) origin.getLeastSignificantBits());

@@ -30,10 +30,9 @@ public final class Restore {
      *
      * @param paused whether all queues begin paused
      * @param admin  a client that becomes admin if access control is on
-     * @param attempt tells the restores of one backup below level 7 apart, whose numbers jump by an amount that follows from it
      */
-    public record Changes(boolean paused, Optional<String> admin, long attempt) {
-        public static final Changes NONE = new Changes(false, Optional.empty(), 1);
+    public record Changes(boolean paused, Optional<String> admin) {
+        public static final Changes NONE = new Changes(false, Optional.empty());
     }
 
     /** As {@link #of(OpenBackup, ClusterConfig, Changes)}, without changes. */
@@ -61,11 +60,11 @@ public final class Restore {
     private static UUID change(OpenBackup backup, Changes changes) {
         Replica state = backup.state();
         UUID origin = backup.header().backupId();
+        if (state.raiseRestored()) {
+            origin = derived(origin, "raised to level " + Replica.RESTORED_LEVEL.number());
+        }
         if (changes.paused()) {
-            if (!state.restoredQueues().pauseAll()) {
-                throw new NodeStartException(
-                        "the backup is below level 3, so its queues cannot be paused; stop the workers, and omit --paused");
-            }
+            state.restoredQueues().pauseAll();
             origin = derived(origin, "paused");
         }
         Optional<String> admin = changes.admin()
@@ -79,7 +78,7 @@ public final class Restore {
             }
             origin = derived(origin, "admin " + admin.get());
         }
-        return state.restoredQueues().skipsNumbersItself() ? origin : derived(origin, "attempt " + changes.attempt());
+        return origin;
     }
 
     private static UUID derived(UUID origin, String change) {

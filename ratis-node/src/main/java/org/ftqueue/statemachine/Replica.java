@@ -63,6 +63,9 @@ import org.ftqueue.statemachine.queue.view.QueueListing;
  * alone and never influences the state.
  */
 public final class Replica implements ReplicatedStateMachine, LocalView {
+    /** The lowest level of a restored or recovered cluster. Its queues can be paused, and its first entry lets the numbers jump. */
+    public static final Level RESTORED_LEVEL = Level.EIGHTH;
+
     private static final int HEAP_RESERVE_BYTES = 4 << 20;
     private static final byte[] NO_RESERVE = {};
 
@@ -446,6 +449,16 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     public synchronized void refound(UUID clusterId) {
         host.refound(clusterId);
         noteLevel();
+    }
+
+    /** Raises the level to {@link #RESTORED_LEVEL}, and returns whether it was lower. For a replica that no engine drives. */
+    public synchronized boolean raiseRestored() {
+        if (host.level().isAtLeast(RESTORED_LEVEL)) {
+            return false;
+        }
+        host.raiseRestored(RESTORED_LEVEL);
+        noteLevel();
+        return true;
     }
 
     /** Returns whether a restored or recovered cluster begins at this log index. */

@@ -370,13 +370,23 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         if (next.isAbove(Level.NEWEST)) {
             throw NewerVersionException.of("the cluster", next);
         }
+        raiseTo(next);
+        return new Outcome.Applied(at, LevelCodec.encode(level));
+    }
+
+    /** Raises the level outside any entry. The result depends on the state alone, so all nodes of a restore get the same. */
+    void raiseRestored(Level next) {
+        queues.restored().noteEra(index / ERA, Long.hashCode(index));
+        raiseTo(next);
+    }
+
+    private void raiseTo(Level next) {
         if (!LevelRule.REVOCATIONS_AND_CHAT_RIGHT.appliesAt(level)
                 && LevelRule.REVOCATIONS_AND_CHAT_RIGHT.appliesAt(next)) {
             access.chat().begin(access.isEnabled() && chat.accountCount() > 0);
         }
         level = next.isAbove(level) ? next : level;
         queues.setLevel(level);
-        return new Outcome.Applied(at, LevelCodec.encode(level));
     }
 
     private Outcome digest(Position at, Envelope request) {

@@ -1,7 +1,6 @@
 package org.ftqueue.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.ftqueue.Slow;
 import org.ftqueue.api.ClusterChange;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
@@ -190,20 +188,6 @@ class BehindAProxyTest extends ClientFixture {
         Map<NodeAddress, Optional<NodeStatus>> answers = probe.reach(Map.of(reported.get(2), new NodeId("n3")));
 
         assertThat(answers.values()).singleElement().matches(Optional::isPresent);
-    }
-
-    @Test
-    void aNodeOfAnEarlierReleaseIsNotAskedToRelayButAnswersForItself() throws IOException {
-        startNodes(false);
-        FakeNode old = nodes.get(1);
-        old.beOfLevel(Level.SECOND);
-        NodeAddress tunnel = proxy(List.of(old));
-        NodeAddress itself = reported.get(1).through(tunnel, Optional.of(new NodeId("n2")));
-        NodeAddress another = reported.get(0).through(tunnel, Optional.of(new NodeId("n1")));
-
-        assertThat(NodeProbe.status(itself, NEVER).join().id().value()).isEqualTo("n2");
-        assertThatThrownBy(NodeProbe.status(another, NEVER)::join)
-                .hasMessageContaining("n2 at " + tunnel + " runs FTQueue 0.2.0, which cannot relay to " + another);
     }
 
     @Test

@@ -158,6 +158,23 @@ class WorkerFailuresTest extends WorkerFixture {
     }
 
     @Test
+    void aRefusalForTheLevelNeverUsesUpAnAttempt() {
+        allowDeliveries(1);
+        push("early", "good");
+        work(JOBS, 1, item -> {
+            if (item.text().equals("early")) {
+                throw new IllegalStateException(new RejectedException(Reason.NOT_YET, "needs a higher level"));
+            }
+        });
+        cluster.pass(MINUTE);
+
+        assertThat(heard).contains("done good").noneMatch(line -> line.startsWith("dead") || line.startsWith("failed"));
+        assertThat(heard)
+                .filteredOn(line -> line.startsWith("returned early"))
+                .hasSizeGreaterThan(2 * Excuses.MOST_FOR_AN_ITEM);
+    }
+
+    @Test
     void aListenerOfAnEarlierVersionHearsOfEachEnd() {
         WorkListener earlier = new WorkListener() {
             @Override

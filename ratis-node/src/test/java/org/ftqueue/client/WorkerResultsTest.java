@@ -10,7 +10,6 @@ import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.junit.jupiter.api.Test;
@@ -21,13 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WorkerResultsTest extends WorkerFixture {
     private static final Label BATCH = Label.of("import");
 
-    @Override
-    Level level() {
-        return Level.THIRD;
-    }
-
     private String failureOf(WorkHandler handler) {
-        cluster.raiseLevel(Level.NEWEST);
         allowDeliveries(1);
         push("a");
         work(JOBS, 1, handler);
@@ -51,7 +44,6 @@ class WorkerResultsTest extends WorkerFixture {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aResultIsKept(boolean pushes) {
-        cluster.raiseLevel(Level.NEWEST);
         cluster.tellTimeOfDay();
         order(QueueCommand.Configure.keepDone(QUEUE, HOUR));
         workWithResults(pushes);
@@ -65,16 +57,8 @@ class WorkerResultsTest extends WorkerFixture {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aResultThatIsNotKeptIsReportedOnce(boolean pushes) {
-        cluster.raiseLevel(Level.NEWEST);
         workWithResults(pushes);
         assertThat(heard).containsExactly("not kept a: " + KeptResults.DROPPED, "done a", "done b");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void belowLevel4TheItemIsDoneWithoutItsResult(boolean pushes) {
-        workWithResults(pushes);
-        assertThat(heard).containsExactly("not kept a: " + KeptResults.BELOW_LEVEL, "done a", "done b");
     }
 
     @Test
@@ -94,7 +78,6 @@ class WorkerResultsTest extends WorkerFixture {
 
     @Test
     void aMemberOfARemovedBatchAddsPlainItems() {
-        cluster.raiseLevel(Level.NEWEST);
         cluster.answered(client.batches().open(new BatchDefinition(BATCH, Label.of("results"), Item.of("end"))));
         cluster.answered(client.push(QUEUE, List.of(Item.of("a")), PushOptions.NONE.inBatch(BATCH)));
         cluster.answered(client.batches().remove(BATCH));
@@ -105,7 +88,6 @@ class WorkerResultsTest extends WorkerFixture {
 
     @Test
     void theLastMemberOfAClosedBatchAddsMore() {
-        cluster.raiseLevel(Level.NEWEST);
         Batches batches = client.batches();
         assertThat(cluster.answered(batches.open(new BatchDefinition(BATCH, Label.of("results"), Item.of("end")))))
                 .isTrue();

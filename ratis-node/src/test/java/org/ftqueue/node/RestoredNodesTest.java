@@ -21,6 +21,7 @@ import java.util.concurrent.FutureTask;
 import org.ftqueue.Slow;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.harness.Waits;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(Waits.TEST_SECONDS)
 @Slow
 class RestoredNodesTest {
-    private static final Restore.Changes PAUSED = new Restore.Changes(true, Optional.empty(), 1);
+    private static final Restore.Changes PAUSED = new Restore.Changes(true, Optional.empty());
     private static final long DAY_MILLIS = 1_800_000_000_000L;
 
     @TempDir
@@ -62,7 +63,7 @@ class RestoredNodesTest {
                 state.stampNanos(),
                 state.contentDigest(),
                 bytes.length);
-        Path file = data.resolve("monday.ftqb");
+        Path file = data.resolve(newest ? "monday.ftqb" : "old.ftqb");
         BackupFile.write(file, header, List.of(bytes, new byte[0]).iterator()::next);
         return file;
     }
@@ -76,13 +77,31 @@ class RestoredNodesTest {
     }
 
     @Test
-    void aBackupHasADateAndAPauseFromLevel3On() throws Exception {
+    void aBackupHasADateFromLevel3On() throws Exception {
         assertThat(BackupFile.load(backup(true)).state().restoredQueues().timeOfDay())
                 .contains(Instant.ofEpochMilli(DAY_MILLIS));
         Path old = backup(false);
         assertThat(BackupFile.load(old).state().restoredQueues().timeOfDay()).isEmpty();
-        try (ThreeNodes cluster = new ThreeNodes(data, 1000)) {
-            assertThatThrownBy(() -> restore(old, cluster, N1, PAUSED)).hasMessageContaining("below level 3");
+    }
+
+    /** Another id keeps a node that a version without the raise has restored out of the cluster. */
+    @Test
+    void anOlderBackupIsRaisedAndPausedAlikeOnEachNode() throws Exception {
+        Path old = backup(false);
+        try (ThreeNodes cluster = new ThreeNodes(data, 1000);
+                OpenBackup first = OpenBackup.of(old);
+                OpenBackup second = OpenBackup.of(old)) {
+            UUID id = Restore.of(first, cluster.config(), PAUSED).clusterId();
+
+            assertThat(Restore.of(second, cluster.config(), PAUSED).clusterId()).isEqualTo(id);
+            assertThat(first.state().level()).contains(Level.EIGHTH);
+            assertThat(first.state().restoredQueues().paused()).containsExactly(Label.of("jobs"));
+            assertThat(second.state().freeze().contentDigest())
+                    .isEqualTo(first.state().freeze().contentDigest());
+            try (OpenBackup newest = OpenBackup.of(backup(true))) {
+                assertThat(Restore.of(newest, cluster.config(), PAUSED).clusterId())
+                        .isNotEqualTo(id);
+            }
         }
     }
 

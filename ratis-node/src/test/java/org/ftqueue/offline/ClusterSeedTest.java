@@ -46,6 +46,7 @@ class ClusterSeedTest {
     private static Replica state() throws IOException {
         Replica replica = new Replica(task -> {});
         replica.restore(new ByteArrayInputStream(Golden.bytes("snapshot")));
+        replica.raiseRestored();
         return replica;
     }
 

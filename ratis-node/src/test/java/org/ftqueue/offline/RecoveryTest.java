@@ -175,6 +175,7 @@ class RecoveryTest {
     private Path seed(NodeId id, List<Member> members) throws IOException {
         Replica state = new Replica(task -> {});
         state.restore(new ByteArrayInputStream(Golden.bytes("snapshot")));
+        state.raiseRestored();
         Path directory = data.resolve(id.value());
         new ClusterSeed("test", new UUID(3, 4), members, state, directories -> {}).writeTo(directory, id);
         return directory;
@@ -222,6 +223,7 @@ class RecoveryTest {
     private static void aNodeOfAnotherCluster(Path directory) throws IOException {
         Replica state = new Replica(task -> {});
         state.restore(new ByteArrayInputStream(Golden.bytes("snapshot")));
+        state.raiseRestored();
         NodeConfig node = new NodeConfig(N1, "h", 1, 2);
         new ClusterSeed("other", new UUID(3, 4), List.of(new Member(N1, 1, node.endpoints())), state, directories -> {})
                 .writeTo(directory, N1);

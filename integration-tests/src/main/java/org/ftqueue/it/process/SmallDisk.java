@@ -33,7 +33,8 @@ public final class SmallDisk implements AutoCloseable {
         }
     }
 
-    static SmallDisk mount(Path directory, int mebibytes) {
+    /** Mounts an empty file system on this directory. */
+    public static SmallDisk mount(Path directory, int mebibytes) {
         try {
             Files.createDirectories(directory);
         } catch (IOException e) {

@@ -1,10 +1,8 @@
 package org.ftqueue.it.once;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -13,9 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
 import org.ftqueue.Tier;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemPage;
@@ -24,12 +20,9 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.client.WorkOptions;
-import org.ftqueue.client.Worker;
 import org.ftqueue.it.process.ConfigPorts;
 import org.ftqueue.it.process.FileTree;
 import org.ftqueue.it.release.Releases;
-import org.ftqueue.outbox.Once;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -63,7 +56,7 @@ class KeysOfReleasesIT {
                 LocalCluster restored = new LocalCluster(files.resolve("restored"))) {
             old.command("node", "readdress", "--id", "n1", "--yes", "--config", config.toString());
             old.start();
-            Set<String> before = timed ? keys(old.client()) : release.endsWith("0.2.0") ? keyAtLevelTwo(old) : Set.of();
+            Set<String> before = timed ? keys(old.client()) : Set.of();
             old.command("cluster", "upgrade");
             Set<String> keys = keys(old.client());
             assertThat(keys).isNotEmpty().allMatch(key -> key.endsWith("@0") != timed);
@@ -84,21 +77,6 @@ class KeysOfReleasesIT {
                     .singleElement()
                     .isIn(keys);
         }
-    }
-
-    /** Returns the key of a job whose once was refused before it used the database. */
-    private static Set<String> keyAtLevelTwo(LocalCluster cluster) {
-        cluster.command("queue", "create", "late");
-        cluster.command("queue", "push", "late", "a");
-        AtomicReference<String> key = new AtomicReference<>();
-        DataSource unused = (DataSource) Proxy.newProxyInstance(
-                Once.class.getClassLoader(), new Class<?>[] {DataSource.class}, (proxy, method, arguments) -> null);
-        Worker worker = cluster.client().work(WorkOptions.of("late").withUntilEmpty(), item -> {
-            key.set(item.idempotencyKey());
-            Once.run(unused, item, "book", connection -> null);
-        });
-        assertThatThrownBy(worker.ended()::join).hasMessageContaining("ftq cluster upgrade");
-        return Set.of(key.get());
     }
 
     private static List<QueueRef> queues(FtqClient client) {

@@ -3,11 +3,8 @@ package org.ftqueue.it.route;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.ftqueue.api.Label;
-import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
@@ -59,9 +56,8 @@ public final class PostingWorker implements RouteHost, WorkListener, AutoCloseab
     }
 
     @Override
-    public Optional<Label> begin(WorkItem item) {
+    public void begin(WorkItem item) {
         newest = item;
-        return Optional.of(((QueueRef.ByLabel) item.queue()).label());
     }
 
     @Override

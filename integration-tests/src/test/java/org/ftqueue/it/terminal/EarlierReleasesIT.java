@@ -7,18 +7,11 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
@@ -28,14 +21,12 @@ import org.awaitility.Awaitility;
 import org.ftqueue.Tier;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Level;
-import org.ftqueue.api.NodeStatus;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.NodeProbe;
 import org.ftqueue.config.CausalConfig;
 import org.ftqueue.config.CausalConfigFile;
-import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.DataCentreConfig;
 import org.ftqueue.harness.Waits;
@@ -47,17 +38,7 @@ import org.ftqueue.it.release.Releases;
 import org.ftqueue.it.upgrade.Release;
 import org.ftqueue.it.upgrade.StoredTransaction;
 import org.ftqueue.lab.causal.node.DataCentreNode;
-import org.ftqueue.node.FtqNode;
-import org.ftqueue.node.StartMode;
-import org.ftqueue.shell.environment.ClusterChoice;
-import org.ftqueue.shell.repl.LineParser;
-import org.ftqueue.shell.repl.Statement;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.CleanupMode;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -66,7 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What every earlier release has left opens, and everything is in it: each question about its files has the answer that the
  * release itself gave. {@code integration-tests/fixtures} lets a release leave files and answer.
  */
-class EarlierReleasesIT {
+class EarlierReleasesIT extends RecordedClusters {
     private static final Duration ANSWER_TIME = Duration.ofSeconds(2);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -74,13 +55,6 @@ class EarlierReleasesIT {
     private static final String HALT_FILE = "halted/data/n1/halt.txt";
     private static final Pattern ADVISED_INDEX = Pattern.compile("--before (\\d+)");
     private static final Pattern VALID_SERIAL_NUMBER = Pattern.compile("(?m)revoke-certificate .*\\b([0-9a-f]+)$");
-
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-    private Path files;
-
-    private final Deque<Runnable> ends = new ArrayDeque<>();
-    private InProcessFtq ftq;
-    private FtqNode running;
 
     static Stream<Path> releases() {
         return releasesWith("left.zip");
@@ -109,33 +83,6 @@ class EarlierReleasesIT {
                 .flatMap(cluster -> releasesWith(cluster + ".txt").map(release -> Arguments.of(release, cluster)));
     }
 
-    /** Each release with the directory of each cluster that it left; a transcript has the same name. */
-    private static Stream<Arguments> allClusters() {
-        return Stream.of(
-                        "stopped",
-                        "killed",
-                        "secured",
-                        "records",
-                        "jobs",
-                        "tenants",
-                        "converting",
-                        "checkpoints",
-                        "serials")
-                .flatMap(cluster -> Releases.files(cluster + ".txt").stream()
-                        .map(transcript -> Arguments.of(transcript.getParent(), cluster)));
-    }
-
-    /** For each level, the cluster of its last release that has the most kinds of data. */
-    private static Stream<Arguments> richestClusters() {
-        Map<Level, Arguments> lastOfLevel = new LinkedHashMap<>();
-        allClusters().forEach(cluster -> lastOfLevel.put(levelOf((Path) cluster.get()[0]), cluster));
-        return lastOfLevel.values().stream();
-    }
-
-    private static Level levelOf(Path release) {
-        return Release.of(release.getFileName().toString()).level();
-    }
-
     /** The second tier opens every cluster of the last release here. It opens the richest of each level to raise it. */
     static Stream<Arguments> clusters() {
         Predicate<Arguments> ofLast = cluster -> ((Path) cluster.get()[0]).endsWith(Release.PREVIOUS.toString());
@@ -146,81 +93,12 @@ class EarlierReleasesIT {
         return Tier.sized(richestClusters(), allClusters());
     }
 
-    @BeforeEach
-    void findCommand() {
-        ftq = new InProcessFtq(UserEnvironment.at(files.resolve("home")));
-    }
-
-    @AfterEach
-    void stop() {
-        ends.forEach(Runnable::run);
-        stopNode();
-    }
-
-    private void stopNode() {
-        if (running != null) {
-            running.close();
-            running = null;
-        }
-    }
-
-    private void unpack(Path release) throws IOException {
-        try (FileSystem left = FileSystems.newFileSystem(release.resolve("left.zip"))) {
-            FileTree.copy(left.getPath("/"), files);
-        }
-    }
-
-    private String quoted(String name) {
-        return "'" + files.resolve(name) + "'";
-    }
-
-    /** Runs a line that means the cluster, group or run in this directory. */
-    private FtqCommand.Ended run(String directory, String line) {
-        List<String> words =
-                new ArrayList<>(List.of("--dir", files.resolve(directory).toString(), "-o", "json"));
-        List<Statement> statements = Assertions.assertDoesNotThrow(() -> LineParser.parse(line));
-        // With -e, ftq builds the whole tree of commands, which takes longer than most of them.
-        boolean single = statements.size() == 1 && !line.contains(" -o ") && !line.contains(" --dir ");
-        words.addAll(single ? statements.get(0).words() : List.of("-e", line));
-        return ftq.run(words);
-    }
-
-    private void succeed(String directory, String line) {
-        FtqCommand.Ended ended = run(directory, line);
-        assertThat(ended.code()).as("%s: %s", line, ended.err()).isZero();
-    }
-
-    private void start(String directory, String command, String options) {
-        ends.push(() -> run(directory, command + " stop"));
-        succeed(directory, command + " start " + options);
-    }
-
-    /** Other tests may have the ports that it had. */
-    private void readdress(String directory) throws IOException {
-        String file = directory + "/cluster.yaml";
-        ConfigPorts.renew(files.resolve(file));
-        succeed(directory, "node readdress --id n1 --yes --config " + quoted(file));
-    }
-
-    private void startCluster(String directory) throws IOException {
-        readdress(directory);
-        restartNode(directory);
-    }
-
-    /** Runs the only node of a cluster in this JVM, and waits until it answers. */
-    private void restartNode(String directory) {
-        stopNode();
-        ClusterConfig config = ClusterConfigFile.read(files.resolve(directory).resolve("cluster.yaml"));
-        running = FtqNode.start(config, config.nodes().get(0).id(), StartMode.REFUSE, line -> {});
-        succeed(directory, "queue limits --deadline 60s");
-    }
-
     private void repeat(Path release, String transcript, String directory) throws IOException {
         if (transcript.equals("secured")) {
             assertSameTransactions(release, directory);
         }
         Transcript recorded = Transcript.read(release.resolve(transcript + ".txt"), files);
-        Transcript expected = directory.equals("restored") ? recorded.afterRestore(level(directory)) : recorded;
+        Transcript expected = directory.equals("restored") ? recorded.afterRestore() : recorded;
         expected.repeat(line -> ask(directory, line));
     }
 
@@ -274,16 +152,6 @@ class EarlierReleasesIT {
         return new FtqCommand.Ended(response.statusCode() / 100 == 2 ? 0 : 1, response.body(), response.body());
     }
 
-    private NodeAddress node(String directory) {
-        return ClusterChoice.choose(Optional.empty(), Optional.of(files.resolve(directory)), ftq.environment())
-                .nodes()
-                .get(0);
-    }
-
-    private NodeStatus status(String directory) {
-        return NodeProbe.status(node(directory), Waits.TIMEOUT).join();
-    }
-
     private void assertSameTransactions(Path release, String directory) throws IOException {
         try (FtqClient client = FtqClient.connect(ClientOptions.of(List.of(node(directory))))) {
             assertThat(Files.readAllLines(release.resolve("transactions.txt")))
@@ -313,61 +181,11 @@ class EarlierReleasesIT {
         unpack(release);
         startCluster(cluster);
         assertSameDigests(release, cluster);
-        repeat(release, cluster, cluster);
+        // The questions need the records of items. The next test asks them after the raise.
+        if (levelOf(release).isAtLeast(Level.THIRD)) {
+            repeat(release, cluster, cluster);
+        }
         assertThat(level(cluster)).isEqualTo(levelOf(release).number());
-        // Those of later releases begin at a level that has 'queue move'.
-        if (release.endsWith("0.1.0") && cluster.equals("killed")) {
-            assertRaised("killed");
-        }
-    }
-
-    /** The commands of 0.2.0 have newer forms. They fall back at level 2, and a request of then can be asked for after the upgrade. */
-    @Test
-    void itemRecordsBeginWithLevelThree() throws IOException {
-        unpack(Releases.files("secured.txt").get(0).getParent());
-        startCluster("stopped");
-        succeed("stopped", "queue create late; queue set late --max-deliveries 9; queue show late; queue list");
-        assertThat(run("stopped", "queue push late a b").out()).contains("\"size\":2,\"ids\":null");
-        String lease =
-                JsonFields.of(run("stopped", "queue take late").out()).values().get("items[].lease");
-        for (String line : List.of(
-                "queue items late",
-                "queue items",
-                "queue pause late",
-                "queue retry late --all",
-                "queue push late c --attr a=1",
-                "queue set late --max-items 5",
-                "queue release late " + lease + " --uncounted")) {
-            assertThat(run("stopped", line).err()).as(line).contains("level 3", "ftq cluster upgrade", "(NOT_YET)");
-        }
-        succeed("stopped", "queue release late " + lease);
-        try (FtqClient client = FtqClient.connect(ClientOptions.of(List.of(node("stopped"))))) {
-            String take = "queue take late --lease 1h --request-id "
-                    + client.session().join() + ".1";
-            String taken = run("stopped", take).out();
-            succeed("stopped", "cluster upgrade");
-            assertThat(run("stopped", take).out()).isEqualTo(taken).contains("\"item\":\"a\",\"id\":null");
-        }
-        String queue = lease.substring(0, lease.indexOf('-'));
-        assertThat(run("stopped", "queue take late").out()).contains("\"item\":\"b\",\"id\":\"" + queue + "-1\"");
-    }
-
-    /** As long as nobody raises it, its nodes could go back. */
-    private void assertRaised(String directory) {
-        succeed(directory, "queue create moved");
-        succeed(directory, "queue push work one two");
-        FtqCommand.Ended refused = run(directory, "queue move work moved");
-        assertThat(refused.code()).isEqualTo(1);
-        assertThat(refused.err()).contains("(NOT_YET)").contains("'ftq cluster upgrade --dir ", "' raises it");
-        FtqCommand.Ended raised = run(directory, "cluster upgrade");
-        assertThat(raised.code()).as(raised.err()).isZero();
-        assertThat(raised.err())
-                .contains("keeps its limit of 1073741824 bytes", "ftq queue limits --dir ", " --max-bytes none");
-        succeed(directory, "queue limits --max-bytes none");
-        assertThat(run(directory, "cluster upgrade").err()).isEmpty();
-        restartNode(directory);
-        FtqCommand.Ended moved = run(directory, "queue move work moved");
-        assertThat(Json.object(moved.out()).get("moved")).isEqualTo("2");
     }
 
     /** The first restart replays the raise from the log; the second loads a snapshot in the newest format. */
@@ -395,11 +213,6 @@ class EarlierReleasesIT {
 
         repeat(release, cluster, cluster);
         assertThat(level(cluster)).isEqualTo(Level.NEWEST.number());
-    }
-
-    private int level(String directory) {
-        return Integer.parseInt(String.valueOf(
-                Json.object(run(directory, "cluster status").out()).get("level")));
     }
 
     /** The backup has the rights and keys, and no certificates. */

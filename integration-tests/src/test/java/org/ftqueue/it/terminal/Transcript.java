@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.ftqueue.api.Level;
 import org.ftqueue.it.protocol.Json;
 
 /**
@@ -54,15 +53,13 @@ record Transcript(List<Exchange> exchanges, boolean restored) {
     }
 
     /**
-     * Returns this without what a restore changes on purpose: the ids and numbers of new items and queues, the receipt handles of SQS, and from level 6 on
-     * the duplicates of unique keys.
+     * Returns this without what a restore changes on purpose: the ids and numbers of new items and queues, the receipt handles of SQS, and the
+     * duplicates of unique keys.
      */
-    Transcript afterRestore(int level) {
-        boolean keepsUniqueKeys = level < Level.SIXTH.number();
+    Transcript afterRestore() {
         return new Transcript(
                 exchanges.stream()
-                        .filter(exchange ->
-                                keepsUniqueKeys || !exchange.command().contains(" duplicate --unique "))
+                        .filter(exchange -> !exchange.command().contains(" duplicate --unique "))
                         .filter(exchange -> !exchange.command().contains("\"ReceiptHandle\""))
                         .map(exchange -> exchange.command().contains("--request-id")
                                 ? exchange

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
@@ -43,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every worker follows {@code worker-scenarios.txt}. A change to the policy of workers begins with a row there. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
@@ -63,21 +61,15 @@ class WorkerScenariosIT {
         return lines.filter(line -> !line.isBlank() && !line.startsWith("#")).toList();
     }
 
-    private static List<String> longJobs() throws IOException {
-        return rowsOf(Files.readAllLines(TABLE).stream().dropWhile(line -> !line.startsWith("# Long jobs")));
-    }
-
-    private static void assertFollowsTheTable(Level level, Predicate<String> applies, Subject subject)
-            throws Exception {
+    private static void assertFollowsTheTable(Predicate<String> applies, Subject subject) throws Exception {
         List<String> rows = rowsOf(Files.readAllLines(TABLE).stream().filter(applies));
-        List<String> longJobs = longJobs();
+
         assertThat(rows).isNotEmpty();
         List<String> deviations = new ArrayList<>();
         for (String row : rows) {
             String[] cells = row.split(" *\\| *", -1);
             WorkerClock clock = new WorkerClock();
-            try (ScriptedQueue queue = new ScriptedQueue(
-                    longJobs.contains(row) ? Level.NEWEST : level, cells[1], () -> clock.pass(BEYOND_THE_TIMEOUT))) {
+            try (ScriptedQueue queue = new ScriptedQueue(cells[1], () -> clock.pass(BEYOND_THE_TIMEOUT))) {
                 String end = subject.work(queue.address(), cells[0], clock);
                 boolean endsRight = cells[2].equals("either") || end.startsWith(cells[2]);
                 if (!queue.exchange().equals(cells[1])
@@ -96,7 +88,7 @@ class WorkerScenariosIT {
 
     @Test
     void java() throws Exception {
-        assertFollowsTheTable(Level.THIRD, row -> true, WorkerScenariosIT::workInJava);
+        assertFollowsTheTable(row -> true, WorkerScenariosIT::workInJava);
     }
 
     private static String workInJava(NodeAddress node, String handler, WorkerClock clock) {
@@ -158,31 +150,30 @@ class WorkerScenariosIT {
     void ftqWork(@TempDir Path home) throws Exception {
         Path waiting = home.resolve("waiting");
         String table = Files.readString(TABLE);
-        assertFollowsTheTable(
-                Level.NEWEST, row -> !table.contains("# " + row.split(" ", -1)[0] + "*"), (node, handler, clock) -> {
-                    String options = "work jobs --count " + count(handler)
-                            + (handler.equals("yields") ? "" : " --grace 100ms")
-                            + " --backoff 2s..10m --reject-on 9 --to results --lines --connect "
-                            + node + (handler.equals("waits") ? "" : " --until-empty")
-                            + (handler.equals("inherits") ? " --same-group" : "")
-                            + " --limit 1s";
-                    List<String> words = new ArrayList<>(List.of(options.split(" ")));
-                    words.addAll(List.of(
-                            "--",
-                            "sh",
-                            "-c",
-                            "waiting() { : >'" + waiting + "'; }; [ $(cat) = good ] && exit; "
-                                    + program(handler.replace(AFTER_GOOD, ""))));
-                    InProcessFtq ftq = new InProcessFtq(UserEnvironment.at(home), clock::connect);
-                    return endOf(timingOutAt(waiting, clock, () -> ftq.run(words)), handler);
-                });
+        assertFollowsTheTable(row -> !table.contains("# " + row.split(" ", -1)[0] + "*"), (node, handler, clock) -> {
+            String options = "work jobs --count " + count(handler)
+                    + (handler.equals("yields") ? "" : " --grace 100ms")
+                    + " --backoff 2s..10m --reject-on 9 --to results --lines --connect "
+                    + node + (handler.equals("waits") ? "" : " --until-empty")
+                    + (handler.equals("inherits") ? " --same-group" : "")
+                    + " --limit 1s";
+            List<String> words = new ArrayList<>(List.of(options.split(" ")));
+            words.addAll(List.of(
+                    "--",
+                    "sh",
+                    "-c",
+                    "waiting() { : >'" + waiting + "'; }; [ $(cat) = good ] && exit; "
+                            + program(handler.replace(AFTER_GOOD, ""))));
+            InProcessFtq ftq = new InProcessFtq(UserEnvironment.at(home), clock::connect);
+            return endOf(timingOutAt(waiting, clock, () -> ftq.run(words)), handler);
+        });
     }
 
     @Test
     void ftqWorkWithUrl(@TempDir Path home) throws Exception {
         UserEnvironment user = UserEnvironment.at(home).with("FTQ_URL_SECRET", TestRoute.SECRET);
         try (RouteHandlers route = new RouteHandlers()) {
-            assertFollowsTheTable(Level.NEWEST, RouteHandlers::applies, (node, handler, clock) -> {
+            assertFollowsTheTable(RouteHandlers::applies, (node, handler, clock) -> {
                 String url = route.serve(handler.replace(AFTER_GOOD, ""), clock);
                 if (handler.equals("yields")) {
                     return "returns " + route.workUntilStopped(node);
@@ -230,10 +221,10 @@ class WorkerScenariosIT {
         };
     }
 
-    /** A released node sends no details, so Python reads its hints. It moves a clock of its own. */
+    /** Python moves a clock of its own. */
     @ParameterizedTest
-    @CsvSource({"threads, true", "tasks, false", "processes, false"})
-    void python(String mode, boolean releasedNode) throws Exception {
+    @ValueSource(strings = {"threads", "tasks", "processes"})
+    void python(String mode) throws Exception {
         Process python = Python.withSources()
                 .command("-m", "tests.cluster.scenarios", mode)
                 .directory(Python.project().toFile())
@@ -242,7 +233,7 @@ class WorkerScenariosIT {
         CompletableFuture.delayedExecutor(5, TimeUnit.MINUTES).execute(python::destroyForcibly);
         try (BufferedReader ends = python.inputReader(StandardCharsets.UTF_8);
                 BufferedWriter orders = python.outputWriter(StandardCharsets.UTF_8)) {
-            assertFollowsTheTable(releasedNode ? Level.THIRD : Level.NEWEST, row -> true, (node, handler, clock) -> {
+            assertFollowsTheTable(row -> true, (node, handler, clock) -> {
                 orders.write(node + " " + handler + "\n");
                 orders.flush();
                 return String.valueOf(ends.readLine());

@@ -425,11 +425,6 @@ public sealed interface QueueCommand {
                     queue, both, dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis, fairness, single);
         }
 
-        /** Returns the form for a cluster below level 7, which sets both options. It undoes a change made since {@code current} was read. */
-        public Configure completedFrom(QueueOptions current) {
-            return withOptions(Optional.of(optionsAfter(current)), QueueOptions.Change.NONE);
-        }
-
         /** Returns the options after this change. */
         public QueueOptions optionsAfter(QueueOptions before) {
             return singleOptions.isEmpty() ? options.orElse(before) : singleOptions.appliedTo(before);

@@ -1,7 +1,6 @@
 package org.ftqueue.client;
 
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ftqueue.api.SentReport;
 import org.ftqueue.env.Randomness;
@@ -9,15 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /** What all workers of one client share about owed pushes. Thread-safe. */
 final class ClientSerials {
-    /** The cluster's latest report; empty below level 7. */
-    record Seen(Optional<SentReport> report, long atNanos) {}
+    /** The cluster's latest report. */
+    record Seen(SentReport report, long atNanos) {}
 
     final Map<Class<?>, Object> attachments = new ConcurrentHashMap<>();
 
     volatile @Nullable Seen seen;
-
-    /** Of the first run on this cluster; 0 until one has asked. */
-    volatile long firstTakenMillis;
 
     /** Consecutive serials take one range in the cluster. 0 until the first is needed. */
     private long lastSerial;
@@ -25,7 +21,6 @@ final class ClientSerials {
     /** Forgets the report of a cluster that another has replaced. */
     void forget() {
         seen = null;
-        firstTakenMillis = 0;
     }
 
     synchronized long nextSerial() {

@@ -164,7 +164,7 @@ public final class ClusterAdmin {
         boolean doubtful = false;
         CopyProgress copied = null;
         while (true) {
-            Outcome outcome = askLeader(new MemberSteps(change), before);
+            Outcome outcome = askLeader(change);
             if (outcome instanceof Outcome.Applied applied) {
                 return StatusCodec.decodeMembership(applied.reply());
             }
@@ -217,7 +217,7 @@ public final class ClusterAdmin {
     /**
      * Raises the level of the cluster to the newest that all its nodes can do, and returns it.
      *
-     * @throws RejectedException if a node cannot be asked, or the leader is of a version without levels
+     * @throws RejectedException if a node cannot be asked
      */
     public Level upgrade() throws InterruptedException {
         while (true) {
@@ -263,30 +263,6 @@ public final class ClusterAdmin {
         return leader.isPresent()
                 ? ChangeRequest.send(leader.get(), change, left()).join()
                 : Outcome.rejected(Reason.NO_LEADER, "no node leads");
-    }
-
-    /** A leader of FTQueue 0.3.0 or earlier would make a replacement in one step, which can lose items. It gets the steps one by one. */
-    private Outcome askLeader(MemberSteps steps, Membership before) throws InterruptedException {
-        if (!steps.isReplacement()) {
-            return askLeader(steps.change());
-        }
-        Optional<NodeAddress> leader = leader();
-        Optional<NodeInfo> who = leader.flatMap(
-                address -> answer(NodeProbe.introduction(ClientThreads.SOCKETS, address, PROBE_TIMEOUT)));
-        if (who.isEmpty()) {
-            return Outcome.rejected(Reason.NO_LEADER, "no node leads");
-        }
-        if (who.get().levels().node().isAbove(Level.THIRD)) {
-            return ChangeRequest.send(leader.get(), steps.change(), left()).join();
-        }
-        Membership now = who.get().membership();
-        reach(known);
-        ClusterChange.Members step =
-                steps.next((steps.isHalfDone(now.members()) ? now : before).members(), answeredAt.keySet());
-        Outcome outcome = ChangeRequest.send(leader.get(), step, left()).join();
-        return outcome instanceof Outcome.Applied && steps.isHalfDone(step.after())
-                ? new Outcome.Unknown("the replacement is half done")
-                : steps.explained(outcome, now);
     }
 
     private Optional<NodeAddress> leader() throws InterruptedException {

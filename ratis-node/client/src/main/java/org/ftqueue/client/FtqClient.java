@@ -407,21 +407,13 @@ public final class FtqClient implements AutoCloseable {
 
     /** A queue with its leased, delayed and dead items, and its settings. */
     public CompletableFuture<QueueDetails> details(QueueRef queue) {
-        return queryEither(QueueOps.DESCRIBE, QueueOps.DETAILS, new QueueCommand.Query.Describe(queue));
+        return query(QueueOps.DESCRIBE, new QueueCommand.Query.Describe(queue));
     }
 
     /** As {@link #list}, with details. */
     public CompletableFuture<QueueDetails.Page> listDetails(String glob, int afterId, int rows) {
         QueueCommand.Query.ListQueues list = new QueueCommand.Query.ListQueues(glob, afterId, rows);
-        return queryEither(QueueOps.DESCRIBE_ALL, QueueOps.LIST_DETAILS, new QueueCommand.Query.DescribeAll(list));
-    }
-
-    private <Q extends QueueCommand.Query, R> CompletableFuture<R> queryEither(
-            Op<Q, R> newer, Op<?, R> older, Q query) {
-        return Fallback.readAsync(query, this::read).thenApply(sent -> {
-            byte[] reply = Answers.applied(sent.result()).reply();
-            return sent.newer() ? newer.decodeReply(reply) : older.decodeReply(reply);
-        });
+        return query(QueueOps.DESCRIBE_ALL, new QueueCommand.Query.DescribeAll(list));
     }
 
     // ---- items with records, from level 3 on
@@ -548,11 +540,9 @@ public final class FtqClient implements AutoCloseable {
         return new SettingsChange(this, queue);
     }
 
-    /** Changes the given settings of one queue. Below level 7, a single option needs the right {@code read}, to keep the other. */
+    /** Changes the given settings of one queue. */
     public CompletableFuture<Void> configure(QueueCommand.Configure changes) {
-        return changes.singleOptions().isEmpty()
-                ? call(QueueOps.CONFIGURE, changes)
-                : TypedCalls.watched(this, Fallback.configure(changes, this::submit, this::read));
+        return call(QueueOps.CONFIGURE, changes);
     }
 
     /** Returns an item, also a dead or done one; else {@link Reason#NO_SUCH_ITEM} or {@link Reason#ITEM_GONE}. From level 4 on. */

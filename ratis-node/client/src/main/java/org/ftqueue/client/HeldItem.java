@@ -435,7 +435,9 @@ final class HeldItem {
         if (outcome instanceof Outcome.Applied && attempts.request.isPart()) {
             partStored();
         } else if (outcome instanceof Outcome.Applied applied) {
-            KeptResults.whyNotKept(item, request, applied.reply()).ifPresent(why -> loop.resultNotKept(item, why));
+            if (KeptResults.wasDropped(request, applied.reply())) {
+                loop.resultNotKept(item, KeptResults.DROPPED);
+            }
             loop.succeeded(item, take);
             end(listener -> listener.done(item), () -> {});
         } else if (!(outcome instanceof Outcome.Rejected refusal)) {
@@ -444,12 +446,6 @@ final class HeldItem {
             tooLate(
                     new TimeoutException("its handler returned after the lease had expired"),
                     Answers.isCancelled(refusal));
-        } else if (refusal.reason().mayMeanLowerLevel()
-                && KeptResults.withoutResult(request).isPresent()) {
-            // The work is done, and a cluster below level 4 would refuse its result in every delivery.
-            attempts.request =
-                    SplitRequest.of(item, KeptResults.withoutResult(request).orElseThrow());
-            send();
         } else {
             refused(refusal);
         }

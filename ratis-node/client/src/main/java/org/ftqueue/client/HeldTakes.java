@@ -61,7 +61,7 @@ final class HeldTakes {
      * @param ended called if the node has submitted it: with its answer, or empty if it has to be {@linkplain #send sent}
      */
     void offer(QueueCommand take, List<Long> awaits, Consumer<Optional<Answer>> ended) {
-        if (outstanding || !dispatcher.route().holdsTakes() || !(take instanceof QueueCommand.TakeItems)) {
+        if (outstanding || !dispatcher.route().holdsTakes()) {
             return;
         }
         if (!hasSession()) {

@@ -193,11 +193,6 @@ final class ItemSaves implements JobSteps.Holder {
     private void reported(Outcome outcome) {
         if (isRefused(outcome, Reason.LEASE_LOST)) {
             held.leaseLost(outcome);
-        } else if (Fallback.isTooNew(outcome)) {
-            progress.close();
-            if (progress.hasOwn()) {
-                loop.progressNotKept();
-            }
         }
     }
 }

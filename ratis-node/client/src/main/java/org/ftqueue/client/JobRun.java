@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.JobCommand.SendOnce;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.SentReport;
@@ -130,7 +131,7 @@ public final class JobRun {
         return ofHooks;
     }
 
-    /** Returns false below level 3, where a move changes the idempotency key, and in a sequencer group, where keys repeat. */
+    /** Returns false in a sequencer group, where idempotency keys repeat. */
     public boolean hasReliableKey() {
         return item.takenAt().isPresent();
     }
@@ -141,17 +142,17 @@ public final class JobRun {
     }
 
     /** Returns false if it is certain that the job has not run before, also not before a restore of this cluster. */
-    public boolean mayBeRepeat(Optional<SentReport> cluster) {
+    public boolean mayBeRepeat(SentReport cluster) {
         Lease lease = item.lease();
-        if (lease.delivery() > 1
+        return lease.delivery() > 1
                 || item.id().queueId() != lease.queueId()
-                || item.id().number() != lease.item()) {
-            return true;
-        } else if (cluster.isPresent()) {
-            return item.id().era() != cluster.get().era();
-        }
-        // Below level 7 the era is unknown, but the jobs of a backup are older than any run on the restored cluster.
-        return item.pushedAt().map(Instant::toEpochMilli).orElse(0L) <= states.firstTakenMillis(takenMillis());
+                || item.id().number() != lease.item()
+                || item.id().era() != cluster.era();
+    }
+
+    /** Returns the label of the queue that the job came from. */
+    public Label queue() {
+        return item.queueLabel();
     }
 
     public RunPolicy policy() {
@@ -255,7 +256,7 @@ public final class JobRun {
         steps.boundOwed(owed.guarded(true));
     }
 
-    /** Notes the output in the own row of an earlier effect, as below level 7. {@code identity} is as for {@link #record}, or the serial. */
+    /** Notes the output in the own row of an earlier effect. {@code identity} is as for {@link #record}, or the serial. */
     public void expectCall(Object identity, String name, Output stored) {
         if (stored.commands().stream().anyMatch(QueueCommand.Push.class::isInstance)
                 && !steps.sentSerials().contains(stored.serial())) {

@@ -1,7 +1,6 @@
 package org.ftqueue.client;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -20,8 +19,6 @@ import org.ftqueue.wire.queue.TransactionOps;
  */
 public final class JobStates {
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(10);
-    /** Pushes should be safe soon after the level is raised. */
-    private static final long FRESH_BELOW_LEVEL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Requests client;
 
@@ -49,15 +46,15 @@ public final class JobStates {
         return report(client.read(new QueueCommand.Query.Sent(serials)).join());
     }
 
-    /** Returns a recent report without serials; empty below level 7. Blocks and throws as {@link #sent} only if it has none. */
-    public Optional<SentReport> recentReport() {
+    /** Returns a recent report without serials. Blocks and throws as {@link #sent} only if it has none. */
+    public SentReport recentReport() {
         Seen seen = shared().seen;
         long nowNanos = Clock.system().monotonicNanos();
         if (seen == null) {
             return remember(askForReport().join());
-        } else if (nowNanos - seen.atNanos() > (seen.report().isPresent() ? FRESH_NANOS : FRESH_BELOW_LEVEL_NANOS)) {
+        } else if (nowNanos - seen.atNanos() > FRESH_NANOS) {
             shared().seen = new Seen(seen.report(), nowNanos);
-            if (seen.report().filter(report -> report.setId() != 0).isEmpty()) {
+            if (seen.report().setId() == 0) {
                 return askForReport()
                         .thenApply(this::remember)
                         .exceptionally(away -> seen.report())
@@ -69,9 +66,9 @@ public final class JobStates {
     }
 
     /** As {@link #recentReport}, and gives the cluster's set an id if it has none. */
-    public Optional<SentReport> namedReport() {
-        Optional<SentReport> known = recentReport();
-        if (known.isEmpty() || known.get().setId() != 0) {
+    public SentReport namedReport() {
+        SentReport known = recentReport();
+        if (known.setId() != 0) {
             return known;
         }
         Answers.applied(
@@ -85,14 +82,6 @@ public final class JobStates {
                 client.submit(new QueueCommand.Transaction(owed.guarded(late))).join());
     }
 
-    /** Returns when an early run on this cluster began; the argument is for the caller's run. */
-    long firstTakenMillis(long takenMillis) {
-        if (shared().firstTakenMillis == 0) {
-            shared().firstTakenMillis = takenMillis;
-        }
-        return shared().firstTakenMillis;
-    }
-
     long nextSerial() {
         return shared().nextSerial();
     }
@@ -101,9 +90,8 @@ public final class JobStates {
         return client.read(new QueueCommand.Query.Sent(List.of()));
     }
 
-    private Optional<SentReport> remember(Answer answer) {
-        Optional<SentReport> report =
-                Fallback.isTooNew(answer.outcome()) ? Optional.empty() : Optional.of(report(answer));
+    private SentReport remember(Answer answer) {
+        SentReport report = report(answer);
         shared().seen = new Seen(report, Clock.system().monotonicNanos());
         return report;
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
@@ -53,6 +54,9 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
 
     /** The link is being dropped for a standby, so no other has to be opened. */
     private boolean replacing;
+
+    /** A level never falls, but a node that has not applied its log tells a lower one. */
+    private boolean hasNewestLevel;
 
     private boolean ready;
     private NodeAddress moveTo;
@@ -149,7 +153,17 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
 
     @Override
     public boolean holdsTakes() {
-        return isReady() && link.holdsTakes();
+        return isReady();
+    }
+
+    @Override
+    public boolean hasNewestLevel() {
+        return hasNewestLevel;
+    }
+
+    @Override
+    public void heardOf(Level level) {
+        hasNewestLevel |= level.isAtLeast(Level.NEWEST);
     }
 
     @Override
@@ -279,13 +293,18 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
         node = welcome.node();
         keys.watch(link);
         Optional<UUID> before = cluster.id();
-        cluster.refusal(link.address(), welcome, nodes.all()).ifPresent(link::drop);
+        Optional<String> refusal = cluster.refusal(link.address(), welcome, nodes.all());
+        refusal.ifPresent(link::drop);
         if (!cluster.id().equals(before)) {
             // Members and terms of one cluster mean nothing in another.
             nodes.forget();
             leader = null;
             ledTerm = 0;
+            hasNewestLevel = false;
             before.ifPresent(former -> listener.replaced());
+        }
+        if (refusal.isEmpty()) {
+            heardOf(welcome.levels().cluster());
         }
     }
 

@@ -2,9 +2,7 @@ package org.ftqueue.client;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.HostAndPort;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
@@ -24,8 +22,8 @@ import org.ftqueue.wire.WireWriter;
 import org.ftqueue.wire.level.CommandLevels;
 
 /**
- * One connection to one node: says hello, sends frames, hands over what comes. With a node of an earlier version it speaks as
- * that one does, and answers itself what that one would not understand. An address with a {@link NodeAddress.Relay} is reached
+ * One connection to one node: says hello, sends frames, hands over what comes. It answers itself a command above the
+ * level of the node's version. An address with a {@link NodeAddress.Relay} is reached
  * through another node, of which the listener hears no frame. Confined to one thread.
  */
 final class NodeLink implements Connection.Handler {
@@ -54,18 +52,10 @@ final class NodeLink implements Connection.Handler {
     private Listener listener;
     private final FrameAssembler assembler = new FrameAssembler();
     private final WireWriter out = new WireWriter(0);
-    private final LazySubmits lazy = new LazySubmits();
     private Connection connection;
     private Optional<AccessKey> key = Optional.empty();
-    private int version = FrameCodec.VERSION;
-
-    /** Spoken with a node that is to relay, which may be of another release. */
-    private int entryVersion = FrameCodec.VERSION;
 
     private NodeLevels levels = NodeLevels.FIRST;
-
-    /** The node closes this connection and gets another one, in its version. */
-    private boolean again;
 
     /** There is no trust between the node and this client, or no common language. */
     private boolean denied;
@@ -148,28 +138,9 @@ final class NodeLink implements Connection.Handler {
                 && !submit.envelope().isAcknowledgement()
                 && CommandLevels.of(submit.envelope()) > levels.node().number()) {
             answer(submit.correlation(), CommandLevels.notYet(submit.envelope(), earlierVersion()));
-        } else if (frame instanceof ClientFrame.Change change
-                && change.change() instanceof ClusterChange.Upgrade
-                && !levels.node().isAbove(Level.FIRST)) {
-            answer(
-                    change.correlation(),
-                    Outcome.rejected(Reason.NOT_YET, earlierVersion() + "; upgrade every node first"));
-        } else if (frame instanceof ClientFrame.Submit submit && submit.lazy()) {
-            lazy.send(submit, known -> FrameCodec.encode(out, known));
-        } else if (isKnown(frame)) {
+        } else {
             FrameCodec.encode(out, frame);
         }
-    }
-
-    /** At an older node, a waiter whose check has no answer pops or takes again, and the read after an AWAIT_END is refused. */
-    private boolean isKnown(ClientFrame frame) {
-        return frame instanceof ClientFrame.AwaitEnd
-                ? levels.node().isAbove(Level.THIRD)
-                : !(frame instanceof ClientFrame.CheckAwait) || levels.node().isAbove(Level.SECOND);
-    }
-
-    boolean holdsTakes() {
-        return levels.node().isAbove(Level.SIXTH);
     }
 
     private String earlierVersion() {
@@ -217,7 +188,6 @@ final class NodeLink implements Connection.Handler {
 
     /** Closes it; {@link Listener#down} follows at once. */
     void drop(String why) {
-        again = false;
         whyDown = why;
         closed();
     }
@@ -230,18 +200,11 @@ final class NodeLink implements Connection.Handler {
             return;
         }
         whyDown = "the connection to " + address + " broke";
-        // With a key there is TLS, and the node has proved that it is one. The first version of the protocol knows
-        // none.
+        // With a key there is TLS, and the node has proved that it is one.
         key = address.tls().flatMap(Tls::key);
-        String shown = spoken() == FrameCodec.FIRST_VERSION
-                ? ""
-                : key.map(AccessKey::text).orElse("");
-        send(new ClientFrame.Hello(spoken(), false, address.clusterId(), name, shown));
+        String shown = key.map(AccessKey::text).orElse("");
+        send(new ClientFrame.Hello(FrameCodec.VERSION, false, address.clusterId(), name, shown));
         flush();
-    }
-
-    private int spoken() {
-        return entering.isPresent() ? entryVersion : version;
     }
 
     @Override
@@ -291,21 +254,14 @@ final class NodeLink implements Connection.Handler {
             return;
         }
         NodeFrame frame = FrameCodec.decodeNode(in);
-        if (frame instanceof NodeFrame.Goodbye goodbye
-                && goodbye.reason() == Reason.UNSUPPORTED_VERSION
-                && spoken() > FrameCodec.FIRST_VERSION) {
-            again = true;
-            entryVersion = entering.isPresent() ? FrameCodec.FIRST_VERSION : entryVersion;
-            version = FrameCodec.FIRST_VERSION;
-            connection.close();
-        } else if (frame instanceof NodeFrame.Goodbye goodbye && isDenial(goodbye.reason())) {
+        if (frame instanceof NodeFrame.Goodbye goodbye && isDenial(goodbye.reason())) {
             denied = true;
             drop(address + ": " + goodbye.hint());
         } else if (frame instanceof NodeFrame.Goodbye goodbye) {
             drop(address + " closed the connection: " + goodbye.reason() + ": " + goodbye.hint());
         } else if (entering.isPresent() && !isWanted(frame, entering.get())) {
             enter(frame, entering.get().entry());
-        } else if (!lazy.takes(frame)) {
+        } else {
             entering = Optional.empty();
             greeted |= frame instanceof NodeFrame.Leader;
             if (frame instanceof NodeFrame.Welcome welcome) {
@@ -321,15 +277,9 @@ final class NodeLink implements Connection.Handler {
 
     /** Takes a frame of the node that is to relay. */
     private void enter(NodeFrame frame, HostAndPort entry) {
-        if (frame instanceof NodeFrame.Welcome welcome) {
-            Level newest = welcome.levels().node();
-            if (newest.isAbove(Level.SECOND)) {
-                send(new ClientFrame.Relay(RELAY_CORRELATION, new HostAndPort(address.host(), address.port())));
-                flush();
-            } else {
-                drop(welcome.node() + " at " + entry + " runs FTQueue " + newest.versions() + ", which cannot relay to "
-                        + address);
-            }
+        if (frame instanceof NodeFrame.Welcome) {
+            send(new ClientFrame.Relay(RELAY_CORRELATION, new HostAndPort(address.host(), address.port())));
+            flush();
         } else if (frame instanceof NodeFrame.Answer answer && answer.outcome() instanceof Outcome.Rejected refusal) {
             denied = isDenial(refusal.reason());
             drop(entry + " does not relay to " + address + ": " + refusal.hint());
@@ -351,11 +301,7 @@ final class NodeLink implements Connection.Handler {
 
     @Override
     public void closed() {
-        if (again) {
-            again = false;
-            assembler.clear();
-            connect();
-        } else if (!down) {
+        if (!down) {
             down = true;
             out.release();
             if (connection != null) {

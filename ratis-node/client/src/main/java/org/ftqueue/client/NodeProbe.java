@@ -10,7 +10,6 @@ import java.util.function.Function;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeClocks;
@@ -62,8 +61,8 @@ public final class NodeProbe {
                 sockets,
                 node,
                 timeout,
-                welcome -> new ClientFrame.AskStatus(CORRELATION, knowsSqs(welcome)),
-                (welcome, answer) -> StatusCodec.decodeStatus(answer.reply(), knowsSqs(welcome)));
+                welcome -> new ClientFrame.AskStatus(CORRELATION, true),
+                (welcome, answer) -> StatusCodec.decodeStatus(answer.reply(), true));
     }
 
     /** @param clusterId from the welcome, which has it also while a restarted node has not applied its log */
@@ -74,9 +73,9 @@ public final class NodeProbe {
                 ClientThreads.SOCKETS,
                 node,
                 timeout,
-                welcome -> new ClientFrame.AskStatus(CORRELATION, knowsSqs(welcome)),
+                welcome -> new ClientFrame.AskStatus(CORRELATION, true),
                 (welcome, answer) -> {
-                    NodeStatus status = StatusCodec.decodeStatus(answer.reply(), knowsSqs(welcome));
+                    NodeStatus status = StatusCodec.decodeStatus(answer.reply(), true);
                     return new Report(node, welcome.clusterId().or(status::clusterId), status);
                 });
     }
@@ -108,7 +107,7 @@ public final class NodeProbe {
      */
     public record Revocations(NodeId node, long index, List<RevokedCertificate> certificates) {}
 
-    /** Reads the revoked certificates without a leader; needs an admin or a member, and level 3. */
+    /** Reads the revoked certificates without a leader; needs an admin or a member. */
     public static CompletableFuture<Revocations> revocations(Sockets sockets, NodeAddress node, Duration timeout) {
         byte[] query = AccessCodec.encode(new AccessCommand.Query.RevokedCertificates());
         return ask(
@@ -143,7 +142,7 @@ public final class NodeProbe {
                 (welcome, answer) -> StatusCodec.decodeDigest(answer.reply()));
     }
 
-    /** Asks how full the heap and the disk of a node are. It needs an admin, and a node of FTQueue 0.4.0 or later. */
+    /** Asks how full the heap and the disk of a node are. It needs an admin. */
     public static CompletableFuture<NodeSpace> space(NodeAddress node, Duration timeout) {
         return ask(
                 ClientThreads.SOCKETS,
@@ -153,7 +152,7 @@ public final class NodeProbe {
                 (welcome, answer) -> SpaceCodec.decode(answer.reply()));
     }
 
-    /** Asks how fast the disk of a node is. It needs a node of FTQueue 0.5.0 or later. */
+    /** Asks how fast the disk of a node is. */
     public static CompletableFuture<NodeDisk> disk(NodeAddress node, Duration timeout) {
         return ask(
                 ClientThreads.SOCKETS,
@@ -163,7 +162,7 @@ public final class NodeProbe {
                 (welcome, answer) -> DiskCodec.decode(answer.reply()));
     }
 
-    /** Asks which transport a node uses for Raft. It needs a node of FTQueue 0.6.0 or later. */
+    /** Asks which transport a node uses for Raft. */
     public static CompletableFuture<RaftTransport> transport(NodeAddress node, Duration timeout) {
         return ask(
                 ClientThreads.SOCKETS,
@@ -173,7 +172,7 @@ public final class NodeProbe {
                 (welcome, answer) -> TransportCodec.decode(answer.reply()));
     }
 
-    /** Asks a node how far the clocks of the members differ. It needs a node of FTQueue 0.6.0 or later. */
+    /** Asks a node how far the clocks of the members differ. */
     public static CompletableFuture<NodeClocks> clocks(NodeAddress node, Duration timeout) {
         return ask(
                 ClientThreads.SOCKETS,
@@ -186,8 +185,7 @@ public final class NodeProbe {
     /**
      * Asks a node for the last entry of its log.
      *
-     * @return fails with {@link RejectedException} while the log is empty or not open, and with {@link UnavailableException} if
-     *     the node is older than FTQueue 0.9.0
+     * @return fails with {@link RejectedException} while the log is empty or not open
      */
     public static CompletableFuture<LogEnd> logEnd(NodeAddress node, Duration timeout) {
         return ask(
@@ -201,8 +199,7 @@ public final class NodeProbe {
     /**
      * Asks a node for the workers that are connected to it, of one queue or of all that the caller may read.
      *
-     * @return fails with {@link RejectedException} if the queue does not exist or may not be read, and with
-     *     {@link UnavailableException} if the node is older than FTQueue 0.9.0
+     * @return fails with {@link RejectedException} if the queue does not exist or may not be read
      */
     public static CompletableFuture<WorkerList> workers(NodeAddress node, Optional<Label> queue, Duration timeout) {
         return workers(ClientThreads.SOCKETS, node, queue, timeout);
@@ -217,10 +214,6 @@ public final class NodeProbe {
                 timeout,
                 welcome -> new ClientFrame.AskWorkers(CORRELATION, queue),
                 (welcome, answer) -> WorkerListCodec.decode(answer.reply()));
-    }
-
-    private static boolean knowsSqs(NodeFrame.Welcome welcome) {
-        return welcome.levels().node().isAbove(Level.SECOND);
     }
 
     private static <T> CompletableFuture<T> ask(

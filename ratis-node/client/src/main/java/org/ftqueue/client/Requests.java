@@ -44,6 +44,11 @@ record Requests(Dispatcher dispatcher) {
         return sendRead(correlation -> new ClientFrame.StaleRead(correlation, machine, query));
     }
 
+    /** Asks the connected node for its status. Not for a sequencer group. */
+    CompletableFuture<Answer> status() {
+        return sendRead(ClientFrame.AskStatus::new);
+    }
+
     private CompletableFuture<Answer> sendRead(LongFunction<ClientFrame> frame) {
         Operation operation = Operation.read(frame, dispatcher.deadlineNanos());
         dispatcher.unnumbered(operation);

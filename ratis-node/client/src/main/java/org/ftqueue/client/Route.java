@@ -2,6 +2,7 @@ package org.ftqueue.client;
 
 import java.util.Optional;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.EventThread;
@@ -95,6 +96,14 @@ interface Route {
     default boolean holdsTakes() {
         return false;
     }
+
+    /** Returns false until a node has told that its cluster is at {@link Level#NEWEST}. A sequencer group always is. */
+    default boolean hasNewestLevel() {
+        return true;
+    }
+
+    /** Notes the cluster's level from an answer of the connected node. */
+    default void heardOf(Level level) {}
 
     /** The longest command that can be carried. Only while {@link #isReady}. */
     default int maxCommandBytes() {

@@ -3,6 +3,7 @@ package org.ftqueue.client;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 record RunEvent(Cause cause, @Nullable Throwable thrown, Blame blame, OptionalLong askedMillis) {
     static final RunEvent DONE = new RunEvent(Cause.DONE, null, Blame.JOB, OptionalLong.empty());
+
+    /** A chain of causes can be a cycle. */
+    private static final int MOST_CAUSES = 20;
 
     RunEvent(Cause cause, Throwable why) {
         this(
@@ -48,12 +52,23 @@ record RunEvent(Cause cause, @Nullable Throwable thrown, Blame blame, OptionalLo
             OptionalLong asked =
                     remote.delay.stream().mapToLong(Duration::toMillis).findAny();
             return new RunEvent(remote.blame == Blame.JOB ? ofTheJob : Cause.WORKER_FAULT, thrown, remote.blame, asked);
+        } else if (isForTheLevel(thrown)) {
+            return new RunEvent(Cause.WORKER_FAULT, thrown, Blame.NOBODY, OptionalLong.empty());
         } else if (thrown instanceof WorkerFaultException fault && fault.isIntermittent()) {
             return new RunEvent(Cause.WORKER_FAULT, thrown, Blame.APPLICATION, OptionalLong.empty());
         } else if (thrown instanceof WorkerFaultException || thrown instanceof LinkageError) {
             return new RunEvent(Cause.WORKER_FAULT, thrown);
         }
         return new RunEvent(thrown instanceof PermanentFailureException ? Cause.PERMANENT : ofTheJob, thrown);
+    }
+
+    /** Returns whether the handler has let a refusal for the cluster's level escape, also as the cause of another exception. */
+    private static boolean isForTheLevel(Throwable thrown) {
+        return !(thrown instanceof PermanentFailureException)
+                && Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                        .limit(MOST_CAUSES)
+                        .anyMatch(cause ->
+                                cause instanceof RejectedException refusal && refusal.reason() == Reason.NOT_YET);
     }
 
     /** Classifies the final refusal of an acknowledgement or a checkpoint whose lease is not known to be lost. */
@@ -66,17 +81,14 @@ record RunEvent(Cause cause, @Nullable Throwable thrown, Blame blame, OptionalLo
             case TOO_LARGE, NO_SUCH_BATCH, BATCH_CLOSED, BATCH_CONFLICT -> Cause.FAILED;
             default -> Cause.WORKER_FAULT;
         };
-        RuntimeException why = checkpoint && Fallback.isTooNew(refusal)
-                ? new RejectedException(
-                        Reason.NOT_YET, "checkpoints need level 6; run 'ftq cluster upgrade' (" + refusal.hint() + ")")
-                : new RejectedException(
-                        refusal.reason(),
-                        refusal.hint()
-                                + MissingRight.of(refusal)
-                                        .map(MissingRight::remedy)
-                                        .orElse("")
-                                + repairOf(refusal, request));
-        return new RunEvent(cause, FailureText.withoutFrames(why));
+        RuntimeException why = new RejectedException(
+                refusal.reason(),
+                refusal.hint()
+                        + MissingRight.of(refusal).map(MissingRight::remedy).orElse("")
+                        + repairOf(refusal, request));
+        return refusal.reason() == Reason.NOT_YET
+                ? new RunEvent(cause, FailureText.withoutFrames(why), Blame.NOBODY, OptionalLong.empty())
+                : new RunEvent(cause, FailureText.withoutFrames(why));
     }
 
     /** Corrected code does not change the pushes that a once has committed. */

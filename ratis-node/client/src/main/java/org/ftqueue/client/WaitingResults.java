@@ -250,12 +250,9 @@ final class WaitingResults {
             }
         });
         lines.values().stream().filter(line -> line.moving).forEach(line -> heldBack.addAll(line.sources));
-        // Below level 3 an item has only the id of its queue, which may be any of those that the worker names by label.
-        return options.queues().containsAll(heldBack)
-                ? options.queues().stream()
-                        .filter(queue -> !heldBack.contains(queue))
-                        .toList()
-                : List.of();
+        return options.queues().stream()
+                .filter(queue -> !heldBack.contains(queue))
+                .toList();
     }
 
     /** Returns the item's queue as the worker's options name it. */

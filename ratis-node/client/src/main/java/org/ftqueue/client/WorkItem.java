@@ -10,12 +10,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.ftqueue.api.BatchDefinition;
-import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
-import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Progress;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
@@ -26,58 +24,51 @@ import org.jspecify.annotations.Nullable;
 
 /** An item that a {@link WorkHandler} has, and what comes of it. */
 public final class WorkItem {
-    private final LeasedItem leased;
-    private final QueueRef queue;
+    private final Lease lease;
+    private final QueuedItem record;
     private final JobRun run;
-
-    /** Empty below level 3. */
-    private final Optional<QueuedItem> record;
 
     private volatile Executor resultGate = Runnable::run;
 
     /** The group for results that name none. */
     private volatile Optional<Label> inherited = Optional.empty();
 
-    WorkItem(LeasedItem leased, QueueRef queue, Requests client) {
-        this.run = new JobRun(this, client, Checkpoints.NONE);
-        this.leased = leased;
-        this.queue = queue;
-        this.record = Optional.empty();
-    }
-
     WorkItem(TakenItem taken, Requests client) {
         this.run = new JobRun(this, client, taken.item().saved());
-        this.leased = new LeasedItem(taken.lease(), taken.item().body());
-        this.queue = QueueRef.of(taken.item().queue());
-        this.record = Optional.of(taken.item());
+        this.lease = taken.lease();
+        this.record = taken.item();
     }
 
     /**
-     * Returns the id, which is the same in each delivery. Below level 3 a move or a dead-lettering changes it. A new cluster gives the
-     * same ids again, so recognise a repeated job by its {@link #idempotencyKey}.
+     * Returns the id, which is the same in each delivery. A new cluster gives the same ids again, so
+     * recognise a repeated job by its {@link #idempotencyKey}.
      */
     public ItemId id() {
-        return record.map(QueuedItem::id).orElseGet(() -> new ItemId(lease().queueId(), lease().item(), 0));
+        return record.id();
     }
 
-    /** Returns the {@link QueuedItem#idempotencyKey}. Below level 3 it is no better than the {@link #id}. */
+    /** Returns the {@link QueuedItem#idempotencyKey}. */
     public String idempotencyKey() {
         return id().idempotencyKey(pushedAt());
     }
 
-    /** Returns when it was first pushed, up to a second early; empty if that was below level 3. */
+    /** Returns when it was first pushed, up to a second early; empty if its cluster stored no times then. */
     public Optional<Instant> pushedAt() {
-        return record.flatMap(QueuedItem::pushedAt);
+        return record.pushedAt();
     }
 
-    /** Returns the queue that it came from, by label. Below level 3 that is by id, unless the worker has one queue and knows its label. */
+    /** Returns the queue that it came from, by label. */
     public QueueRef queue() {
-        return queue;
+        return QueueRef.of(record.queue());
+    }
+
+    Label queueLabel() {
+        return record.queue();
     }
 
     /** Returns the attributes of its push, in the order of their names. Immutable. */
     public Map<String, String> attributes() {
-        return record.map(item -> item.attributes().values()).orElse(Map.of());
+        return record.attributes().values();
     }
 
     /**
@@ -85,17 +76,17 @@ public final class WorkItem {
      * one is leased or delayed.
      */
     public Optional<Label> group() {
-        return record.flatMap(QueuedItem::group);
+        return record.group();
     }
 
     /** Returns the batch of which it is a member; empty if it has none, or that batch has ended. */
     public Optional<Label> batch() {
-        return record.flatMap(QueuedItem::batch);
+        return record.batch();
     }
 
     /** Returns how often it was delivered, this time included, without the deliveries that went back uncounted. */
     public int deliveries() {
-        return record.map(QueuedItem::deliveries).orElse(lease().delivery());
+        return record.deliveries();
     }
 
     /** Leaves out the {@link #handovers}. */
@@ -104,33 +95,32 @@ public final class WorkItem {
     }
 
     int handovers() {
-        return record.map(item -> Handover.countIn(item.saved(), lease().delivery() - deliveries()))
-                .orElse(0);
+        return Handover.countIn(record.saved(), lease().delivery() - deliveries());
     }
 
-    /** Returns when this delivery began, by the cluster's clock; empty below level 3, and in a sequencer group. */
+    /** Returns when this delivery began, by the cluster's clock; empty in a sequencer group. */
     Optional<Instant> takenAt() {
-        return record.flatMap(QueuedItem::holder).flatMap(QueuedItem.Holder::since);
+        return record.holder().flatMap(QueuedItem.Holder::since);
     }
 
-    /** Returns why its last attempt failed; empty if none did, and below level 3. */
+    /** Returns why its last attempt failed; empty if none did. */
     public Optional<QueuedItem.Failure> failure() {
-        return record.flatMap(QueuedItem::failure);
+        return record.failure();
     }
 
     /** The item itself, not a copy. */
     public byte[] bytes() {
-        return leased.item();
+        return record.body();
     }
 
     /** The item as UTF-8. */
     public String text() {
-        return Item.text(leased.item());
+        return Item.text(bytes());
     }
 
     /** Which delivery of which item this is. The worker settles it. */
     public Lease lease() {
-        return leased.lease();
+        return lease;
     }
 
     /** Adds results at the end of a queue, as {@link #push(QueueCommand.Push)}. */
@@ -331,6 +321,6 @@ public final class WorkItem {
     /** {@code 3-1042-1}, the lease. */
     @Override
     public String toString() {
-        return leased.lease().toString();
+        return lease.toString();
     }
 }

@@ -35,10 +35,10 @@ public interface WorkListener {
     }
 
     /**
-     * The item failed for the last time, or was rejected, and is now a dead letter. A cluster below level 3 does not say so of a last
-     * delivery, which then ends with {@link #failed}. By default this logs an error, and calls {@link #failed}.
+     * The item failed for the last time, or was rejected, and is now a dead letter. By default this
+     * logs an error, and calls {@link #failed}.
      *
-     * @param deadLetters the queue in which it is now; empty below level 3
+     * @param deadLetters the queue in which it is now
      */
     default void dead(WorkItem item, Throwable why, Optional<Label> deadLetters) {
         new LoggedWork().dead(item, why, deadLetters);
@@ -47,7 +47,7 @@ public interface WorkListener {
 
     /**
      * The item went back without using up a delivery, because the worker is at fault, has lost a right, or stops, or because its
-     * results exceed the limit of their queue. From level 3 on. By default this calls {@link #failed}.
+     * results exceed the limit of their queue. By default this calls {@link #failed}.
      *
      * @param delay after which the item is ready again
      */
@@ -84,8 +84,8 @@ public interface WorkListener {
     }
 
     /**
-     * Jobs stay in their queue against the worker's intent: a rejected job cannot become a dead letter, or a worker with
-     * {@link WorkOptions#untilEmpty} ends although jobs wait in a paused queue or group.
+     * Jobs stay in their queue against the worker's intent: a rejected job cannot become a dead letter, the cluster's level is too low, or a
+     * worker with {@link WorkOptions#untilEmpty} ends although jobs wait in a paused queue or group.
      *
      * @param why the cause and the remedy, in one line
      */

@@ -48,6 +48,7 @@ final class WorkLoop {
     private final Randomness jitter;
     private final WorkRequests requests;
     private final HeldTakes holds;
+    private final LevelWait level;
     private final WorkerFaults faults;
     private final WaitingResults waiting;
     private final WorkThrottle throttle;
@@ -89,7 +90,6 @@ final class WorkLoop {
     private String lastStall = "";
     private boolean disconnected;
     private boolean toldResultNotKept;
-    private boolean toldProgressNotKept;
     private Optional<RuntimeException> failure = Optional.empty();
 
     /**
@@ -114,6 +114,7 @@ final class WorkLoop {
         this.jitter = jitter;
         this.requests = new WorkRequests(client, options, this::connection);
         this.holds = new HeldTakes(client, this::endAfter);
+        this.level = new LevelWait(client, this, this::connection, this::next);
         this.faults = new WorkerFaults(thread);
         this.waiting =
                 new WaitingResults(options, (why, forSpace) -> tell(hearing -> hearing.queueHeldBack(why, forSpace)));
@@ -224,7 +225,7 @@ final class WorkLoop {
                 // What a cluster that does not answer may have given out is ready again when the lease ends.
                 end();
             }
-        } else if (!taking && free() > 0 && exchanging < left && !openQueues().isEmpty()) {
+        } else if (!taking && free() > 0 && exchanging < left && !openQueues().isEmpty() && level.isOver()) {
             take();
         } else if (taking
                 && (free() < awaited || mustNotWait() || !wait.queues().equals(openQueues()))) {
@@ -254,7 +255,7 @@ final class WorkLoop {
         boolean last = mustNotWait();
         List<QueueRef> open = openQueues();
         awaited = (int) Math.min(left - exchanging, free());
-        QueueCommand take = requests.take(awaited, open);
+        QueueCommand.TakeItems take = requests.take(awaited, open);
         wait = new ItemWait(client, take, open, ANY_TIME, client.dispatcher().nowNanos());
         wait.whenStalled(this::stalled);
         if (takes > 0 && !last && !options.untilEmpty()) {
@@ -275,17 +276,12 @@ final class WorkLoop {
     }
 
     /** @param last nothing else was under way here that could have filled the queues */
-    private void taken(QueueCommand take, Outcome outcome, boolean last) {
+    private void taken(QueueCommand.TakeItems take, Outcome outcome, boolean last) {
         holds.askedFor();
         emptiedAt = Optional.empty();
         if (outcome instanceof Outcome.Applied applied) {
-            requests.items(take, applied.reply())
-                    .thenAccept(items -> {
-                        noteIfEmptied(take, items, applied);
-                        begin(items);
-                        takeAgain();
-                    })
-                    .exceptionally(this::broken);
+            begin(take, applied.reply(), applied.position());
+            takeAgain();
             return;
         }
         if (isRefused(outcome, Reason.LIMIT_EXCEEDED) || isRefused(outcome, Reason.NO_SPACE)) {
@@ -300,16 +296,10 @@ final class WorkLoop {
             } else if (last && !ItemWait.isThrottled(outcome)) {
                 foundNothing((Outcome.Rejected) outcome);
             }
-        } else if (!requests.fallsBack(take, outcome)) {
+        } else {
             fail(Answers.failure(new Answer(Optional.empty(), outcome)));
         }
         takeAgain();
-    }
-
-    private void noteIfEmptied(QueueCommand take, List<WorkItem> items, Outcome.Applied applied) {
-        boolean fewer = take instanceof QueueCommand.TakeItems asked
-                && items.size() < asked.take().count();
-        emptiedAt = fewer ? Optional.of(applied.position()) : Optional.empty();
     }
 
     private void stalled(String hint) {
@@ -337,7 +327,9 @@ final class WorkLoop {
         }
     }
 
-    private void begin(List<WorkItem> items) {
+    private void begin(QueueCommand.TakeItems take, byte[] reply, Position at) {
+        List<WorkItem> items = requests.items(reply);
+        emptiedAt = items.size() < take.take().count() ? Optional.of(at) : Optional.empty();
         if (left == 0) {
             endAfter(requests.returnUntouched(items));
             return;
@@ -425,9 +417,9 @@ final class WorkLoop {
         faults.worked();
     }
 
-    /** The handler blames the worker. Where each further item would use up a delivery, none is tried. */
+    /** The handler blames the worker. */
     void suspect(WorkerFaults.Suspect item, WorkerFaultException fault) {
-        if (faults.add(item, fault) >= WorkerFaults.MOST_IN_A_ROW || !requests.canLeaveUncounted()) {
+        if (faults.add(item, fault) >= WorkerFaults.MOST_IN_A_ROW) {
             fail(fault);
         } else {
             thread.execute(this::next);
@@ -456,15 +448,6 @@ final class WorkLoop {
         }
     }
 
-    /** Logs the first progress that a cluster below level 6 has refused. */
-    void progressNotKept() {
-        if (!toldProgressNotKept) {
-            toldProgressNotKept = true;
-            events.execute(
-                    () -> ClientLog.warn("progress is dropped, since it needs level 6; run 'ftq cluster upgrade'"));
-        }
-    }
-
     WaitingResults waiting() {
         return waiting;
     }
@@ -490,7 +473,8 @@ final class WorkLoop {
                 || free() < 0
                 || exchanging >= left
                 || open.isEmpty()
-                || operations.size() == Transaction.MAX_OPERATIONS) {
+                || operations.size() == Transaction.MAX_OPERATIONS
+                || !level.isOver()) {
             whenAnswered(requests.send(acknowledgement, cluster), answered);
             return;
         }
@@ -500,7 +484,7 @@ final class WorkLoop {
             answered.accept(outcome);
             next();
         };
-        QueueCommand take = requests.take(1, open);
+        QueueCommand.TakeItems take = requests.take(1, open);
         List<QueueCommand> both =
                 Stream.concat(operations.stream(), Stream.of(take)).toList();
         requests.send(new Transaction(both), cluster)
@@ -511,13 +495,8 @@ final class WorkLoop {
                         Outcome own = acknowledgement instanceof Transaction
                                 ? outcome
                                 : new Outcome.Applied(applied.position(), replies.get(0));
-                        requests.items(take, taken)
-                                .thenAccept(items -> {
-                                    noteIfEmptied(take, items, applied);
-                                    begin(items);
-                                    exchanged.accept(own);
-                                })
-                                .exceptionally(this::broken);
+                        begin(take, taken, applied.position());
+                        exchanged.accept(own);
                     } else {
                         // It may be the take that was refused.
                         whenAnswered(requests.send(acknowledgement, cluster), exchanged);

@@ -5,7 +5,7 @@ package org.ftqueue.client;
  * without using up a delivery. If it fails so again although other jobs succeed on the worker, that counts.
  *
  * <p>The worker then tries other items. {@link Worker#ended} completes with this exception after three different items in a row, or
- * if no other item is ready and the handler has not worked yet. Below level 3 the first one ends the worker, and the delivery counts.
+ * if no other item is ready and the handler has not worked yet.
  */
 public final class WorkerFaultException extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -12,13 +12,14 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
 import org.ftqueue.api.ClusterChange;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.harness.Waits;
+import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -143,6 +144,13 @@ class AnotherClusterTest extends ClientFixture {
         assertThat(namesake.received()).isEmpty();
     }
 
+    private static void refuseToRelay(FakeNode tunnel) {
+        tunnel.override(frame -> frame instanceof ClientFrame.Relay relay
+                ? Optional.of(new NodeFrame.Answer(
+                        relay.correlation(), Outcome.rejected(Reason.MALFORMED, "it does not relay")))
+                : Optional.empty());
+    }
+
     @Test
     void aProbeTakesNoAnswerFromAnotherCluster() throws IOException {
         FakeNode tunnel = node(Optional.empty());
@@ -150,7 +158,7 @@ class AnotherClusterTest extends ClientFixture {
         FakeNode stranger = stranger();
         ClusterProbe probe = new ClusterProbe(List.of(tunnel.address()), TIMEOUT);
         tunnel.beNode(new NodeId("n2"));
-        tunnel.beOfLevel(Level.SECOND);
+        refuseToRelay(tunnel);
         NodeId leader = new NodeId("n1");
 
         assertThat(probe.ask().get(tunnel.address())).isPresent();
@@ -177,7 +185,7 @@ class AnotherClusterTest extends ClientFixture {
         FakeNode tunnel = node(Optional.empty());
         tunnel.report(stranger.address(), FakeNode.freeAddress());
         tunnel.beNode(new NodeId("n2"));
-        tunnel.beOfLevel(Level.SECOND);
+        refuseToRelay(tunnel);
 
         assertThatThrownBy(new ClusterAdmin(List.of(tunnel.address()), Duration.ofMillis(500))::upgrade)
                 .isInstanceOf(UnavailableException.class);

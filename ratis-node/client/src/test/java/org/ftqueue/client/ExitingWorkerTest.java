@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import org.ftqueue.api.Level;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,7 +23,7 @@ class ExitingWorkerTest {
 
     private static void assertExits(Path directory, String exchange, String told) throws Exception {
         Path output = directory.resolve("output.txt");
-        try (ScriptedQueue queue = new ScriptedQueue(Level.NEWEST, exchange)) {
+        try (ScriptedQueue queue = new ScriptedQueue(exchange)) {
             String java =
                     Path.of(System.getProperty("java.home"), "bin", "java").toString();
             Process program = new ProcessBuilder(

@@ -66,7 +66,8 @@ final class FakeNode implements AutoCloseable {
     private volatile Client latest;
     private volatile String denial;
     private volatile long term = 1;
-    private volatile String version = "0";
+    private volatile String state = "running";
+
     private final List<ClusterChange> changes = new CopyOnWriteArrayList<>();
     private final AtomicInteger greeted = new AtomicInteger();
     private volatile NodeId id = LEADER;
@@ -118,11 +119,6 @@ final class FakeNode implements AutoCloseable {
         id = newId;
     }
 
-    /** From now on its status has this version of FTQueue. */
-    void beOfVersion(String newVersion) {
-        version = newVersion;
-    }
-
     /** From now on it greets with this term. */
     void beInTerm(long newTerm) {
         term = newTerm;
@@ -143,9 +139,14 @@ final class FakeNode implements AutoCloseable {
                 .toList();
     }
 
-    /** From now on it is of the release that knows no higher level. */
-    void beOfLevel(Level newest) {
-        levels = new NodeLevels(newest, newest);
+    /** From now on its cluster is at this level. */
+    void beAtLevel(Level level) {
+        levels = new NodeLevels(level, Level.NEWEST);
+    }
+
+    /** From now on its status has this state. */
+    void beInState(String newState) {
+        state = newState;
     }
 
     /** From now on it relays, by handing the client's connection to what this makes for the address. */
@@ -183,8 +184,8 @@ final class FakeNode implements AutoCloseable {
                 clusterId,
                 id,
                 1,
-                version,
-                "running",
+                "0",
+                state,
                 role,
                 1,
                 Optional.of(LEADER),

@@ -16,7 +16,6 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
@@ -39,25 +38,24 @@ public final class ScriptedQueue implements AutoCloseable {
     private static final Lease LEASE = new Lease(1, 1, 1);
     private static final Outcome ONE = new Outcome.Applied(AT, QueueReplies.number(1));
 
-    private final Level level;
     private final List<String> script;
     private final List<String> seen = new ArrayList<>();
     private final Map<Long, Outcome> answered = new HashMap<>();
     private final FakeNode node;
     private final Runnable slowly;
 
-    /** Starts a node of the release with this level. */
-    public ScriptedQueue(Level level, String exchange) throws IOException {
-        this(level, exchange, () -> {});
+    /** Starts the node. */
+    public ScriptedQueue(String exchange) throws IOException {
+        this(exchange, () -> {});
     }
 
     /** Also runs {@code slowly} before the answer 'slow', on the node's thread. */
-    public ScriptedQueue(Level level, String exchange, Runnable slowly) throws IOException {
+    public ScriptedQueue(String exchange, Runnable slowly) throws IOException {
         this.slowly = slowly;
-        this.level = level;
+
         script = List.of(exchange.split(", "));
         node = new FakeNode(Optional.empty(), (count, request) -> Optional.of(once(request)));
-        node.beOfLevel(level);
+
         node.override(this::answerOther);
     }
 
@@ -71,9 +69,7 @@ public final class ScriptedQueue implements AutoCloseable {
     }
 
     private synchronized Optional<NodeFrame> answerOther(ClientFrame frame) {
-        if (frame instanceof ClientFrame.WantDetails && !level.isAtLeast(Level.FOURTH)) {
-            seen.add("a frame that this release refuses");
-        } else if (frame instanceof ClientFrame.Await await) {
+        if (frame instanceof ClientFrame.Await await) {
             return Optional.of(new NodeFrame.Ready(await.correlation(), 1));
         } else if (frame instanceof ClientFrame.Submit submit
                 && submit.envelope().kind() == Envelope.Kind.READ) {
@@ -161,10 +157,6 @@ public final class ScriptedQueue implements AutoCloseable {
                         case UNCOUNTED -> "uncounted " + delay(back.delayMillis(), expected);
                         case REJECT -> "reject";
                     };
-        } else if (command instanceof QueueCommand.Release release) {
-            return "bare release " + delay(release.delayMillis(), expected);
-        } else if (command instanceof QueueCommand.Reject) {
-            return "bare reject";
         } else if (command instanceof QueueCommand.Acknowledge) {
             return "ack";
         } else if (command instanceof Checkpoint one) {

@@ -234,9 +234,9 @@ final class KnownDatabases {
             if (KNOWN.isEmpty() || !run.hasReliableKey()) {
                 return;
             }
-            Optional<SentReport> report = run.states().recentReport();
+            SentReport report = run.states().recentReport();
             if (run.mayBeRepeat(report)) {
-                if (report.filter(cluster -> cluster.setId() != 0).isPresent()) {
+                if (report.setId() != 0) {
                     awaitSearches();
                 }
                 all().stream().filter(Known::isForOnce).forEach(known -> adopt(item, known));
@@ -283,8 +283,6 @@ final class KnownDatabases {
         try {
             look.run();
             return true;
-        } catch (OwedPushes.LevelTooLow wouldLoseThem) {
-            throw wouldLoseThem;
         } catch (WorkerFaultException notForOnce) {
             return false;
         } catch (Exception e) {

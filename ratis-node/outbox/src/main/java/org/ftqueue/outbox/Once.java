@@ -187,7 +187,7 @@ public final class Once {
         JobRun run = JobRun.of(item);
         if (!run.hasReliableKey()) {
             throw new WorkerFaultException(
-                    "once needs a Raft cluster at level 3 or higher; run 'ftq cluster upgrade', or give a key of your own");
+                    "the idempotency keys of a sequencer group repeat; use a Raft cluster, or give once a key of your own");
         }
         return run.policy().effectKey(item);
     }

@@ -37,7 +37,7 @@ final class OnceCall implements OnceTransactions.Steps {
     private final Duration keep;
     private final Pushes pushes;
     private final Once.Effect effect;
-    /** Empty if the cluster cannot remember owed pushes. */
+    /** Empty in a sequencer group, which cannot remember owed pushes. */
     private Optional<SentReport> cluster = Optional.empty();
 
     /** The row of pushes, from its insertion until its commit is durable. */
@@ -98,8 +98,8 @@ final class OnceCall implements OnceTransactions.Steps {
 
     /** Returns the value when its transaction is durable, and the run has all pushes that its job owes. */
     String commitIn(OnceTransactions transactions) throws Exception {
-        cluster = run.hasReliableKey() ? run.states().namedReport() : Optional.empty();
-        boolean mayBeRepeat = run.hasReliableKey() && run.mayBeRepeat(cluster);
+        cluster = run.hasReliableKey() ? Optional.of(run.states().namedReport()) : Optional.empty();
+        boolean mayBeRepeat = cluster.filter(run::mayBeRepeat).isPresent();
         if (mayBeRepeat || adoption.hasOpenQuestions()) {
             transactions.commit(connection -> place = new OnceTable(connection).exactPlace());
             adoption.catchUp(database, place(), forReading(transactions), mayBeRepeat);
@@ -333,7 +333,7 @@ final class OnceCall implements OnceTransactions.Steps {
             }
             NOT_OWED.accept("after a crash, the pushes of " + this + " arrive only if the next run calls it again; "
                     + (cluster.isEmpty()
-                            ? "run 'ftq cluster upgrade' for level 7"
+                            ? "use a Raft cluster"
                             : "push less in one call, and close batches outside it"));
         }
     }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.SentReport;
 import org.ftqueue.client.JobRun;
 import org.ftqueue.client.JobStates;
@@ -20,16 +19,6 @@ record OwedPushes(OnceTransactions transactions, String schema, JobStates cluste
     private static final int CLAIMED_AT_ONCE = 16;
 
     private static final int CLAIM_ATTEMPTS = 5;
-
-    /** A job owes pushes, and its cluster was restored from a backup below level 7. */
-    static final class LevelTooLow extends IllegalStateException {
-        private static final long serialVersionUID = 1;
-
-        LevelTooLow() {
-            super(
-                    "the job has committed pushes at level 7, and the restored cluster is below that; run 'ftq cluster upgrade'");
-        }
-    }
 
     /**
      * Passes them on in their order, and returns the last name that it has read.
@@ -70,12 +59,7 @@ record OwedPushes(OnceTransactions transactions, String schema, JobStates cluste
         if (heads.isEmpty()) {
             return heads;
         }
-        SentReport report;
-        try {
-            report = cluster.sent(Head.serialsOf(heads));
-        } catch (RejectedException e) {
-            throw e.reason().mayMeanLowerLevel() ? new LevelTooLow() : e;
-        }
+        SentReport report = cluster.sent(Head.serialsOf(heads));
         return IntStream.range(0, heads.size())
                 .filter(i -> !report.sent().get(i))
                 .mapToObj(heads::get)

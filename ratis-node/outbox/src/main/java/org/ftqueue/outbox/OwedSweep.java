@@ -45,7 +45,7 @@ record OwedSweep(OnceDatabase database, JobStates cluster, long pauseMillis, Con
 
     /** Checks some due rows. Returns whether more are due. Blocks, and also throws the client's exceptions. */
     boolean round() throws SQLException {
-        long setId = cluster.recentReport().map(SentReport::setId).orElse(0L);
+        long setId = cluster.recentReport().setId();
         List<Head> due =
                 setId == 0 ? List.of() : Head.among(database.autoCommitted(table -> new OwedRows(table).due(setId)));
         if (due.isEmpty()) {

@@ -28,8 +28,8 @@ record RestoreScan(OnceDatabase database, JobStates cluster) {
 
     /** Checks one page. Returns whether it has found any rows. Blocks, and also throws the client's exceptions. */
     boolean round() throws SQLException {
-        SentReport known = cluster.recentReport().orElse(null);
-        if (known == null || known.setId() == 0 || known.era() == 0) {
+        SentReport known = cluster.recentReport();
+        if (known.setId() == 0 || known.era() == 0) {
             return false;
         }
         OnceTable.Id id = new OnceTable.Id(

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkItem;
 
 /** The column {@code jobs} of {@code ftq_once}: a line for each job that has used the row, with its idempotency key and URL-encoded queue. */
@@ -22,8 +22,7 @@ record RowJobs(String text) {
     record Job(String idempotencyKey, ItemId id, Label queue) {}
 
     static RowJobs of(WorkItem item) {
-        String queue =
-                item.queue() instanceof QueueRef.ByLabel named ? named.label().toString() : "";
+        String queue = JobRun.of(item).queue().toString();
         return new RowJobs(item.idempotencyKey() + " " + URLEncoder.encode(queue, StandardCharsets.UTF_8));
     }
 

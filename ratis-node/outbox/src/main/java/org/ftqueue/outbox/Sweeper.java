@@ -187,8 +187,8 @@ final class Sweeper {
         AtomicBoolean more = new AtomicBoolean();
         for (KnownDatabases.Known known : KnownDatabases.all()) {
             attempt(() -> {
-                SentReport report = cluster.recentReport().orElse(null);
-                if (report != null && report.setId() != 0) {
+                SentReport report = cluster.recentReport();
+                if (report.setId() != 0) {
                     // After a restore, the confirmed rows count too.
                     long from = report.era() == 0 ? OwedRows.UNCONFIRMED : 0;
                     known.forEachTable("check_at_ms >= ?", from, table -> more.compareAndSet(false, sweep(table)));

@@ -137,7 +137,7 @@ public final class FtqQueue {
         return label;
     }
 
-    /** Throws a rejection with {@link Reason#NO_SPACE}, or below level 6 {@link Reason#QUEUE_NOT_EMPTY}, while items keep the queue from becoming fair. */
+    /** Throws a rejection with {@link Reason#NO_SPACE} while items keep the queue from becoming fair. */
     void configureGroups(FtqClient client) {
         if (!tenants.settings().equals(Fairness.Change.NONE)) {
             send(client, QueueCommand.Configure.fairness(QueueRef.of(label), tenants.settings()));
@@ -153,26 +153,7 @@ public final class FtqQueue {
         QueueCommand.Configure change = new QueueCommand.Configure(
                         QueueRef.of(label), Optional.empty(), Optional.empty(), SAME, SAME)
                 .withOptions(options);
-        if (options.deadLetters().isEmpty() && current(client).isEmpty()) {
-            setLimitWithoutReading(client, change);
-        } else {
-            send(client, change);
-        }
-    }
-
-    /** Below level 7, the dead-letter queue can be kept only by reading it. */
-    private void setLimitWithoutReading(FtqClient client, QueueCommand.Configure change) {
-        try {
-            Blocking.get(client.call(QueueOps.CONFIGURE, change));
-        } catch (RejectedException e) {
-            if (!e.reason().mayMeanLowerLevel()) {
-                throw e;
-            }
-            LOG.warn("without the right read on queue '" + label
-                    + "', maxDeliveries resets its dead-letter queue; grant that right, or declare deadLetters");
-            Blocking.get(client.configure(change.completedFrom(QueueOptions.DEFAULT)));
-        }
-        logUnread(change);
+        send(client, change);
     }
 
     /** Sends a change unless it is known to change nothing, and logs it. It warns if it replaces a value that was not the default. */

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.Pace;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.state.Batch;
@@ -47,26 +46,17 @@ public final class RestoredQueues {
                 .toList();
     }
 
-    /** Pauses every queue. Returns false, and changes nothing, if the state's level has no pause. */
-    public boolean pauseAll() {
-        if (!queues.follows(LevelRule.ITEM_RECORDS)) {
-            return false;
-        }
+    /** Notes the log's era before a raise. In a cluster that was restored before, the first ids then differ from the numbers of lost items. */
+    public void noteEra(long logEra, int tag) {
+        queues.idEra().entryBegins(logEra, tag);
+    }
+
+    /** Pauses every queue. */
+    public void pauseAll() {
         for (int id : queues.ids().values()) {
             Queue queue = queues.write(id);
             queue.setSettings(queue.settings().withPaused(true));
         }
-        return true;
-    }
-
-    /** Returns whether the new cluster's first entry lets the numbers jump; otherwise {@link #skipNumbers} must. */
-    public boolean skipsNumbersItself() {
-        return queues.follows(LevelRule.RESTORE_SKIPS_NUMBERS);
-    }
-
-    /** Lets queue ids and item numbers jump, by an amount that follows from these bits. The state keeps the format of its level. */
-    public void skipNumbers(int random) {
-        queues.skipNumbers(new NumberJump(random));
     }
 
     /**
@@ -74,10 +64,8 @@ public final class RestoredQueues {
      * and the numbers jump now. Correct only if the state has every confirmed request.
      */
     public void keepUniqueKeys(long logEra, int random) {
-        if (queues.follows(LevelRule.RESTORE_FREES_UNIQUE_KEYS)
-                && queues.idEra().continueAfter(logEra)
-                && skipsNumbersItself()) {
-            skipNumbers(random);
+        if (queues.idEra().continueAfter(logEra)) {
+            queues.skipNumbers(new NumberJump(random));
         }
     }
 
@@ -89,10 +77,9 @@ public final class RestoredQueues {
                 .toList();
     }
 
-    /** Returns the jobs of a queue; empty if there is no such queue, or the state is below level 3. */
+    /** Returns the jobs of a queue; empty if there is no such queue. */
     public Optional<QueueContents> contents(Label label) {
         return Optional.ofNullable(queues.read(QueueRef.of(label)))
-                .filter(queue -> queues.follows(LevelRule.ITEM_RECORDS))
                 .map(queue -> new QueueContents(queues, queue, nowNanos));
     }
 

@@ -28,6 +28,7 @@ import org.ftqueue.offline.ClusterSeed;
 import org.ftqueue.offline.Restore;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.statemachine.Replica;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -152,8 +153,9 @@ class OpenBackupTest {
             }
         };
         List<Member> members = List.of(new Member(ONE.id(), 1, ONE.endpoints()));
-        new ClusterSeed("new", new UUID(1, 2), members, BackupFile.load(FIXTURE).state(), looking)
-                .writeTo(data, ONE.id());
+        Replica state = BackupFile.load(FIXTURE).state();
+        state.raiseRestored();
+        new ClusterSeed("new", new UUID(1, 2), members, state, looking).writeTo(data, ONE.id());
         assertThat(asked).hasSize(1);
         assertThat(data.resolve("node.json")).exists();
     }

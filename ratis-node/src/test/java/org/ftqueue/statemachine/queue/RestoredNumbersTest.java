@@ -20,6 +20,7 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.SqsCommands;
+import org.ftqueue.statemachine.Replica;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.statemachine.queue.state.NumberJump;
 import org.junit.jupiter.api.Test;
@@ -36,10 +37,7 @@ class RestoredNumbersTest {
     }
 
     private static JobScenario restore(JobScenario jobs, int random) {
-        RestoredQueues queues = jobs.queue.machine.restored();
-        if (!queues.skipsNumbersItself()) {
-            queues.skipNumbers(random);
-        }
+        jobs.queue.setLevel(Replica.RESTORED_LEVEL);
         jobs.queue.restart();
         jobs.queue.machine.entryBegins(1, random, RandomCommands.FIRST_DAY_MILLIS);
         return jobs;

@@ -12,14 +12,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome.Applied;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.client.Answer;
-import org.ftqueue.client.Fallback;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.Replies;
 import org.ftqueue.shell.environment.ClusterChoice;
@@ -44,7 +42,6 @@ public final class Operations {
     private final Invocation shell;
     private final FtqClient client;
     private final boolean toGroup;
-    private final NeededLevel neededLevel;
     private final Thread onInterrupt = new Thread(this::endBecauseOfInterrupt, "interrupted");
     private final boolean inPartialWork;
     private volatile boolean interrupted;
@@ -62,12 +59,6 @@ public final class Operations {
         ClusterChoice cluster = shell.cluster();
         this.client = shell.client(cluster);
         this.toGroup = cluster.isGroup();
-        this.neededLevel = new NeededLevel(query -> await(client.read(query)));
-    }
-
-    /** Returns what explains refusals for the cluster's level. The methods that take a command or a query use it by themselves. */
-    public NeededLevel neededLevel() {
-        return neededLevel;
     }
 
     /** Returns whether the requests go to a sequencer group. */
@@ -102,53 +93,9 @@ public final class Operations {
                 || command instanceof QueueCommand.TakeItems;
         Optional<RequestId> asked = shell.options().requestId();
         if (asked.isPresent()) {
-            return neededLevel.of(command, () -> askAgain(() -> client.ask(asked.get(), command)));
+            return askAgain(() -> client.ask(asked.get(), command));
         }
         return changeAnew(command);
-    }
-
-    /**
-     * Sends the request that {@code --request-id} names, in whichever of its two forms it was sent first.
-     *
-     * @param wantsNewer which form to execute if the request has not been executed yet
-     */
-    public Fallback.Sent<Done> askAgainInEitherForm(QueueCommand newer, boolean wantsNewer) {
-        // A cluster at level 1 would use up the number for a form that it does not know.
-        return Fallback.askAgain(newer, wantsNewer && knowsNewerForms(), this::change);
-    }
-
-    /** Sends a command of level 7 that changes single values. A cluster below that level gets {@code older}, which sets them all. */
-    public Fallback.Sent<Done> changeSingly(QueueCommand newer, QueueCommand older) {
-        if (shell.options().requestId().isEmpty()) {
-            return Fallback.send(newer, older, this::change);
-        }
-        // An earlier version would use up the number for a form that it does not know.
-        boolean known = !toGroup
-                && level().filter(level -> level.isAtLeast(Level.SEVENTH)).isPresent();
-        return Fallback.askAgain(newer, older, known, this::change);
-    }
-
-    /** Throws a {@link Failure} that names the feature if the nodes of a Raft cluster tell a lower level. */
-    public void requireLevel(String feature, Level needed) {
-        if (level().filter(needed::isAbove).isPresent()) {
-            throw new Failure(ExitCode.REJECTED, NeededLevel.remedy(feature, needed));
-        }
-    }
-
-    /** Returns the level of a Raft cluster; empty if no node answers. */
-    private Optional<Level> level() {
-        return shell.view().leaderOrFurthest().map(node -> node.levels().cluster());
-    }
-
-    /** Lists no queue, which needs no right. */
-    private boolean knowsNewerForms() {
-        try {
-            readNow(new Query.DescribeAll(new Query.ListQueues("*", Integer.MAX_VALUE - 1, 1)));
-            return true;
-        } catch (Failure failure) {
-            // Not the place to fail: the request itself reports an outage with its id.
-            return false;
-        }
     }
 
     /** The same for access control. */
@@ -174,7 +121,7 @@ public final class Operations {
     /** A new numbered request. */
     public Done changeAnew(QueueCommand command) {
         shell.clients().usesSession(client);
-        return neededLevel.of(command, () -> awaitChange(() -> client.submit(command)));
+        return awaitChange(() -> client.submit(command));
     }
 
     /** A pop or take that waits until the deadline for an item. */
@@ -222,7 +169,7 @@ public final class Operations {
     /** @param stale read what the connected node has, and say of which position that is */
     public Done read(Query query, boolean stale) {
         requireNoRequestId();
-        Done done = stale ? neededLevel.of(query, () -> glance(query)) : readNow(query);
+        Done done = stale ? glance(query) : readNow(query);
         if (stale && shell.output().forPeople() && !staleTold) {
             staleTold = true;
             shell.output().remark("as of position " + done.applied().position() + " on the connected node");
@@ -267,7 +214,7 @@ public final class Operations {
 
     /** A strict read on behalf of a command that changes something. */
     public Done readNow(Query query) {
-        return neededLevel.of(query, () -> await(client.read(query)));
+        return await(client.read(query));
     }
 
     /** Reads what the connected node has, to explain another answer. It adds nothing to the log. */

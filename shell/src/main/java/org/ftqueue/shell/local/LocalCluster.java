@@ -158,9 +158,8 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
             number++;
         }
         List<NodeConfig> nodes = new ArrayList<>(config.nodes());
-        // FTQueue 0.2.0 refuses a file with an SQS port, and must still read a file that it wrote.
-        boolean withSqs = nodes.stream().anyMatch(node -> node.sqsPort().isPresent());
-        nodes.add(NewCluster.node(NodeId.parse(Integer.toString(number)), NewCluster.ports(1), withSqs));
+
+        nodes.add(NewCluster.node(NodeId.parse(Integer.toString(number)), NewCluster.ports(1)));
         return rewritten(nodes, config.tls());
     }
 

@@ -59,7 +59,7 @@ public record NewCluster(String name, int nodes, LocalSettings settings) {
         List<NodeConfig> members = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
             NodeId id = NodeId.parse(Integer.toString(i + 1));
-            members.add(node(id, ports.subList(PORTS_A_NODE * i, PORTS_A_NODE * (i + 1)), true));
+            members.add(node(id, ports.subList(PORTS_A_NODE * i, PORTS_A_NODE * (i + 1))));
         }
         RaftConfig raft = nodes < MANY_NODES ? RaftConfig.DEFAULT : RaftConfig.PATIENT;
         return settings.applyTo(
@@ -71,11 +71,11 @@ public record NewCluster(String name, int nodes, LocalSettings settings) {
         return FreePorts.find(PORTS_A_NODE * nodes, RandomGenerator.getDefault());
     }
 
-    static NodeConfig node(NodeId id, List<Integer> ports, boolean withSqs) {
-        NodeConfig node = new NodeConfig(id, HOST, ports.get(0), ports.get(1))
+    static NodeConfig node(NodeId id, List<Integer> ports) {
+        return new NodeConfig(id, HOST, ports.get(0), ports.get(1))
                 .withGrpc(ports.get(2))
                 .withLine(ports.get(3))
-                .withHttp(ports.get(4));
-        return withSqs ? node.withSqs(ports.get(5)) : node;
+                .withHttp(ports.get(4))
+                .withSqs(ports.get(5));
     }
 }

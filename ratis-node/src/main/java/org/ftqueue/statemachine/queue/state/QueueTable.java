@@ -382,12 +382,10 @@ public final class QueueTable {
         }
     }
 
-    /** Leaves out queue ids, and item numbers in each queue. Level 1 has no leases, and cannot store a gap between items. */
+    /** Leaves out queue ids, and item numbers in each queue. */
     public void skipNumbers(NumberJump jump) {
         lastId += jump.queuesAfter(lastId);
-        if (follows(LevelRule.ITEM_NUMBERS)) {
-            ids.values().forEach(id -> write(id).skipNumbers(jump));
-        }
+        ids.values().forEach(id -> write(id).skipNumbers(jump));
     }
 
     // ---- transactions

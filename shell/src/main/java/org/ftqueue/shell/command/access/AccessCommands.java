@@ -69,7 +69,7 @@ public final class AccessCommands extends CommandGroup {
         protected ExitCode run(Invocation shell) {
             try {
                 ExitCode code = change(shell, new AccessCommand.Enable(), Field.notPlain("enabled", true));
-                new EarlierWork(shell).report();
+                SchedulesWithoutCreator.report(shell);
                 return code;
             } catch (Failure failure) {
                 throw failure.detail(LockedOut.class)

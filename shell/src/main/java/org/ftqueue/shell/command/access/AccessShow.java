@@ -7,10 +7,8 @@ import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.AccessRules;
 import org.ftqueue.api.ChatRules;
-import org.ftqueue.client.Fallback;
 import org.ftqueue.client.Replies;
 import org.ftqueue.shell.environment.ExitCode;
-import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -61,23 +59,13 @@ final class AccessShow extends ShellCommand {
             if (chat.mode() == ChatRules.Mode.OFF) {
                 shell.output().remark("chat is off");
             } else if (chat.mode() == ChatRules.Mode.OPEN && rules.enabled()) {
-                shell.output()
-                        .remark("chat is open to every client; at level 3, 'ftq access chat on' makes it need a right");
+                shell.output().remark("chat is open to every client; 'ftq access chat on' makes it need a right");
             }
         }
         return ExitCode.APPLIED;
     }
 
-    /** Below level 3 chat is open. A leader of this version says NOT_YET then, and one of FTQueue 0.2.0 MALFORMED. */
     private static ChatRules chatRules(Operations operations) {
-        try {
-            return Replies.chatRules(
-                    operations.read(new AccessCommand.Query.Chat()).applied());
-        } catch (Failure failure) {
-            if (Fallback.isTooNew(failure)) {
-                return new ChatRules(ChatRules.Mode.OPEN, List.of());
-            }
-            throw failure;
-        }
+        return Replies.chatRules(operations.read(new AccessCommand.Query.Chat()).applied());
     }
 }

@@ -61,12 +61,9 @@ final class BackupRestore extends ShellCommand {
             description = "Pause all queues, so that no job repeats before 'ftq queue resume --all'.")
     private boolean paused;
 
-    @Option(
-            names = "--attempt",
-            paramLabel = "N",
-            description =
-                    "For a backup of an earlier version that was restored before: a number that no earlier restore of it had (default: 1).")
-    private long attempt = 1;
+    /** Has no effect: each restore gives out other numbers by itself. */
+    @Option(names = "--attempt", paramLabel = "N", hidden = true)
+    private long attempt;
 
     @Mixin
     private SetOption overrides;
@@ -106,19 +103,13 @@ final class BackupRestore extends ShellCommand {
             }
             date = RestoreNotes.date(backup.state());
             List<String> notes = RestoreNotes.of(backup.state(), paused, Instant.now());
-            cluster = Restore.of(backup, config, new Restore.Changes(paused, Optional.empty(), attempt));
+            cluster = Restore.of(backup, config, new Restore.Changes(paused, Optional.empty()));
             requireNotBegun(cluster, config);
             cluster.writeTo(config.dataOf(node), node);
             if (!shell.output().format().isData()) {
                 notes.forEach(shell.output()::remark);
             }
             RestoreNotes.endingJobs(backup.state(), paused).forEach(shell.output()::remark);
-            if (!backup.state().restoredQueues().skipsNumbersItself() && attempt == 1) {
-                shell.output()
-                        .remark(
-                                "ftq: warning: this backup is below level 7; if clients have used an earlier restore of it,"
-                                        + " restore every node with a new --attempt, or their queue ids and leases can match other queues and jobs");
-            }
         }
         return shell.print(Result.one(
                 Field.everywhere("directory", config.dataOf(node)),

@@ -42,10 +42,7 @@ public final class RestoreNotes {
         lines.add(
                 "the jobs that a repeated job pushes get new idempotency keys, so their 'once' commits again unless it has a key of your own");
         lines.add("a lost job may have run; if you push it again, the same holds for it");
-        if (!state.restoredQueues().skipsNumbersItself()) {
-            lines.add(
-                    "if jobs have pushed inside 'once' at level 7 since then, run 'ftq cluster upgrade' before workers get them");
-        }
+
         if (date(state).filter(date -> date.plus(ONCE_KEEP).isBefore(now)).isPresent()) {
             lines.add("ftq: warning: by default 'once' forgets an effect after " + ONCE_KEEP.toDays()
                     + " days, and this backup is older; delete the jobs that must not repeat before workers get them");

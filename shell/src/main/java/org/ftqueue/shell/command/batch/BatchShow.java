@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Optional;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.QueueCommand;
 import org.ftqueue.shell.command.queue.EndWaitOption;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
@@ -41,9 +40,7 @@ final class BatchShow extends ShellCommand {
     protected ExitCode run(Invocation shell) {
         Label name = argument.name();
         Operations operations = new Operations(shell);
-        BatchInfo batch = operations
-                .neededLevel()
-                .of(new QueueCommand.Query.ShowBatch(name), () -> read(name, operations, shell));
+        BatchInfo batch = read(name, operations, shell);
         Output output = shell.output();
         output.print(BatchColumns.of(output.format()).one(batch));
         if (output.forPeople()) {

@@ -35,9 +35,7 @@ final class ClusterUpgrade extends ShellCommand {
         }
         ExitCode printed = shell.print(
                 Result.one(Field.everywhere("level", level.number()), Field.notPlain("since", level.since())));
-        if (level.isAtLeast(Level.THIRD)) {
-            keptLimits(shell).ifPresent(shell.output()::remark);
-        }
+        keptLimits(shell).ifPresent(shell.output()::remark);
         return printed;
     }
 

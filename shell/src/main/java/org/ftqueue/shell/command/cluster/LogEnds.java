@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.NodeProbe;
 import org.ftqueue.shell.environment.ClusterView;
@@ -14,7 +13,7 @@ import org.ftqueue.wire.LogEnd;
 /**
  * Where the log of each node ends.
  *
- * @param byNode lacks the nodes that do not answer, have no entry, or are older than 0.9.0
+ * @param byNode lacks the nodes that do not answer or have no entry
  */
 public record LogEnds(Map<NodeId, LogEnd> byNode) {
 
@@ -26,9 +25,8 @@ public record LogEnds(Map<NodeId, LogEnd> byNode) {
     public static LogEnds ask(ClusterView view) {
         Map<NodeId, CompletableFuture<Optional<LogEnd>>> answers = new HashMap<>();
         for (ClusterView.Member member : view.members()) {
-            // The question came without a new level. An older node of level 7 closes the connection of this probe.
+
             member.status()
-                    .filter(status -> status.levels().node().isAtLeast(Level.SEVENTH))
                     .ifPresent(status -> answers.put(
                             status.id(),
                             NodeProbe.logEnd(member.address(), Invocation.NODE_PATIENCE)

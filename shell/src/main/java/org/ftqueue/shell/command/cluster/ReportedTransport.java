@@ -2,7 +2,6 @@ package org.ftqueue.shell.command.cluster;
 
 import java.util.Comparator;
 import java.util.Optional;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.RaftTransport;
 import org.ftqueue.client.NodeProbe;
@@ -13,12 +12,11 @@ import org.ftqueue.shell.invocation.Invocation;
 public final class ReportedTransport {
     private ReportedTransport() {}
 
-    /** Blocks for the answer of one node. Empty if it gives none in time, or all nodes are older than 0.6.0. */
+    /** Blocks for the answer of one node. Empty if it gives none in time. */
     static Optional<String> of(ClusterView view, Invocation shell) {
         return view.members().stream()
-                .filter(member -> member.status()
-                        .filter(status -> status.levels().node().isAbove(Level.FIFTH))
-                        .isPresent())
+                .filter(member -> member.status().isPresent())
+
                 // A node with another transport than the majority knows no leader.
                 .min(Comparator.comparing(
                         member -> member.status().flatMap(NodeStatus::leader).isEmpty()))

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeDisk;
 import org.ftqueue.client.NodeProbe;
 import org.ftqueue.shell.environment.ClusterView;
@@ -19,13 +18,11 @@ import org.ftqueue.shell.environment.ClusterView;
 record SlowDisks(Map<String, Long> fsyncMillis) {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    /** Asks all answering nodes at once, except those before 0.5.0, which do not know the question. Blocks. */
+    /** Asks all answering nodes at once. Blocks. */
     static SlowDisks of(ClusterView view) {
         Map<String, CompletableFuture<NodeDisk>> answers = new LinkedHashMap<>();
         for (ClusterView.Member member : view.members()) {
-            if (member.status()
-                    .filter(status -> status.levels().node().isAbove(Level.FOURTH))
-                    .isPresent()) {
+            if (member.status().isPresent()) {
                 answers.put(
                         member.name(),
                         NodeProbe.disk(member.address(), TIMEOUT).exceptionally(silent -> NodeDisk.UNKNOWN));

@@ -3,7 +3,6 @@ package org.ftqueue.shell.command.cluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.client.NodeProbe;
@@ -74,11 +73,7 @@ final class StuckElection {
 
     private static Optional<String> missedAddition(NodeStatus voter, NodeId added, boolean secured) {
         String cause = voter.id() + " missed the addition of " + added;
-        if (!voter.levels().node().isAbove(Level.THIRD)) {
-            return Optional.of(
-                    cause + ", and FTQueue " + voter.version() + " does not vote for an unknown node; upgrade "
-                            + voter.id() + ", or start another member with 'ftq node start'");
-        }
+
         return secured
                 ? Optional.of(cause + ", and does not admit it; run 'touch admit-" + added
                         + "' in the data directory of " + voter.id())

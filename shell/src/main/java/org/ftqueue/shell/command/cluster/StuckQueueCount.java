@@ -51,14 +51,10 @@ final class StuckQueueCount {
             if (next == null) {
                 break;
             }
-            List<Diagnosis> diagnoses = next.queues().stream()
+            stuck += next.queues().stream()
                     .flatMap(queue -> queue.traffic().diagnosis().stream())
-                    .toList();
-            if (diagnoses.size() < next.queues().size()) {
-                // A node before 0.9.0 has none on further pages either.
-                break;
-            }
-            stuck += diagnoses.stream().filter(Diagnosis::isStuck).count();
+                    .filter(Diagnosis::isStuck)
+                    .count();
             last = next;
         }
         String count = (last.more() ? "at least " : "") + stuck + (stuck == 1 ? " queue is" : " queues are");

@@ -3,7 +3,6 @@ package org.ftqueue.shell.command.definitions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.Reason;
 import org.ftqueue.shell.command.definitions.file.Definitions;
 import org.ftqueue.shell.command.definitions.file.DefinitionsReader;
@@ -59,7 +58,6 @@ final class DefinitionsApply extends ShellCommand {
         if (plan.changes().isEmpty()) {
             return ExitCode.APPLIED;
         }
-        new Operations(shell).requireLevel("'ftq definitions apply'", Level.SEVENTH);
         String changes = plan.changes().size() + (plan.changes().size() == 1 ? " change" : " changes");
         shell.confirm("make " + changes);
         if (shell.canAsk()) {

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.ftqueue.api.BatchInfo;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
@@ -51,20 +50,16 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
         }
     }
 
-    /** Returns the check for a cluster. It finds nothing without a leader, which other checks report. */
+    /** Returns the check for a cluster. It finds nothing without a leader or below the newest level, which other checks report. */
     static JobsCheck of(ClusterChoice cluster, Supplier<ClusterView> look, Duration timeout) {
         return new JobsCheck(() -> {
-            Level level =
-                    look.get().leader().map(leader -> leader.levels().cluster()).orElse(Level.FIRST);
-            if (!level.isAtLeast(Level.THIRD)) {
+            if (!LevelCheck.isNewest(look.get())) {
                 return new Jobs(List.of(), List.of(), List.of(), List.of());
             }
             try (FtqClient client =
                     FtqClient.connect(ClientOptions.of(cluster.nodes()).withDeadline(timeout))) {
                 List<ScheduleInfo> schedules = client.schedules().join();
-                if (!level.isAtLeast(Level.FOURTH)) {
-                    return new Jobs(schedules, List.of(), List.of(), List.of());
-                }
+
                 List<QueueDetails> queues = notable(client);
                 return new Jobs(
                         schedules,

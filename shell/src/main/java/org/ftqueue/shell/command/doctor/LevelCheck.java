@@ -9,6 +9,13 @@ import org.ftqueue.shell.environment.ClusterView;
 /** Whether the cluster uses what all its nodes can do. */
 record LevelCheck(Supplier<ClusterView> look) implements Check {
 
+    /** Returns whether the cluster has a leader, and knows every query of this version. */
+    static boolean isNewest(ClusterView view) {
+        return view.leader()
+                .filter(leader -> leader.levels().cluster().isAtLeast(Level.NEWEST))
+                .isPresent();
+    }
+
     @Override
     public String name() {
         return "level";
@@ -31,10 +38,13 @@ record LevelCheck(Supplier<ClusterView> look) implements Check {
                 .map(status -> status.levels().node())
                 .reduce(leader.levels().node(), Level::orLower);
         boolean all = view.answering().size() == view.members().size();
-        String backlog = now.isAtLeast(Level.THIRD) ? "" : "; until then a backlog must fit in the heap";
+
         return all && common.isAbove(now)
                 ? warning(
-                        "at level " + now.number() + ", and every node supports " + common.number() + backlog,
+                        "at level " + now.number() + ", and every node supports " + common.number()
+                                + (Level.NEWEST.isAbove(now)
+                                        ? "; workers of this version wait, and jobs are not checked"
+                                        : ""),
                         "'ftq cluster upgrade', once you are sure that you will not go back to the version before")
                 : ok("at level " + now.number());
     }

@@ -2,7 +2,6 @@ package org.ftqueue.shell.command.doctor;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.SessionInfo;
 import org.ftqueue.shell.environment.ClusterView;
@@ -32,8 +31,6 @@ record SessionsCheck(Supplier<ClusterView> look) implements Check {
         }
         return warning(
                 open + "; a client that crashes leaves its session open for 24 hours",
-                leader.levels().cluster().isAbove(Level.SECOND)
-                        ? "'ftq session list' shows their owners; 'ftq session close --idle 1h' closes idle ones"
-                        : "'ftq cluster upgrade'; below level 3 a full table locks out every new client");
+                "'ftq session list' shows their owners; 'ftq session close --idle 1h' closes idle ones");
     }
 }

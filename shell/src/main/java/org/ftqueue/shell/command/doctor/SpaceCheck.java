@@ -12,7 +12,6 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.ftqueue.api.LargestQueues;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.QueueSpace;
 import org.ftqueue.client.NodeProbe;
@@ -21,7 +20,7 @@ import org.ftqueue.shell.environment.ClusterView;
 /**
  * Reports the fullest heap and the fullest disk, with the queues that hold most.
  *
- * @param nodes returns the figures by node name; none of a node before 0.4.0, and none unless the caller is an admin
+ * @param nodes returns the figures by node name; none unless the caller is an admin
  */
 record SpaceCheck(Supplier<Map<String, NodeSpace>> nodes) implements Check {
     /** Precedes the labels in a finding. */
@@ -34,9 +33,7 @@ record SpaceCheck(Supplier<Map<String, NodeSpace>> nodes) implements Check {
         return new SpaceCheck(() -> {
             Map<String, CompletableFuture<Optional<NodeSpace>>> asked = new TreeMap<>();
             for (ClusterView.Member member : look.get().members()) {
-                if (member.status()
-                        .filter(status -> status.levels().node().isAtLeast(Level.FOURTH))
-                        .isPresent()) {
+                if (member.status().isPresent()) {
                     asked.put(
                             member.name(),
                             NodeProbe.space(member.address(), timeout)

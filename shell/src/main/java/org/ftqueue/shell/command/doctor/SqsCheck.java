@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
@@ -24,10 +23,7 @@ record SqsCheck(Supplier<List<Label>> queues) implements Check {
     /** Returns the check for a cluster. It finds nothing if the cluster does not answer, which other checks report. */
     static SqsCheck of(ClusterChoice cluster, Supplier<ClusterView> look, Duration timeout) {
         return new SqsCheck(() -> {
-            if (look.get()
-                    .leader()
-                    .filter(leader -> leader.levels().cluster().isAtLeast(Level.THIRD))
-                    .isEmpty()) {
+            if (look.get().leader().isEmpty()) {
                 return List.of();
             }
             try (FtqClient client =

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeClocks;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.NodeProbe;
@@ -16,7 +15,7 @@ import org.ftqueue.shell.environment.ClusterView;
 /**
  * Reports the nodes whose clocks differ from the cluster's time of day.
  *
- * @param measured returns what one node has measured; empty if no node of 0.6.0 or later answers
+ * @param measured returns what one node has measured; empty if no node answers
  */
 record TimeOfDayCheck(Supplier<Optional<NodeClocks>> measured) implements Check {
 
@@ -25,9 +24,7 @@ record TimeOfDayCheck(Supplier<Optional<NodeClocks>> measured) implements Check 
         return new TimeOfDayCheck(() -> {
             ClusterView view = look.get();
             return view.members().stream()
-                    .filter(member -> member.status()
-                            .filter(status -> status.levels().node().isAbove(Level.FIFTH))
-                            .isPresent())
+                    .filter(member -> member.status().isPresent())
                     .max(Comparator.comparing(member -> member.status().equals(view.leader())))
                     .map(member -> NodeProbe.clocks(member.address(), timeout).join());
         });

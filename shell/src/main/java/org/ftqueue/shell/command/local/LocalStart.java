@@ -14,7 +14,6 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.RaftTransport;
 import org.ftqueue.config.Overrides;
-import org.ftqueue.env.Randomness;
 import org.ftqueue.node.backup.OpenBackup;
 import org.ftqueue.offline.Restore;
 import org.ftqueue.shell.command.backup.RestoreNotes;
@@ -192,12 +191,7 @@ final class LocalStart extends ShellCommand {
                     TemporaryOption.name(shell, directory.root()), nodes == null ? DEFAULT_NODES : nodes, first);
             return state.isPresent()
                     ? cluster.writeTo(
-                            directory,
-                            state.get(),
-                            new Restore.Changes(
-                                    paused,
-                                    Optional.of(ClusterChoice.USER),
-                                    Randomness.system().bits64()))
+                            directory, state.get(), new Restore.Changes(paused, Optional.of(ClusterChoice.USER)))
                     : cluster.writeTo(directory);
         }
         if (state.isPresent()) {

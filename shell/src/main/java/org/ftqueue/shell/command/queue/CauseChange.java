@@ -13,12 +13,10 @@ import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.SeenJob;
-import org.ftqueue.client.Fallback;
 import org.ftqueue.observe.failure.Cause;
 import org.ftqueue.observe.failure.FailureGroup;
 import org.ftqueue.observe.failure.FailureSource;
 import org.ftqueue.shell.environment.ExitCode;
-import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.IdSteps;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
@@ -60,8 +58,8 @@ final class CauseChange {
     private final Operations operations;
     private long changed;
 
-    /** Whether the cluster compares each job with its listing. It cannot below level 7. */
-    private boolean deletesOnlySeen;
+    /** Whether the cluster compares each job with its listing. */
+    private final boolean deletesOnlySeen;
 
     CauseChange(Invocation shell, Action action) {
         this.shell = shell;
@@ -118,22 +116,12 @@ final class CauseChange {
 
     private void send(QueueRef queue, FailureSource source, List<SeenJob> jobs) {
         if (deletesOnlySeen) {
-            try {
-                byte[] reply = operations
-                        .changeAnew(deletion(queue, source, jobs))
-                        .applied()
-                        .reply();
-                changed += Collections.frequency(ItemOps.REPAIR.decodeReply(reply), Repair.Verdict.CHANGED);
-                return;
-            } catch (Failure failure) {
-                if (!Fallback.isTooNew(failure)) {
-                    throw failure;
-                }
-                deletesOnlySeen = false;
-                shell.output()
-                        .remark(
-                                "ftq: below level 7, a job that starts just before its deletion is deleted too; see 'ftq cluster upgrade'");
-            }
+            byte[] reply = operations
+                    .changeAnew(deletion(queue, source, jobs))
+                    .applied()
+                    .reply();
+            changed += Collections.frequency(ItemOps.REPAIR.decodeReply(reply), Repair.Verdict.CHANGED);
+            return;
         }
         sendIds(queue, jobs.stream().map(SeenJob::id).toList());
     }

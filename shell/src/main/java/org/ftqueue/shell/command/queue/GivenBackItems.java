@@ -6,7 +6,6 @@ import java.util.Map;
 import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.client.Fallback;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.render.Cell;
@@ -34,23 +33,11 @@ final class GivenBackItems {
      * @param first whether it is the command's first request, which {@code --request-id} names
      */
     Operations.Done send(QueueCommand.GiveBack giveBack, boolean first) {
-        Fallback.Sent<Operations.Done> either;
-        if (giveBack.how() == QueueCommand.GiveBack.How.UNCOUNTED
-                || !giveBack.reason().isEmpty()) {
-            // The older form would mean something else.
-            either = new Fallback.Sent<>(first ? operations.change(giveBack) : operations.changeAnew(giveBack), true);
-        } else if (first && shell.options().requestId().isPresent()) {
-            either = operations.askAgainInEitherForm(giveBack, true);
-        } else {
-            either = Fallback.send(giveBack, operations::changeAnew);
-        }
-        if (either.newer()) {
-            GivenBack back =
-                    QueueOps.GIVE_BACK.decodeReply(either.result().applied().reply());
-            items.put(giveBack.lease(), back);
-            remark(giveBack, back);
-        }
-        return either.result();
+        Operations.Done done = first ? operations.change(giveBack) : operations.changeAnew(giveBack);
+        GivenBack back = QueueOps.GIVE_BACK.decodeReply(done.applied().reply());
+        items.put(giveBack.lease(), back);
+        remark(giveBack, back);
+        return done;
     }
 
     /** A script is told only what it did not ask for. */

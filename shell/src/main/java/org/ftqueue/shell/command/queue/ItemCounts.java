@@ -18,7 +18,7 @@ import org.ftqueue.wire.queue.GroupOps;
 /** The items of some queues by state, for messages: a queue with delayed or leased items must not be called empty. */
 public record ItemCounts(long ready, long leased, long delayed) {
 
-    /** Counts on the connected node. Returns empty if the cluster does not tell, as at level 1. */
+    /** Counts on the connected node. Returns empty if the cluster does not tell. */
     static Optional<ItemCounts> of(List<QueueRef> queues, Operations operations) {
         return of(queues, operations::glance);
     }

@@ -41,11 +41,6 @@ enum ListedState {
         return this == DONE || this == CANCELLED;
     }
 
-    /** Returns whether its filter needs level 4. */
-    boolean needsResults() {
-        return this == RETRYING || isKept();
-    }
-
     /** Returns how many such items a queue has at most. */
     long mostIn(QueueDetails queue) {
         return switch (this) {

@@ -3,7 +3,8 @@ package org.ftqueue.shell.command.queue;
 import java.util.Optional;
 import org.ftqueue.api.Pushed;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.client.Fallback;
+import org.ftqueue.api.Reason;
+import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.render.Cell;
@@ -12,7 +13,7 @@ import org.ftqueue.shell.render.Format;
 import org.ftqueue.wire.queue.PushOps;
 import org.ftqueue.wire.queue.QueueOps;
 
-/** Sends the steps of one push. It asks for the ids of the items if they will be printed and the cluster has ids. For one thread. */
+/** Sends the steps of one push. It asks for the ids of the items if they will be printed. For one thread. */
 final class PushRequests {
     private final Operations operations;
     private final Format format;
@@ -21,6 +22,8 @@ final class PushRequests {
     private boolean asksAgain;
     private boolean withIds;
     private long ready;
+
+    private record Sent(Operations.Done done, boolean hasIds) {}
 
     /** @param unique whether the push has a unique key; a duplicate names the waiting item in every format */
     PushRequests(Invocation shell, Operations operations, boolean unique) {
@@ -33,30 +36,33 @@ final class PushRequests {
 
     /** Sends one step and blocks until it is answered. The first is the one that {@code --request-id} names. */
     Operations.Done send(QueueCommand.Push push) {
-        Fallback.Sent<Operations.Done> either = either(push);
-        asksAgain = false;
-        withIds &= either.newer();
-        if (either.newer()) {
-            Pushed pushed =
-                    PushOps.PUSH_FOR_IDS.decodeReply(either.result().applied().reply());
-            ready = pushed.ready();
-            ids.add(pushed.ids());
-        } else {
-            ready = either.result().number();
-        }
-        return either.result();
-    }
-
-    private Fallback.Sent<Operations.Done> either(QueueCommand.Push push) {
         var forIds = new QueueCommand.PushForIds(push);
         // Asking for ids takes a byte, which the largest item of a sequencer group does not leave.
         withIds = withIds && !(toGroup && QueueOps.encode(forIds).length > operations.maxCommandBytes());
-        if (asksAgain) {
-            return operations.askAgainInEitherForm(forIds, withIds);
+        Sent sent = asksAgain ? askAgain(forIds) : new Sent(operations.changeAnew(withIds ? forIds : push), withIds);
+        asksAgain = false;
+        withIds &= sent.hasIds();
+        if (sent.hasIds()) {
+            Pushed pushed =
+                    PushOps.PUSH_FOR_IDS.decodeReply(sent.done().applied().reply());
+            ready = pushed.ready();
+            ids.add(pushed.ids());
+        } else {
+            ready = sent.done().number();
         }
-        return withIds
-                ? Fallback.send(forIds, operations::changeAnew)
-                : new Fallback.Sent<>(operations.changeAnew(push), false);
+        return sent.done();
+    }
+
+    /** The first attempt may have had another output format, and the cluster rejects other bytes under its number. */
+    private Sent askAgain(QueueCommand.PushForIds forIds) {
+        try {
+            return new Sent(operations.change(withIds ? forIds : forIds.push()), withIds);
+        } catch (Failure failure) {
+            if (!failure.isRejected(Reason.REQUEST_ID_REUSED)) {
+                throw failure;
+            }
+            return new Sent(operations.change(withIds ? forIds.push() : forIds), !withIds);
+        }
     }
 
     /** Returns the ready items of the queue after the last step, or {@link QueueCommand#STORED_BEFORE}. */

@@ -8,8 +8,6 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.client.Fallback;
-import org.ftqueue.client.Replies;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.wire.queue.QueueOps;
 
@@ -17,19 +15,13 @@ import org.ftqueue.wire.queue.QueueOps;
 public final class QueueDescriptions {
     private QueueDescriptions() {}
 
-    /** A queue with its settings, which are the defaults below level 3. */
-    record Described(QueueDetails details, Operations.Done done, boolean hasSettings) {}
+    /** A queue with its settings. */
+    record Described(QueueDetails details, Operations.Done done) {}
 
     /** Reads one queue; {@code read} runs a query. */
     static Described describe(QueueRef queue, Function<Query, Operations.Done> read) {
-        Fallback.Sent<Operations.Done> either = Fallback.read(new Query.Describe(queue), read);
-        Operations.Done done = either.result();
-        return new Described(
-                either.newer()
-                        ? QueueOps.DESCRIBE.decodeReply(done.applied().reply())
-                        : Replies.details(done.applied()),
-                done,
-                either.newer());
+        Operations.Done done = read.apply(new Query.Describe(queue));
+        return new Described(QueueOps.DESCRIBE.decodeReply(done.applied().reply()), done);
     }
 
     /** Dead letters are ready items of the queue that has them, and unless they are orphaned, only the options of other queues tell of them. */

@@ -76,9 +76,6 @@ final class QueueExport extends ShellCommand implements DashedWords {
         Operations operations = work.operations();
         QueueDetails details = QueueDescriptions.describe(queue, query -> operations.read(query, false))
                 .details();
-        if (state != null && state.needsResults()) {
-            operations.neededLevel().requireResults("--state " + state.word());
-        }
         long most = state == null
                 ? group.get()
                         .flatMap(only -> ItemCounts.ofGroup(queue, only, operations))

@@ -104,9 +104,6 @@ final class QueueItems extends ShellCommand implements DashedWords {
         ItemFilter filter = Invocation.checked(() ->
                 group.limit(state == null ? ItemFilter.ALL : state.filter()).matching(match));
         List<ItemId> ids = arguments.ids();
-        if (ids.isEmpty() && state != null && state.needsResults()) {
-            new Operations(shell).neededLevel().requireResults("--state " + state.word());
-        }
         if (!ids.isEmpty()) {
             if (state != null
                     || count != null

@@ -63,10 +63,8 @@ final class QueueLimitsCommand extends ShellCommand {
                 maxQueues == null ? OptionalInt.empty() : OptionalInt.of(maxQueues),
                 maxItems == null ? OptionalLong.empty() : OptionalLong.of(maxItems),
                 maxBytes == null ? OptionalLong.empty() : OptionalLong.of(maxBytes)));
-        QueueLimits all = single.appliedTo(Replies.limits(
-                operations.readNow(new QueueCommand.Query.Limits()).applied()));
-        var sent = operations.changeSingly(single, new QueueCommand.SetLimits(all));
-        return print(operations, sent.newer() ? Replies.limits(sent.result().applied()) : all, sent.result());
+        var done = operations.change(single);
+        return print(operations, Replies.limits(done.applied()), done);
     }
 
     private static ExitCode print(Operations operations, QueueLimits limits, Operations.Done done) {

@@ -4,18 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
-import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
-import org.ftqueue.client.Fallback;
-import org.ftqueue.client.Replies;
 import org.ftqueue.shell.environment.ExitCode;
-import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
-import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.SettingTable;
@@ -63,59 +58,22 @@ final class QueueList extends ShellCommand {
     @Mixin
     private QueueCommands.ReadOptions read;
 
-    private record Page(List<List<Cell>> rows, List<QueueDetails> queues, int lastId, boolean more, Field position) {}
-
     @Override
     protected ExitCode run(Invocation shell) {
         Operations operations = new Operations(shell);
-        List<List<Cell>> rows = new ArrayList<>();
         List<QueueDetails> queues = new ArrayList<>();
-        boolean details = true;
-        Page page = null;
+        QueueDetails.Page page = new QueueDetails.Page(List.of(), 0, true);
+        Operations.Done done;
         do {
-            int afterId = page == null ? 0 : page.lastId();
+            int afterId = page.lastId();
             var query = Invocation.checked(() -> new Query.ListQueues(glob, afterId, Query.MAX_PAGE));
-            try {
-                page = details ? detailed(operations, query) : brief(operations, query);
-            } catch (Failure failure) {
-                if (page != null || !Fallback.isTooNew(failure)) {
-                    throw failure;
-                }
-                details = false;
-                page = brief(operations, query);
-            }
-            rows.addAll(page.rows());
+            done = operations.read(new Query.DescribeAll(query), read.stale());
+            page = QueueOps.DESCRIBE_ALL.decodeReply(done.applied().reply());
             queues.addAll(page.queues());
         } while (page.more());
-        List<Column> columns = details ? detailedColumns(queues) : COLUMNS;
+        List<List<Cell>> rows = queues.stream().map(QueueList::detailedCells).toList();
         // Pages are each linearizable, not all of them together: the position is that of the last one.
-        return shell.print(Result.rows("queues", columns, rows, page.position()));
-    }
-
-    private Page brief(Operations operations, Query.ListQueues query) {
-        Operations.Done done = operations.read(query, read.stale());
-        QueuePage page = Replies.page(done.applied());
-        return new Page(
-                page.queues().stream().map(QueueList::cells).toList(),
-                List.of(),
-                page.lastId(),
-                page.more(),
-                done.position());
-    }
-
-    private Page detailed(Operations operations, Query.ListQueues query) {
-        Fallback.Sent<Operations.Done> either =
-                Fallback.read(new Query.DescribeAll(query), form -> operations.read(form, read.stale()));
-        Operations.Done done = either.result();
-        QueueDetails.Page page = either.newer()
-                ? QueueOps.DESCRIBE_ALL.decodeReply(done.applied().reply())
-                : Replies.detailsPage(done.applied());
-        return new Page(
-                page.queues().stream().map(QueueList::detailedCells).toList(),
-                page.queues(),
-                page.lastId(),
-                page.more(),
-                done.position());
+        return shell.print(Result.rows("queues", detailedColumns(queues), rows, done.position()));
     }
 
     private static List<Column> detailedColumns(List<QueueDetails> queues) {

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueDetails;
@@ -77,10 +76,10 @@ final class QueueSet extends ShellCommand implements DashedWords {
         VisibilityTimeout before = VisibilityTimeout.read(described, operations::readNow);
         VisibilityTimeout visibility = wanted.orElse(before);
         QueueOptions options = changes.optionsAfter(now.options());
-        Function<Operations, Operations.Done> send = through -> send(changes, now.options(), through);
+
         Operations.Done done;
         if (given.hasAny()) {
-            done = visibility.equals(before) ? send.apply(operations) : visibility.setBefore(send, label, shell);
+            done = visibility.equals(before) ? operations.change(changes) : visibility.setBefore(changes, label, shell);
         } else {
             done = operations.change(visibility.commandFor(label));
         }
@@ -121,19 +120,5 @@ final class QueueSet extends ShellCommand implements DashedWords {
         fields.addAll(SettingsColumns.fields(changes.appliedTo(now.settings()), visibility));
         fields.addAll(SettingsColumns.lastFields(changes.appliedTo(now.settings())));
         return operations.print(done, Result.one(fields));
-    }
-
-    /** Sends the oldest form that changes nothing else, so that it works at the lowest level. */
-    private static Operations.Done send(QueueCommand.Configure changes, QueueOptions current, Operations operations) {
-        if (changes.singleOptions().isEmpty()) {
-            return operations.change(changes);
-        }
-        QueueCommand both = SettingTable.settings().stream()
-                        .anyMatch(setting -> setting.isChanged().test(changes))
-                ? changes.completedFrom(current)
-                : new QueueCommand.SetOptions(changes.queue(), changes.optionsAfter(current));
-        return changes.singleOptions().isWhole()
-                ? operations.change(both)
-                : operations.changeSingly(changes, both).result();
     }
 }

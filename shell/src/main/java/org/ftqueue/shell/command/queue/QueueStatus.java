@@ -64,9 +64,7 @@ final class QueueStatus extends ShellCommand implements DashedWords {
         }
         ItemId id = ids.get(0);
         Operations operations = new Operations(shell);
-        QueuedItem item = operations
-                .neededLevel()
-                .of(new QueueCommand.Query.Status(queue, id), () -> read(queue, id, operations, shell));
+        QueuedItem item = read(queue, id, operations, shell);
         print(item, operations, shell.output());
         return wait.exitCode(
                 item.state() == ItemState.DONE || item.state() == ItemState.DEAD, "item " + id, item.stateWord());

@@ -2,14 +2,9 @@ package org.ftqueue.shell.command.queue;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import org.ftqueue.api.Attributes;
-import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.TakenItem;
-import org.ftqueue.client.Fallback;
-import org.ftqueue.client.Replies;
 import org.ftqueue.env.ProcessName;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -83,27 +78,20 @@ final class QueueTake extends ShellCommand implements DashedWords {
         // No process id: this process ends at once, and the one that asks again must send the same bytes.
         var named = new QueueCommand.TakeItems(
                 take, worker != null ? worker : System.getProperty("user.name") + "@" + ProcessName.host());
-        Fallback.Sent<Operations.Done> taken = ItemCounts.explaining(
+        var done = ItemCounts.explaining(
                 queues,
                 operations,
-                () -> wait.takeItems(
-                        named, operations, shell.options().requestId().isPresent()));
-        var done = taken.result();
-        List<TakenItem> records =
-                taken.newer() ? QueueOps.TAKE_ITEMS.decodeReply(done.applied().reply()) : List.of();
+                () -> wait.take(named, operations, shell.options().requestId().isPresent()));
+        List<TakenItem> records = QueueOps.TAKE_ITEMS.decodeReply(done.applied().reply());
         boolean grouped = records.stream().anyMatch(each -> each.item().group().isPresent());
         boolean resumed =
                 records.stream().anyMatch(each -> !each.item().checkpoints().isEmpty());
-        List<List<Cell>> rows = taken.newer()
-                ? records.stream().map(QueueTake::row).toList()
-                : Replies.leasedItems(done.applied()).stream()
-                        .map(QueueTake::row)
-                        .toList();
+        List<List<Cell>> rows = records.stream().map(QueueTake::row).toList();
         List<Column> columns = List.of(
                 Column.everywhere("lease"),
                 Column.everywhere("delivery"),
                 Column.everywhere("item"),
-                taken.newer() ? Column.notPlain("id").rank(1) : Column.onlyData("id"),
+                Column.notPlain("id").rank(1),
                 Column.onlyData("attributes"),
                 grouped ? Column.notPlain("group") : Column.onlyData("group"),
                 records.stream().anyMatch(each -> each.item().batch().isPresent())
@@ -128,19 +116,5 @@ final class QueueTake extends ShellCommand implements DashedWords {
                 item.idempotencyKey(),
                 ItemColumns.checkpoints(item.checkpoints()),
                 item.progress().map(ItemColumns::progress));
-    }
-
-    private static List<Cell> row(LeasedItem item) {
-        return Cell.row(
-                item.lease(),
-                item.lease().delivery(),
-                item.item(),
-                Cell.ABSENT,
-                ItemColumns.attributes(Attributes.NONE),
-                Cell.ABSENT,
-                Cell.ABSENT,
-                Cell.ABSENT,
-                ItemColumns.checkpoints(Map.of()),
-                Cell.ABSENT);
     }
 }

@@ -56,11 +56,8 @@ public record VisibilityTimeout(String seconds) {
         return new VisibilityTimeout(Long.toString(typed.toSeconds()));
     }
 
-    /** Reads that of a queue; {@code read} runs a query. Below level 3 it is the default. */
+    /** Reads that of a queue; {@code read} runs a query. */
     static VisibilityTimeout read(QueueDescriptions.Described queue, Function<Query, Operations.Done> read) {
-        if (!queue.hasSettings()) {
-            return DEFAULT;
-        }
         Operations.Done done =
                 read.apply(new SqsCommands.SqsDescribe(queue.details().summary().label()));
         return of(SqsOps.DESCRIBE.decodeReply(done.applied().reply()));
@@ -88,14 +85,14 @@ public record VisibilityTimeout(String seconds) {
     }
 
     /** Sets it, then sends a second change. Only the second can be asked about with {@code --request-id}. */
-    Operations.Done setBefore(Function<Operations, Operations.Done> second, Label queue, Invocation shell) {
+    Operations.Done setBefore(QueueCommand second, Label queue, Invocation shell) {
         PartialWork work = new PartialWork(shell);
         Operations operations = work.operations();
         AtomicBoolean isSet = new AtomicBoolean();
         return work.run(failure -> position(failure, isSet.get()), () -> {
             operations.changeAnew(commandFor(queue));
             isSet.set(true);
-            return second.apply(operations);
+            return operations.change(second);
         });
     }
 

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Stack;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.client.Fallback;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Operations;
@@ -36,24 +35,6 @@ final class WaitOption {
             }
             return false;
         }
-    }
-
-    /** As {@link #take(QueueCommand, Operations, boolean)}, with the records of the items if the cluster has records. */
-    Fallback.Sent<Operations.Done> takeItems(QueueCommand.TakeItems command, Operations operations, boolean asksAgain) {
-        if (asksAgain) {
-            try {
-                return operations.askAgainInEitherForm(command, true);
-            } catch (Failure failure) {
-                if (wait == null || failure.code() != ExitCode.EMPTY) {
-                    throw failure;
-                }
-            }
-        }
-        return Fallback.send(command, form -> takeAnew(form, operations));
-    }
-
-    private Operations.Done takeAnew(QueueCommand command, Operations operations) {
-        return wait == null ? operations.change(command) : operations.takeWaiting(command, wait);
     }
 
     /**

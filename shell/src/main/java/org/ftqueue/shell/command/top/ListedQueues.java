@@ -12,14 +12,13 @@ import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
 
 /**
- * One page of a listing, as much as the node tells.
+ * One page of a listing.
  *
  * @param lastId as in {@link QueuePage}
  */
 record ListedQueues(List<Queue> queues, int lastId, boolean more) {
 
-    /** @param held empty where the node is of the first release */
-    record Queue(QueueSummary summary, Optional<Held> held, long deadLettered) {}
+    record Queue(QueueSummary summary, Held held, long deadLettered) {}
 
     /**
      * What else there is to a queue than its ready items.
@@ -37,22 +36,11 @@ record ListedQueues(List<Queue> queues, int lastId, boolean more) {
             Map<String, OptionalLong> times,
             Optional<Diagnosis> diagnosis) {}
 
-    static ListedQueues of(QueuePage page) {
-        return new ListedQueues(
-                page.queues().stream()
-                        .map(queue -> new Queue(queue, Optional.empty(), 0))
-                        .toList(),
-                page.lastId(),
-                page.more());
-    }
-
     static ListedQueues of(QueueDetails.Page page) {
         return new ListedQueues(
                 page.queues().stream()
                         .map(queue -> new Queue(
-                                queue.summary(),
-                                Optional.of(held(queue)),
-                                queue.outcomes().deadLettered()))
+                                queue.summary(), held(queue), queue.outcomes().deadLettered()))
                         .toList(),
                 page.lastId(),
                 page.more());

@@ -9,12 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand.Query;
-import org.ftqueue.api.Reason;
 import org.ftqueue.client.ClientOptions;
-import org.ftqueue.client.Fallback;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.client.Replies;
 import org.ftqueue.wire.queue.QueueOps;
 
 /**
@@ -28,12 +25,6 @@ final class Listing implements AutoCloseable {
     private final QueueTable table = new QueueTable();
     private Optional<NodeAddress> connected = Optional.empty();
     private Optional<FtqClient> client = Optional.empty();
-
-    /** Nodes of the first release do not know the question. */
-    private boolean tellsDetails;
-
-    /** Clusters below level 3 do not know the query that has outcomes. */
-    private boolean describes;
 
     private int afterId;
     private long roundStartedNanos;
@@ -70,22 +61,8 @@ final class Listing implements AutoCloseable {
 
     private ListedQueues ask() throws InterruptedException, ExecutionException, TimeoutException {
         Query.ListQueues page = new Query.ListQueues("*", afterId, Query.MAX_PAGE);
-        if (describes) {
-            Outcome outcome = ask(new Query.DescribeAll(page));
-            if (outcome instanceof Outcome.Applied applied) {
-                return ListedQueues.of(QueueOps.DESCRIBE_ALL.decodeReply(applied.reply()));
-            }
-            describes = !Fallback.isTooNew(outcome);
-        }
-        if (!describes && tellsDetails) {
-            Outcome outcome = ask(new Query.ListDetails(page));
-            if (outcome instanceof Outcome.Applied applied) {
-                return ListedQueues.of(Replies.detailsPage(applied));
-            }
-            tellsDetails = !(outcome instanceof Outcome.Rejected refusal && refusal.reason() == Reason.MALFORMED);
-        }
-        if (!tellsDetails && ask(page) instanceof Outcome.Applied applied) {
-            return ListedQueues.of(Replies.page(applied));
+        if (ask(new Query.DescribeAll(page)) instanceof Outcome.Applied applied) {
+            return ListedQueues.of(QueueOps.DESCRIBE_ALL.decodeReply(applied.reply()));
         }
         throw new TimeoutException("no page");
     }
@@ -105,8 +82,6 @@ final class Listing implements AutoCloseable {
         client = Optional.of(FtqClient.connect(
                 ClientOptions.of(List.of(node)).withDeadline(PATIENCE).withFollowLeader(false)));
         connected = Optional.of(node);
-        tellsDetails = true;
-        describes = true;
     }
 
     /** Another cluster: nothing that was seen is true of it. */

@@ -12,7 +12,6 @@ import org.ftqueue.shell.command.top.ListedQueues.Held;
  * One queue. Its rates are means since it was listed before, empty the first time.
  *
  * @param growth items more a second, negative if it shrinks; unlike the other two it also counts what is purged
- * @param held   empty if the node does not tell
  */
 record QueueRow(
         int id,
@@ -22,33 +21,32 @@ record QueueRow(
         OptionalDouble pushesPerSecond,
         OptionalDouble popsPerSecond,
         OptionalDouble growth,
-        Optional<Held> held) {
+        Held held) {
 
     double traffic() {
         return pushesPerSecond.orElse(0) + popsPerSecond.orElse(0);
     }
 
-    /** Returns empty if the node does not tell. */
     Optional<Diagnosis> diagnosis() {
-        return held.flatMap(Held::diagnosis);
+        return held.diagnosis();
     }
 
     boolean isStuck() {
         return diagnosis().filter(Diagnosis::isStuck).isPresent();
     }
 
-    /** Returns one of the outcomes; empty if the node does not tell. */
+    /** Returns one of the outcomes. */
     OptionalLong outcome(ToLongFunction<QueueOutcomes> number) {
         return held(all -> number.applyAsLong(all.outcomes()));
     }
 
     /** One number of what is held. */
     OptionalLong held(ToLongFunction<Held> number) {
-        return held.isPresent() ? OptionalLong.of(number.applyAsLong(held.get())) : OptionalLong.empty();
+        return OptionalLong.of(number.applyAsLong(held));
     }
 
     /** Returns one of {@link Held#times} by its name in JSON; empty if it is not known. */
     OptionalLong time(String name) {
-        return held.map(all -> all.times().get(name)).orElse(OptionalLong.empty());
+        return held.times().getOrDefault(name, OptionalLong.empty());
     }
 }

@@ -5,12 +5,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.FullScreen;
 import org.ftqueue.shell.interactive.Terminals;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.wire.queue.QueueOps;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -74,12 +77,24 @@ public final class TopCommand extends ShellCommand {
     protected ExitCode run(Invocation shell) {
         check();
         Top top = Invocation.checked(() -> new Top(shell.raftCluster("'top'"), interval, sort));
+        requireListing(shell);
         Optional<FullScreen> screen = screen(shell);
         try {
             return show(top, screen, shell);
         } catch (InterruptedException | InterruptedIOException enough) {
             // Ctrl-C is how watching ends, and nothing to tell.
             return ExitCode.INTERRUPTED;
+        }
+    }
+
+    /** Throws the leader's refusal if the cluster's level lacks the listing. The samples take any failure for a passing one. */
+    private static void requireListing(Invocation shell) {
+        if (shell.view()
+                .leader()
+                .filter(leader ->
+                        QueueOps.DESCRIBE_ALL.level().isAbove(leader.levels().cluster()))
+                .isPresent()) {
+            new Operations(shell).readNow(new Query.DescribeAll(new Query.ListQueues("*", 0, 1)));
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.ftqueue.api.Checkpoints;
+import org.ftqueue.client.JobRun;
 import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
@@ -20,13 +21,7 @@ import org.ftqueue.shell.environment.RunSocket;
  *
  * @param rejectOn the exit codes that make a dead letter at once
  */
-record ItemProgram(
-        Program program,
-        OutputUse use,
-        Set<Integer> rejectOn,
-        QueueLabels labels,
-        WorkReport report,
-        StopSignals signals)
+record ItemProgram(Program program, OutputUse use, Set<Integer> rejectOn, WorkReport report, StopSignals signals)
         implements WorkHandler {
 
     /**
@@ -121,7 +116,7 @@ record ItemProgram(
                 item.id(),
                 item.idempotencyKey(),
                 item.deliveries(),
-                labels.of(item),
+                JobRun.of(item).queue(),
                 item.group(),
                 item.batch(),
                 item.attributes());

@@ -29,7 +29,6 @@ final class ItemVariables {
      * Returns the variables. An attribute has its name as written and in upper case, both with {@code _} for {@code .} and {@code -}.
      * Where names collide, the one that needs the least change wins, and then the first in ASCII order.
      *
-     * @param queue empty if the label is not known
      * @param group empty if the item has none
      * @param batch empty unless the item is a member of a batch that has not ended
      */
@@ -37,7 +36,7 @@ final class ItemVariables {
             ItemId id,
             String idempotencyKey,
             int deliveries,
-            Optional<Label> queue,
+            Label queue,
             Optional<Label> group,
             Optional<Label> batch,
             Map<String, String> attributes) {
@@ -45,7 +44,7 @@ final class ItemVariables {
         variables.put("FTQ_ITEM", id.toString());
         variables.put("FTQ_IDEMPOTENCY_KEY", idempotencyKey);
         variables.put("FTQ_DELIVERY", Integer.toString(deliveries));
-        queue.ifPresent(label -> variables.put(QUEUE, withoutNul(label.toString())));
+        variables.put(QUEUE, withoutNul(queue.toString()));
         group.ifPresent(name -> variables.put(GROUP, withoutNul(name.toString())));
         batch.ifPresent(name -> variables.put(BATCH, withoutNul(name.toString())));
         TraceHeaders.of(attributes).forEach((name, value) -> variables.put(name.toUpperCase(Locale.ROOT), value));

@@ -1,7 +1,5 @@
 package org.ftqueue.shell.command.work;
 
-import java.util.Optional;
-import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.RemoteWork.AttemptFailure;
@@ -10,13 +8,12 @@ import org.ftqueue.client.WorkItem;
 import org.ftqueue.shell.command.work.route.RouteHost;
 
 /** Gives the worker of a route the options and the output of {@code ftq work}. */
-record RouteCommand(OutputUse use, QueueLabels labels, WorkReport report) implements RouteHost {
+record RouteCommand(OutputUse use, WorkReport report) implements RouteHost {
     @Override
-    public Optional<Label> begin(WorkItem item) throws InterruptedException {
+    public void begin(WorkItem item) throws InterruptedException {
         // Unread lines must not pile up.
         report.awaitWritten();
         report.started(item);
-        return labels.of(item);
     }
 
     @Override

@@ -224,21 +224,18 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
                 throw Failure.usage("--reject-on takes exit codes from 1 to " + HIGHEST_EXIT_CODE + ", not " + code);
             }
         }
-        Map<Integer, Label> byId = new HashMap<>();
+
         Stream.concat(labels.stream().map(Label::of), Stream.ofNullable(to))
-                .forEach(label -> byId.put(requireQueue(label, shell), label));
-        if (keepOutput) {
-            new Operations(shell).neededLevel().requireResults("--keep-output");
-        }
+                .forEach(label -> requireQueue(label, shell));
         if (route.isPresent()) {
-            return post(options, route.get(), new QueueLabels(byId), shell);
+            return post(options, route.get(), shell);
         }
         try (Program program = Program.of(
                 words.subList(labels.size(), words.size()),
                 secrets(shell),
                 TemporaryCluster.of(shell),
                 shell.environment())) {
-            return work(options, program, new QueueLabels(byId), shell);
+            return work(options, program, shell);
         }
     }
 
@@ -300,33 +297,29 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
     }
 
     /** Otherwise the worker would give items back for ever. */
-    private static int requireQueue(Label label, Invocation shell) {
-        long id = new Operations(shell).readNow(new Query.Id(label)).number();
-        if (id < 0) {
+    private static void requireQueue(Label label, Invocation shell) {
+        if (new Operations(shell).readNow(new Query.Id(label)).number() < 0) {
             throw new Failure(
                     ExitCode.REJECTED,
                     "no queue has the label '" + label + "'; 'ftq queue create " + ShellWord.operands(label)
                             + "' makes one");
         }
-        return (int) id;
     }
 
-    private ExitCode work(WorkOptions options, Program program, QueueLabels labels, Invocation shell)
-            throws InterruptedException {
+    private ExitCode work(WorkOptions options, Program program, Invocation shell) throws InterruptedException {
         FtqClient client = client(shell);
         try (StopSignals signals = new StopSignals();
-                WorkReport report = new WorkReport(shell.output(), shell.statusLine(), labels, false)) {
-            WorkHandler handler = new ItemProgram(program, outputUse(), Set.copyOf(rejectOn), labels, report, signals);
+                WorkReport report = new WorkReport(shell.output(), shell.statusLine(), false)) {
+            WorkHandler handler = new ItemProgram(program, outputUse(), Set.copyOf(rejectOn), report, signals);
             return awaitEnd(client.work(options, handler, report), report, signals);
         }
     }
 
-    private ExitCode post(WorkOptions options, RouteAddress address, QueueLabels labels, Invocation shell)
-            throws InterruptedException {
+    private ExitCode post(WorkOptions options, RouteAddress address, Invocation shell) throws InterruptedException {
         FtqClient client = client(shell);
         try (StopSignals signals = new StopSignals();
-                WorkReport report = new WorkReport(shell.output(), shell.statusLine(), labels, true);
-                RouteWorker route = new RouteWorker(address, options, new RouteCommand(outputUse(), labels, report))) {
+                WorkReport report = new WorkReport(shell.output(), shell.statusLine(), true);
+                RouteWorker route = new RouteWorker(address, options, new RouteCommand(outputUse(), report))) {
             if (route.awaitApplication(signals.first())) {
                 return awaitEnd(route.start(client, report), report, signals);
             }

@@ -33,7 +33,7 @@ final class WorkReport implements WorkListener, AutoCloseable {
     private final Output output;
     private final ErrorLines errors;
     private final Optional<StatusLine> status;
-    private final QueueLabels labels;
+
     private final boolean posts;
     private final Printer out = Printer.start("work-output", this::unwritten);
     private final Printer err = Printer.start("work-errors", this::unwritten);
@@ -69,12 +69,11 @@ final class WorkReport implements WorkListener, AutoCloseable {
      * @param status where somebody watches
      * @param posts whether jobs go to a route, whose requests cannot be terminated
      */
-    WorkReport(Output output, Optional<StatusLine> status, QueueLabels labels, boolean posts) {
+    WorkReport(Output output, Optional<StatusLine> status, boolean posts) {
         this.posts = posts;
         this.output = output;
         this.errors = new ErrorLines(output.err());
         this.status = status;
-        this.labels = labels;
     }
 
     /** Completes when the output cannot be written, usually because its reader has gone. */
@@ -321,7 +320,7 @@ final class WorkReport implements WorkListener, AutoCloseable {
                 Field.onlyData("reason", end.why().map(WorkReport::reason)),
                 Field.onlyData("delayMillis", end.delay().map(Duration::toMillis)),
                 Field.onlyData("id", item.id()),
-                Field.onlyData("queue", labels.of(item)),
+                Field.onlyData("queue", JobRun.of(item).queue()),
                 Field.onlyData("counted", end.counted()),
                 Field.onlyData("deadLetters", end.deadLetters()),
                 Field.onlyJson("idempotencyKey", item.idempotencyKey()));

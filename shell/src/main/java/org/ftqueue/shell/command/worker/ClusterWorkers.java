@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.NodeProbe;
 import org.ftqueue.shell.environment.ClusterView;
@@ -40,11 +39,8 @@ record ClusterWorkers(List<Row> rows, List<String> gaps) {
         Map<String, String> missing = new LinkedHashMap<>();
         Map<String, CompletableFuture<WorkerList>> asked = new LinkedHashMap<>();
         for (ClusterView.Member member : view.members()) {
-            Optional<String> version = member.status().map(NodeStatus::version);
-            if (version.isEmpty()) {
+            if (member.status().isEmpty()) {
                 missing.put(member.name(), "it does not answer");
-            } else if (version.get().matches("0\\.[0-8]\\..*")) {
-                missing.put(member.name(), "it runs " + version.get() + ", and the list needs 0.9.0");
             } else {
                 asked.put(member.name(), NodeProbe.workers(member.address(), queue, shell.deadline()));
             }

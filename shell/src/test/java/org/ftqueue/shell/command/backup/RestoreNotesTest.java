@@ -18,7 +18,6 @@ class RestoreNotesTest {
             assertThat(RestoreNotes.of(backup.state(), true, weekLater))
                     .anyMatch(line -> line.contains("new idempotency keys"))
                     .anyMatch(line -> line.contains("if you push it again"))
-                    .anyMatch(line -> line.contains("run 'ftq cluster upgrade' before"))
                     .noneMatch(line -> line.contains("forgets"));
             assertThat(RestoreNotes.of(backup.state(), true, weekLater.plusSeconds(1)))
                     .anyMatch(line -> line.contains("'once' forgets an effect after 7 days"));

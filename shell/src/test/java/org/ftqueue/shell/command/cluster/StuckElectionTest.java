@@ -45,12 +45,10 @@ class StuckElectionTest {
     }
 
     @Test
-    void aMissedAdditionBlocksOnlyWithTlsOrAnEarlierVersion() {
+    void aMissedAdditionBlocksOnlyWithTls() {
         assertThat(StuckElection.explain(missed(CURRENT), false, false)).isEmpty();
         assertThat(StuckElection.explain(missed(CURRENT), false, true).orElseThrow())
                 .contains("'touch admit-n4' in the data directory of n2");
-        assertThat(StuckElection.explain(missed(Level.THIRD), false, false).orElseThrow())
-                .contains("FTQueue 0.3.0", "upgrade n2");
     }
 
     private static ClusterView missed(Level version) {

@@ -51,10 +51,4 @@ class StuckQueueCountTest {
         assertThat(line(1, STUCK, STUCK)).contains("at least 1 queue is stuck; 'ftq doctor' says why");
         assertThat(line(0, STUCK)).isEmpty();
     }
-
-    @Test
-    void anEarlierReleaseIsAskedForOnePage() {
-        assertThat(line(2, queue(Optional.empty()), queue(Optional.empty()))).isEmpty();
-        assertThat(asked).containsExactly(0);
-    }
 }

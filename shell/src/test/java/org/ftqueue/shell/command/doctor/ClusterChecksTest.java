@@ -52,10 +52,11 @@ class ClusterChecksTest {
     }
 
     @Test
-    void belowLevel3ABacklogIsSaidToNeedHeap() {
+    void aLowerLevelIsSaidToHoldWorkersBack() {
         ClusterView view = Views.of(member(Node.of(1).leads().levels(new NodeLevels(Level.SECOND, Level.THIRD))));
         assertThat(only(new LevelCheck(() -> view)).finding())
-                .isEqualTo("at level 2, and every node supports 3; until then a backlog must fit in the heap");
+                .isEqualTo(
+                        "at level 2, and every node supports 3; workers of this version wait, and jobs are not checked");
     }
 
     @Test

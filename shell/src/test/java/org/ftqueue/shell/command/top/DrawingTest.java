@@ -43,8 +43,8 @@ class DrawingTest {
                         OptionalDouble.of(i % 5 * 100),
                         OptionalDouble.of(i % 3 * 2.5),
                         OptionalDouble.of(i % 5 * 100 - i % 3 * 2.5),
-                        Optional.of(new ListedQueues.Held(
-                                i % 4, i % 2, 0, 2_500L * i, i % 3, QueueOutcomes.NONE, Map.of(), Optional.empty()))))
+                        new ListedQueues.Held(
+                                i % 4, i % 2, 0, 2_500L * i, i % 3, QueueOutcomes.NONE, Map.of(), Optional.empty())))
                 .toList();
     }
 
@@ -108,7 +108,7 @@ class DrawingTest {
         Diagnosis paused = new Diagnosis("paused", false, Diagnosis.STUCK_MILLIS, "", "");
         OptionalDouble none = OptionalDouble.of(0);
         var held = new ListedQueues.Held(0, 0, 0, 0, 0, QueueOutcomes.NONE, Map.of(), Optional.of(paused));
-        QueueRow stuck = new QueueRow(99, "stuck", 1, 1, none, none, none, Optional.of(held));
+        QueueRow stuck = new QueueRow(99, "stuck", 1, 1, none, none, none, held);
 
         assertThat(OVERVIEW.rows()).allMatch(other -> Sort.BUSY.order().compare(stuck, other) < 0);
     }

@@ -2,11 +2,13 @@ package org.ftqueue.shell.command.top;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.QueuePage;
+import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.Views;
@@ -14,6 +16,9 @@ import org.ftqueue.shell.environment.Views.Node;
 
 /** A cluster that never was, of nodes n1, n2 …, each with the index it has applied; -1 is a node that is silent. */
 final class Looks {
+    static final ListedQueues.Held NOTHING_HELD =
+            new ListedQueues.Held(0, 0, 0, 0, 0, QueueOutcomes.NONE, Map.of(), Optional.empty());
+
     static final long PID = 4_000;
 
     private Looks() {}
@@ -50,18 +55,22 @@ final class Looks {
                 OptionalDouble.of(pushes),
                 OptionalDouble.of(pops),
                 OptionalDouble.of(growth),
-                Optional.empty());
+                NOTHING_HELD);
     }
 
     /** The same when it is listed for the first time. */
     static QueueRow row(int id, String label, long size) {
         OptionalDouble none = OptionalDouble.empty();
-        return new QueueRow(id, label, size, 10 * size, none, none, none, Optional.empty());
+        return new QueueRow(id, label, size, 10 * size, none, none, none, NOTHING_HELD);
     }
 
     static ListedQueues page(boolean more, QueueSummary... queues) {
-        return ListedQueues.of(
-                new QueuePage(List.of(queues), queues.length == 0 ? 0 : queues[queues.length - 1].id(), more));
+        return new ListedQueues(
+                Stream.of(queues)
+                        .map(queue -> new ListedQueues.Queue(queue, NOTHING_HELD, 0))
+                        .toList(),
+                queues.length == 0 ? 0 : queues[queues.length - 1].id(),
+                more);
     }
 
     static QueueSummary queue(int id, String label, long size, long pushed, long popped) {

@@ -5,7 +5,6 @@ import static org.ftqueue.shell.command.top.Looks.page;
 import static org.ftqueue.shell.command.top.Looks.queue;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -70,7 +69,7 @@ class QueueTableTest {
     @Test
     void deadLetteringIsNoPop() {
         table.observe(0, page(false, queue(1, "a", 10, 10, 0)), second(0));
-        ListedQueues.Queue later = new ListedQueues.Queue(queue(1, "a", 0, 10, 10), Optional.empty(), 7);
+        ListedQueues.Queue later = new ListedQueues.Queue(queue(1, "a", 0, 10, 10), Looks.NOTHING_HELD, 7);
         table.observe(0, new ListedQueues(List.of(later), 1, false), second(1));
         assertThat(table.rows().get(0).popsPerSecond()).hasValue(3);
     }

@@ -16,7 +16,7 @@ class ItemVariablesTest {
                 new ItemId(3, 7, 0),
                 "3-7@5",
                 2,
-                Optional.of(Label.of("a\0b")),
+                Label.of("a\0b"),
                 Optional.of(Label.of("$g\0")),
                 Optional.of(Label.of("b\0")),
                 attributes);
@@ -50,11 +50,11 @@ class ItemVariablesTest {
                         new ItemId(3, 7, 0),
                         "3-7@5",
                         1,
-                        Optional.empty(),
+                        Label.of("jobs"),
                         Optional.empty(),
                         Optional.empty(),
                         Map.of()))
-                .containsOnlyKeys("FTQ_ITEM", "FTQ_IDEMPOTENCY_KEY", "FTQ_DELIVERY");
+                .containsOnlyKeys("FTQ_ITEM", "FTQ_IDEMPOTENCY_KEY", "FTQ_DELIVERY", "FTQ_QUEUE");
         assertThat(ItemVariables.isOfAnItem("FTQ_GROUP")).isTrue();
         assertThat(ItemVariables.isOfAnItem("FTQ_BATCH")).isTrue();
     }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.ftqueue.api.JobCommand.Repair;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.records.Job;
@@ -46,9 +45,6 @@ final class RepairImport {
         }
         Failure.refuseDirectory(plan.file());
         Import.idOfQueue(plan, work.operations());
-        if (!shell.cluster().isGroup()) {
-            work.operations().requireLevel("--retry", Level.SEVENTH);
-        }
         QueueRef queue = QueueRef.of(plan.queue());
         RepairSteps steps = new RepairSteps(queue, fromStart, shell, work.operations());
         long records = work.run(steps::position, () -> {

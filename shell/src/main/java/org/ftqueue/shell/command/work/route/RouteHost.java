@@ -1,14 +1,12 @@
 package org.ftqueue.shell.command.work.route;
 
-import java.util.Optional;
-import org.ftqueue.api.Label;
 import org.ftqueue.client.RemoteWork.AttemptFailure;
 import org.ftqueue.client.WorkItem;
 
 /** The command around a {@link RouteWorker}. Called on several threads at once. */
 public interface RouteHost {
-    /** Notes the start of a delivery, and returns the label of its queue if that is known. May block. */
-    Optional<Label> begin(WorkItem item) throws InterruptedException;
+    /** Notes the start of a delivery. May block. */
+    void begin(WorkItem item) throws InterruptedException;
 
     /** Adds the route's result to the item's acknowledgement. */
     void addResult(WorkItem item, byte[] result) throws AttemptFailure;

@@ -14,9 +14,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.Label;
+import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkItem;
 
 /** Writes the request for a job, and takes answers apart. Numbers keep their digits. Thread-safe. */
@@ -36,12 +36,12 @@ final class RouteJson {
 
     private RouteJson() {}
 
-    static byte[] request(WorkItem item, Optional<Label> queue, Instant deadline) {
+    static byte[] request(WorkItem item, Instant deadline) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator json = FACTORY.createGenerator(bytes)) {
             json.writeStartObject();
             json.writeStringField("id", item.id().toString());
-            json.writeStringField("queue", queue.map(Label::toString).orElse(null));
+            json.writeStringField("queue", JobRun.of(item).queue().toString());
             String text = new String(item.bytes(), StandardCharsets.UTF_8);
             if (Arrays.equals(text.getBytes(StandardCharsets.UTF_8), item.bytes())) {
                 json.writeStringField("item", text);

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import org.ftqueue.api.Label;
 import org.ftqueue.client.RemoteWork;
 import org.ftqueue.client.RemoteWork.AttemptFailure;
 import org.ftqueue.client.RemoteWork.Blame;
@@ -59,7 +58,7 @@ final class RouteRequests implements AutoCloseable {
      *
      * @throws InterruptedException only if nothing was sent
      */
-    RouteAnswer post(WorkItem item, Optional<Label> queue) throws AttemptFailure, InterruptedException {
+    RouteAnswer post(WorkItem item) throws AttemptFailure, InterruptedException {
         if (turns.crashedAlone(item) && availability.wasAwaySince(System.nanoTime() - HEAD_START.toNanos())) {
             throw new AttemptFailure(
                     "it may have crashed the application, so other jobs run first",
@@ -84,7 +83,7 @@ final class RouteRequests implements AutoCloseable {
                 }
                 alone = turn.isAlone();
                 startNanos = System.nanoTime();
-                exchange = send(item, queue);
+                exchange = send(item);
             } finally {
                 capacity.leave();
             }
@@ -97,8 +96,8 @@ final class RouteRequests implements AutoCloseable {
         return exchange.answer().get();
     }
 
-    private Exchange send(WorkItem item, Optional<Label> queue) {
-        byte[] request = RouteJson.request(item, queue, Instant.now().plus(limit));
+    private Exchange send(WorkItem item) {
+        byte[] request = RouteJson.request(item, Instant.now().plus(limit));
         Future<?> deadline = client.after(limit, () -> {
             remarkStillRunning(item, timeout());
             availability.doubt();

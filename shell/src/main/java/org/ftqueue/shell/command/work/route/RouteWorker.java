@@ -71,10 +71,10 @@ public final class RouteWorker implements AutoCloseable {
 
     private void handle(WorkItem item) throws AttemptFailure {
         try {
-            Optional<Label> queue = host.begin(item);
+            host.begin(item);
             RouteAnswer answer;
             do {
-                answer = requests.post(item, queue);
+                answer = requests.post(item);
                 apply(answer, item);
             } while (answer.outcome() == RouteAnswer.Outcome.CONTINUE);
         } catch (InterruptedException unsent) {

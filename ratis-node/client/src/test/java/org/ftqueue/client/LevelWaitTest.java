@@ -1,0 +1,82 @@
+package org.ftqueue.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Position;
+import org.ftqueue.api.Reason;
+import org.ftqueue.wire.ClientFrame;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A worker at a node whose cluster is below the newest level. */
+class LevelWaitTest {
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
+    private final AtomicInteger questions = new AtomicInteger();
+    private FakeNode node;
+    private FtqClient client;
+
+    @BeforeEach
+    void start() throws IOException {
+        Outcome empty = Outcome.rejected(new Position(9, 0), Reason.QUEUE_EMPTY, "queue 'jobs' is empty");
+        node = new FakeNode(Optional.empty(), (count, request) -> Optional.of(empty));
+        node.beAtLevel(Level.SEVENTH);
+        node.override(frame -> {
+            if (frame instanceof ClientFrame.AskStatus) {
+                questions.incrementAndGet();
+            }
+            return Optional.empty();
+        });
+        client = FtqClient.connect(ClientOptions.of(List.of(node.address())));
+    }
+
+    @AfterEach
+    void stop() {
+        client.abort();
+        node.close();
+    }
+
+    /** Returns a worker that has had two answers. */
+    private Worker waitingWorker() {
+        Worker worker = client.work(WorkOptions.of("jobs").withUntilEmpty(), item -> {}, new WorkListener() {
+            @Override
+            public void leftInQueue(String why) {
+                warnings.add(why);
+            }
+        });
+        Awaitility.await().until(() -> questions.get() > 2);
+        assertThat(node.received()).isEmpty();
+        assertThat(worker.ended()).isNotDone();
+        return worker;
+    }
+
+    @Test
+    void itSaysSoOnceAndTakesAfterTheRaise() {
+        Worker worker = waitingWorker();
+        node.beAtLevel(Level.NEWEST);
+        worker.ended().join();
+
+        assertThat(node.received()).isNotEmpty();
+        assertThat(warnings)
+                .containsExactly(
+                        "this worker needs level " + Level.NEWEST.number()
+                                + ", and the cluster is at level 7; it takes no job until 'ftq cluster upgrade' raises the level");
+    }
+
+    @Test
+    void aNodeThatStillReplaysItsLogCausesNoWarningAndDelaysNoStop() {
+        node.beInState("starting");
+        waitingWorker().close();
+
+        assertThat(warnings).isEmpty();
+        assertThat(node.received()).isEmpty();
+    }
+}
