@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.QueueDetails;
@@ -20,7 +19,6 @@ import org.ftqueue.api.QueueOverview.Others;
 import org.ftqueue.api.QueueOverview.Ranked;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueSpace;
-import org.ftqueue.api.RecentOutcomes;
 import org.ftqueue.edge.http.JsonText;
 import org.ftqueue.edge.http.QueueJson;
 import org.ftqueue.observe.Health;
@@ -164,7 +162,7 @@ final class ConsoleJson {
         QueueJson.counts(json, others.ready(), others.leased(), others.delayed(), others.dead());
         json.writeNumberField("oldestReadyMillis", others.oldestReadyMillis());
         json.writeNumberField("waiting", others.waiting());
-        failureRatio(others.recent());
+        json.writeNumberField("failureRatio", others.recent().failureRatio());
         json.writeEndObject();
     }
 
@@ -173,7 +171,7 @@ final class ConsoleJson {
         QueueSummary queue = details.summary();
         json.writeStartObject();
         QueueJson.fields(json, details, ranked.forDeadLetters());
-        failureRatio(ranked.recent());
+        json.writeNumberField("failureRatio", ranked.recent().failureRatio());
         json.writeStringField("topCommand", command("top", "--id " + queue.id()));
         json.writeStringField("itemsCommand", command("items", words(queue.label())));
         Optional<Label> deadLetters = QueueJson.deadLetters(details);
@@ -182,13 +180,6 @@ final class ConsoleJson {
             json.writeStringField("retryCommand", command("retry", "--all " + words(queue.label())));
         }
         json.writeEndObject();
-    }
-
-    /** Below level 4 a queue counts no failures, and 0 would look healthy. */
-    private void failureRatio(RecentOutcomes recent) throws IOException {
-        if (node.levels().cluster().isAtLeast(Level.FOURTH)) {
-            json.writeNumberField("failureRatio", recent.failureRatio());
-        }
     }
 
     private static String words(Label... labels) {

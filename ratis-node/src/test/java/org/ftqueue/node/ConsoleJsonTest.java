@@ -95,7 +95,7 @@ class ConsoleJsonTest {
                                 + "\"acknowledged\":0,\"failed\":0,\"deadLettered\":0,\"dropped\":0,\"done\":0,\"doneEvicted\":0,"
                                 + "\"cancelled\":0,\"waitP50Millis\":null,\"waitP95Millis\":null,\"waitP99Millis\":null,"
                                 + "\"runP50Millis\":null,\"runP95Millis\":null,\"runP99Millis\":null,\"drainMillis\":null,\"recentAttempts\":0,"
-                                + "\"deadLetters\":\"<img src=x onerror=alert(1)>.dead\",\"maxDeliveries\":20,"
+                                + "\"deadLetters\":\"<img src=x onerror=alert(1)>.dead\",\"maxDeliveries\":20,\"failureRatio\":0.0,"
                                 + "\"topCommand\":\"ftq queue top --connect h:7201 --id 3\","
                                 + "\"itemsCommand\":\"ftq queue items --connect h:7201 '<img src=x onerror=alert(1)>'\","
                                 + "\"moveCommand\":\"ftq queue move --connect h:7201 '<img src=x onerror=alert(1)>.dead'"

@@ -19,6 +19,7 @@ import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
@@ -41,7 +42,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -552,59 +552,25 @@ class ConsoleIT {
         page.assertFitsEveryWindow("result");
     }
 
-    /** Tells the page another level. {@code ItemPagesTest} has the node's side at each level. */
-    private static void pretendLevel(int level) throws Exception {
+    /** Tells the page another level. {@code ItemPagesTest} has the node's refusals. */
+    @Test
+    void aNoticeNamesTheUpgradeUntilTheLevelIsRaised() throws Exception {
+        create("old");
+        page.open(address + token);
         page.run("""
                 window.realFetch = fetch;
                 window.fetch = async (target, options) => {
                   const answer = await realFetch(target, options);
-                  return target.startsWith('console.json') ? Response.json({ ...await answer.json(), level: %d }) : answer;
+                  return target.startsWith('console.json') ? Response.json({ ...await answer.json(), level: 5 }) : answer;
                 };
-                """.formatted(level));
-    }
+                """);
 
-    @Test
-    void atLevel3ItemsAreShownAndBatchesAndDoneItemsNameTheUpgrade() throws Exception {
-        ItemId id = push(create("third"), PushOptions.NONE, mails(1)).get(0);
-        page.open(address + token + "&queue=third&state=done");
-        pretendLevel(3);
-
-        page.await(LIST_NEWS, "needs level 4");
-        page.click("Overview");
-        page.await("#figures", "Bytes");
-        assertThat(page.texts("#states a, #outcomes, #keep-form"))
-                .containsExactly("Overview", "All", "Ready", "Leased", "Delayed", "Dead");
-        page.click(id.toString());
-        page.await("#body", "user0");
-        page.click("Batches");
-        page.await("#batches-news", "Batches need level 4");
-    }
-
-    @Test
-    @Tag("full")
-    void belowLevel3TheFirstDeadLetterIsMovedOrDeletedAndTheRestNamesTheUpgrade() throws Exception {
-        QueueRef old = create("old");
-        push(old, PushOptions.NONE, List.of(Item.of(MARKUP), Item.of("second")));
-        fail(old, 2, "w", "");
-        page.open(address + token + "&view=workers");
-        pretendLevel(2);
-
-        page.await("#workers-news", "ftq cluster upgrade");
-        page.click("Queues");
-        page.click("old");
-        page.await(".upgrade", "ftq cluster upgrade");
-        page.click("Show the first dead letter");
-        page.await("#dead-text", MARKUP);
-        assertThat(page.texts("#pause, #states")).isEmpty();
-        page.assertFitsEveryWindow("level-2");
-        page.click("Move it back");
-        page.await("#dead-text", "second");
-        page.click("Delete it");
-        page.await("#dead-news", "Deleted. queue");
-        assertThat(page.run("return document.activeElement.id;")).isEqualTo("dead-look");
+        assertThat(page.await("#upgrade", "ftq cluster upgrade")).contains("level 5");
+        page.await("#queues", "old");
+        page.assertFitsEveryWindow("lower-level");
 
         page.run("window.fetch = realFetch;");
-        page.await(LIST_NEWS, "1 item,");
-        assertThat(client.pop(old, 2).join()).extracting(Item::text).containsExactly(MARKUP);
+        page.await("#standing", "level\u00a0" + Level.NEWEST.number());
+        assertThat(page.texts("#upgrade")).isEmpty();
     }
 }

@@ -371,7 +371,7 @@ class ConsoleJobsIT {
     }
 
     @Test
-    void namesNeedTheTokenAndTheAnswersOfAnEarlierVersionAreShown() throws Exception {
+    void namesNeedTheToken() throws Exception {
         fail(start(create("private"), "secret_task", 1), GiveBack.How.REJECT, i -> "secret reason");
         page.open(address + "#token=ftqtoken_00&queue=private");
 
@@ -380,19 +380,8 @@ class ConsoleJobsIT {
         assertThat((String) page.run("return document.body.innerText + await (await fetch('console.json')).text();"))
                 .doesNotContain("secret");
 
-        page.run("""
-                const realFetch = fetch;
-                const earlier = (name, value) => /^(wait|run)P|^(drainMillis|recentAttempts|tasks?|workers|steps|checkpoints|cancelled)$/.test(name)
-                  ? undefined : name === 'level' ? 5 : value;
-                window.fetch = async (target, options) => {
-                  const answer = await realFetch(target.replace(/^fail/, 'unknown'), options);
-                  return answer.ok ? Response.json(JSON.parse(await answer.text(), earlier)) : answer;
-                };
-                """);
         page.enter("#secret", token);
-        page.await("#headline", "Run time, p95–");
-        page.await("#brief-news", "runs an earlier version");
-        page.await("#items code", "secret_task");
+        page.await("#items .task", "secret_task");
         assertThat(page.await("main", "")).doesNotContain("NaN", "undefined");
     }
 }

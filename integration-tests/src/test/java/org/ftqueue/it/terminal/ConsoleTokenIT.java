@@ -13,8 +13,10 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
+import org.ftqueue.api.Item;
 import org.ftqueue.edge.http.ConsoleToken;
 import org.ftqueue.it.process.SharedCluster;
 import org.junit.jupiter.api.Test;
@@ -39,7 +41,7 @@ class ConsoleTokenIT {
                 ftq.done("console", "--config", file, "--id", "n1").strip().split("\t", -1)[1]);
         String token = console.getFragment().replace("token=", "");
 
-        assertThat(item(console, token).body()).endsWith("\nprivate");
+        assertThat(item(console, token).body()).contains(Base64.getEncoder().encodeToString(Item.of("private")));
         assertThat(item(console, token + "0").statusCode()).isEqualTo(401);
 
         Path dump = DESK.home().resolve("dump.zip");
@@ -56,7 +58,7 @@ class ConsoleTokenIT {
     }
 
     private static HttpResponse<String> item(URI console, String token) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(console.resolve("/item?queue=payroll"))
+        HttpRequest request = HttpRequest.newBuilder(console.resolve("/items?queue=payroll"))
                 .header("FTQueue-Console", "yes")
                 .header("Authorization", "Bearer " + token)
                 .build();

@@ -6,7 +6,6 @@ import java.util.function.Function;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
@@ -23,7 +22,6 @@ import org.ftqueue.wire.queue.QueueOps;
 final class ConsoleCall {
     private final HttpRequest request;
     private final NodeDirectory node;
-    private final Level level;
     private final RequestRouter router;
     private final Origin origin;
     private final EventThread thread;
@@ -44,7 +42,6 @@ final class ConsoleCall {
             Consumer<Page> answer) {
         this.request = request;
         this.node = node;
-        this.level = node.levels().cluster();
         this.router = router;
         this.origin = origin;
         this.thread = thread;
@@ -66,16 +63,6 @@ final class ConsoleCall {
 
     EventThread thread() {
         return thread;
-    }
-
-    /** Returns whether the cluster is at level 7 or above. */
-    boolean hasRepairs() {
-        return level.isAtLeast(Level.SEVENTH);
-    }
-
-    /** Returns whether the cluster is at level 3 or above. */
-    boolean hasItemRecords() {
-        return level.isAbove(Level.SECOND);
     }
 
     /**

@@ -62,7 +62,7 @@ final class FailurePages {
         });
     }
 
-    /** Lists the ids of the jobs of one page that were counted for a cause, their reasons, and from level 7 on how they were seen. */
+    /** Lists the ids of the jobs of one page that were counted for a cause, their reasons, and how they were seen. */
     static void ids(ConsoleCall call) {
         FailureSelection selection = new FailureSelection(
                 source(call),
@@ -75,9 +75,7 @@ final class FailurePages {
                     List<QueuedItem> jobs =
                             page.items().stream().filter(selection::has).toList();
                     writeTexts(json, "ids", jobs.stream().map(QueuedItem::id).toList());
-                    if (call.hasRepairs()) {
-                        writeTexts(json, "seen", jobs.stream().map(SeenJob::of).toList());
-                    }
+                    writeTexts(json, "seen", jobs.stream().map(SeenJob::of).toList());
                     writeReasons(json, jobs);
                     JsonText.optional(json, "next", page.next());
                 }));

@@ -16,17 +16,13 @@ import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
-import org.ftqueue.api.QueueRef;
 import org.ftqueue.text.Durations;
 import org.ftqueue.wire.TaskName;
 import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.Op;
 import org.ftqueue.wire.queue.QueueOps;
 
-/**
- * The paths that need a token or an access key. Apart from those of {@link FirstItem}, each is one query or one command, so a refused
- * request changes nothing.
- */
+/** The paths that need a token or an access key. Each is one query or one command, so a refused request changes nothing. */
 final class ItemPages {
     /** Most bytes that are shown of one item. */
     static final int MOST_BYTES = 65_536;
@@ -46,7 +42,7 @@ final class ItemPages {
             get("/queue", ItemPages::queue),
             get("/queues", ItemPages::queues),
             get("/items", call -> items(call, Optional.empty())),
-            // A path of its own, since an older node behind the same proxy would ignore the parameter.
+            // A path of its own, since a node of 0.9.0 behind the same proxy would ignore the parameter.
             get("/group-items", call -> items(call, Optional.of(GroupPages.group(call)))),
             post("/pause-group", GroupPages::pause),
             post("/resume-group", GroupPages::resume),
@@ -73,11 +69,7 @@ final class ItemPages {
             get("/failed-items", FailurePages::jobs),
             get("/failed-ids", FailurePages::ids),
             post("/pause", call -> change(call, new QueueCommand.Pause(call.queue("queue")))),
-            post("/resume", call -> change(call, new QueueCommand.Resume(call.queue("queue")))),
-            get("/item", FirstItem::show),
-            post("/delete-item", FirstItem::delete),
-            post("/move-item", FirstItem::move),
-            post("/move-items", FirstItem::moveMany));
+            post("/resume", call -> change(call, new QueueCommand.Resume(call.queue("queue")))));
 
     private ItemPages() {}
 
@@ -114,12 +106,7 @@ final class ItemPages {
     // ---- queues, also those beyond the hundred of /console.json
 
     private static void queue(ConsoleCall call) {
-        QueueRef queue = call.queue("queue");
-        if (call.hasItemRecords()) {
-            read(call, QueueOps.DESCRIBE, new Query.Describe(queue), QueueJson::of);
-        } else {
-            read(call, QueueOps.DETAILS, new Query.Details(queue), QueueJson::of);
-        }
+        read(call, QueueOps.DESCRIBE, new Query.Describe(call.queue("queue")), QueueJson::of);
     }
 
     private static void queues(ConsoleCall call) {
@@ -131,11 +118,7 @@ final class ItemPages {
         String quoted = match.replaceAll("[*?\\\\]", "\\\\$0");
         int afterId = call.request().number("from", 0, Integer.MAX_VALUE).orElse(0);
         Query.ListQueues list = new Query.ListQueues("*" + quoted + "*", afterId, QUEUES_PER_PAGE);
-        if (call.hasItemRecords()) {
-            read(call, QueueOps.DESCRIBE_ALL, new Query.DescribeAll(list), QueueJson::of);
-        } else {
-            read(call, QueueOps.LIST_DETAILS, new Query.ListDetails(list), QueueJson::of);
-        }
+        read(call, QueueOps.DESCRIBE_ALL, new Query.DescribeAll(list), QueueJson::of);
     }
 
     private static void keepDone(ConsoleCall call) {

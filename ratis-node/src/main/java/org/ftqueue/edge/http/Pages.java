@@ -36,7 +36,6 @@ final class Pages {
             "diagnosis",
             "failure-scan",
             "failures",
-            "first-item",
             "groups",
             "headline",
             "item",

@@ -11,7 +11,7 @@ import org.ftqueue.api.SeenJob;
 import org.ftqueue.observe.failure.FailureSource;
 import org.ftqueue.wire.queue.ItemOps;
 
-/** Answers the console's requests that change failed jobs only if they are still as the page showed them. From level 7 on. */
+/** Answers the console's requests that change failed jobs only if they are still as the page showed them. */
 final class RepairPages {
     private RepairPages() {}
 

@@ -165,9 +165,9 @@ async function* countedPages({ queue, causeId, sources }, signal) {
     let from = null;
     do {
       const page = await get('failed-ids', { queue, source, cause: causeId, lastAt, from }, signal);
-      const jobs = page.ids.slice(0, left).map((id, at) => ({ id, source, seen: page.seen?.[at] }));
+      const jobs = page.ids.slice(0, left).map((id, at) => ({ id, source, seen: page.seen[at] }));
       left -= jobs.length;
-      yield { jobs, reasons: page.reasons ?? [] };
+      yield { jobs, reasons: page.reasons };
       from = page.next;
     } while (from && left);
   }
@@ -214,12 +214,10 @@ const changeCause = (group, verb, participle, send, noun = 'job', details = () =
 
 export const retryCause = group => changeCause(group, 'Retry', 'Retried', (jobs, changed) => retryWhatFits(group.queue, jobs, changed));
 
-/** Below level 7, a job has no `seen`, and is deleted by its id. */
 export const deleteCause = group => changeCause(group, 'Permanently delete', 'Deleted', async (jobs, changed) => {
   const { queue } = group;
-  const [{ source, seen }] = jobs;
-  changed(seen ? (await post('delete-failed', { queue, source }, jobs.map(job => job.seen).join())).changed
-    : jobs.length - countOf((await post('delete-items', { queue, ids: ids(jobs) })).states, null));
+  const [{ source }] = jobs;
+  changed((await post('delete-failed', { queue, source }, jobs.map(job => job.seen).join())).changed);
 }, group.sources.retrying ? 'retrying job' : 'dead letter', differingReasons);
 
 export const setPaused = (queue, paused) => run(async () => {

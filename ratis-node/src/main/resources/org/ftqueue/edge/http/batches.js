@@ -2,7 +2,7 @@
 import { closeBatch, removeBatch } from './actions.js';
 import { href } from './address.js';
 import { cell, link } from './items.js';
-import { CONFLICT, get, reportIn, upgradeNote } from './requests.js';
+import { CONFLICT, get, reportIn } from './requests.js';
 import { $, duration, make, named, say, visibleLine, whole } from './text.js';
 
 const PAGE_BATCHES = 100;
@@ -126,17 +126,16 @@ export const batchesView = {
   element: $('batches-view'),
 
   open(place, figures, signal) {
-    shown = { place, signal, updatesLeft: figures.level < 4 ? Infinity : 1 };
+    shown = { place, signal, updatesLeft: 1 };
     STATES.forEach(([state], i) => {
       tabs[i].href = href({ view: 'batches', state, match: place.match });
       tabs[i].setAttribute('aria-current', String(!place.batch && state === (place.state ?? '')));
     });
-    $('batch-filter').hidden = figures.level < 4;
     $('batch-search').value = place.match ?? '';
     showRows([]);
     link('first-batches', place.from && href({ ...place, from: null }));
     link('next-batches', null);
-    say($('batches-news'), upgradeNote(figures, 'Batches need', 4) || 'Asking the node …');
+    say($('batches-news'), 'Asking the node …');
   },
 
   update() {

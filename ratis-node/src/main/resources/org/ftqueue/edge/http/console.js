@@ -70,14 +70,19 @@ const rejectedPushes = ({ failingSchedules, blockedBatches }) => [
   blockedBatches && { check: 'batches', text: `Blocked batches: ${whole(blockedBatches)}.`, place: { view: 'batches', state: 'blocked' } },
 ].filter(Boolean);
 
+/** A node that starts reports level 1 until it has applied its log, which needs a leader. */
+const upgradeNotice = ({ leader, level, newestLevel, version }) => !leader || level >= newestLevel ? ''
+  : `This cluster is at level ${level} of ${newestLevel}, so it refuses some lists and actions, and some figures stay at zero. `
+    + `Once every node runs ${version}, run 'ftq cluster upgrade'.`;
+
 const show = now => {
   const levelChanged = figures?.level !== now.level;
   figures = now;
   document.body.classList.remove('stale');
   say($('cluster'), visible(now.cluster));
   const leader = !now.leader ? 'no leader' : now.leader === now.node ? `${now.node} leads` : `${now.leader} leads, seen from ${now.node}`;
-  say($('standing'), `${leader} · term\u00a0${now.term} · level\u00a0${now.level} · version\u00a0${now.version}`
-    + (now.newestLevel > now.level ? ` · can do level ${now.newestLevel}` : ''));
+  say($('standing'), `${leader} · term\u00a0${now.term} · level\u00a0${now.level} · version\u00a0${now.version}`);
+  say($('upgrade'), upgradeNotice(now));
   showProblems([...now.problems, ...nearLimits(now), ...silentNodes(now), ...rejectedPushes(now)]);
   if (levelChanged) open(); else view.update?.(now);
 };

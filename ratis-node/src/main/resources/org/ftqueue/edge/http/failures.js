@@ -4,7 +4,7 @@ import { href } from './address.js';
 import { showCauses, tallyNote } from './causes.js';
 import { listingsOf, pagesOf, refusalNote, Tally } from './failure-scan.js';
 import { bodyCell, cell, link, shortReason, timeCell } from './items.js';
-import { get, listQueues, reportIn, upgradeNote } from './requests.js';
+import { get, listQueues, reportIn } from './requests.js';
 import { $, counted, make, named, say, tableBody } from './text.js';
 
 /** @typedef {import('./failure-scan.js').Listing} Listing */
@@ -139,8 +139,7 @@ export const failuresView = {
     showOrphaned([]);
     tableBody('failed-jobs').replaceChildren();
     $('failed-jobs').hidden = $('more-jobs').hidden = $('scan-part').hidden = true;
-    say($('failures-news'), upgradeNote(figures, 'This list needs', 4) || 'Asking the node …');
-    if (figures.level < 4) return;
+    say($('failures-news'), 'Asking the node …');
     listingsAt(place, figures, signal)
       .then(listings => (listsJobs ? showJobs : showByCause)(place, listings, signal))
       .catch(reportIn($('failures-news')))

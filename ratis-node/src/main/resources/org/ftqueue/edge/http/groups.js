@@ -25,28 +25,26 @@ const pauseButton = (queue, { group, heldBy }) => make('button', {
   type: 'button', className: 'change', onclick: () => setGroupPaused(queue, group, heldBy !== 'paused'),
 }, heldBy === 'paused' ? 'Resume' : 'Pause');
 
-/** Below level 6, `queue` is null, and the row has no link and no button. */
 const row = (group, [cause, isHeld], queue) => make('tr', {},
   make('th', { scope: 'row', className: 'name' },
     group.group === null ? make('span', { className: 'note' }, 'without a group')
-      : queue ? make('a', { href: href({ queue, group: group.group }) }, named(group.group)) : named(group.group)),
+      : make('a', { href: href({ queue, group: group.group }) }, named(group.group))),
   ...['ready', 'leased', 'delayed', 'priority'].map(name => cell('number', `${name} `, whole(group[name]))),
   cell('text', isHeld ? 'held by ' : '', ...cause ? [make('span', { className: isHeld ? 'badge' : 'note' }, cause)] : []),
-  cell('buttons', '', ...queue && group.group !== null ? [pauseButton(queue, group)] : []));
+  cell('buttons', '', ...group.group !== null ? [pauseButton(queue, group)] : []));
 
-const show = ({ groups, more }, queue, wanted, level) => {
+const show = ({ groups, more }, queue, wanted) => {
   const causes = groups.map(group => obstacle(group, groups, queue));
-  const label = level >= 6 ? queue.label : null;
-  patch($('groups').tBodies[0], groups.map((group, at) => keyed(JSON.stringify(group.group), row(group, causes[at], label))));
+  patch($('groups').tBodies[0], groups.map((group, at) => keyed(JSON.stringify(group.group), row(group, causes[at], queue.label))));
   $('groups').hidden = !groups.length;
   say($('groups-news'), more ? `These are the ${groups.length} largest. The search finds any other by its name.`
     : groups.length ? '' : wanted ? 'This group has neither items nor overrides.' : 'No group has items or overrides.');
 };
 
 /** Asks for the groups, unless that is under way. The list of items asks for a secret, if one is missing. */
-export const showGroups = async (queue, signal, level) => {
+export const showGroups = async (queue, signal) => {
   $('groups-part').hidden = !queue?.fair;
-  latest = queue?.fair ? [queue, signal, level] : null;
+  latest = queue?.fair ? [queue, signal] : null;
   if (!queue) {
     $('groups').hidden = true;
     $('group-search').value = '';
@@ -56,7 +54,7 @@ export const showGroups = async (queue, signal, level) => {
   asking = signal;
   try {
     const wanted = $('group-search').value;
-    show(await get('groups', { queue: queue.label, group: wanted }, signal), queue, wanted, level);
+    show(await get('groups', { queue: queue.label, group: wanted }, signal), queue, wanted);
   } catch (failure) {
     if (signal.aborted) return;
     if (!(failure instanceof Failure)) throw failure;

@@ -6,7 +6,7 @@ import { argumentsOf, bytesOf, forms, sizeNote } from './body.js';
 import { keyed, patch } from './patch.js';
 import { progressNodes } from './progress.js';
 import { canBeEdited, closeEditorOfOthers, openEditor } from './repair.js';
-import { CONFLICT, get, reportIn, upgradeNote } from './requests.js';
+import { CONFLICT, get, reportIn } from './requests.js';
 import { $, describe, holderName, make, named, relative, say, timeOfDay, visibleLines, whole } from './text.js';
 
 /** The place that is shown, with its signal, its item once that is known, and whether the next update asks for it. */
@@ -62,7 +62,7 @@ const showContent = item => {
     make('tr', {}, make('th', { scope: 'row' }, named(name)), make('td', {}, visibleLines(value)))));
 };
 
-const show = (item, level) => {
+const show = item => {
   const cancelled = item.state === 'cancelled';
   const leased = item.state === 'leased';
   describe($('item-record'), [
@@ -82,8 +82,8 @@ const show = (item, level) => {
   $('result-part').hidden = !item.result;
   if (item.result) showBytes('result', item.result);
   $('item-delete').hidden = cancelled || item.state === 'done';
-  $('item-cancel').hidden = level < 6 || !canBeCancelled(item);
-  $('item-edit').hidden = !canBeEdited(item, level);
+  $('item-cancel').hidden = !canBeCancelled(item);
+  $('item-edit').hidden = !canBeEdited(item);
   $('item-restart').hidden = !canStartOver(item);
   $('item-retry').hidden = !canBeRetried(item);
   say($('item-retry'), item.state === 'delayed' ? 'Run now' : 'Retry');
@@ -95,22 +95,21 @@ const showGone = isGone => {
   $('item-actions').hidden = isGone;
 };
 
-const load = async (own, level) => {
-  const [item] = (await get(level < 4 ? 'items' : 'item-status', { queue: own.queue, id: own.id }, own.signal)).items;
-  say($('item-news'), item ? '' : 'This item is not in the queue or among its dead letters. It may be done, deleted or moved.');
-  showGone(!item);
-  if (!item) return;
+const load = async own => {
+  const [item] = (await get('item-status', { queue: own.queue, id: own.id }, own.signal)).items;
+  say($('item-news'), '');
+  showGone(false);
   $('item').hidden = false;
   if (own.item?.base64 !== item.base64) showContent(item);
-  show(item, level);
+  show(item);
   own.item = item;
   own.isDue = canBeCancelled(item);
 };
 
-const renew = async (own, level) => {
+const renew = async own => {
   own.isDue = false;
   try {
-    await load(own, level);
+    await load(own);
   } catch (failure) {
     if (failure.status === CONFLICT) showGone(true);
     // An outage or an election passes.
@@ -134,11 +133,11 @@ export const itemView = {
     $('item-queue').href = href({ ...place, item: null });
     $('item-title').replaceChildren(named(place.item));
     $('item').hidden = $('item-actions').hidden = true;
-    say($('item-news'), upgradeNote(figures, 'Finding an item by its id needs') || 'Asking the node …');
-    shown = { queue: place.queue, id: place.item, signal, item: null, isDue: figures.level >= 3 };
+    say($('item-news'), 'Asking the node …');
+    shown = { queue: place.queue, id: place.item, signal, item: null, isDue: true };
   },
 
-  update(figures) {
-    if (shown.isDue) renew(shown, figures.level);
+  update() {
+    if (shown.isDue) renew(shown);
   },
 };

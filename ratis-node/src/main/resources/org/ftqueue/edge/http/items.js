@@ -3,14 +3,13 @@ import { canBeCancelled, canBeRetried, cancelItems, canStartOver, deleteItems, r
 import { href } from './address.js';
 import { argumentsOf, preview } from './body.js';
 import { progressBar } from './progress.js';
-import { CONFLICT, get, getItems, listItems, reportIn, upgradeNote } from './requests.js';
+import { CONFLICT, get, getItems, listItems, reportIn } from './requests.js';
 import { $, counted, holderName, make, named, relative, say, timeOfDay, visibleLine, whole } from './text.js';
 
 const PAGE_ITEMS = 50;
 const ID = /^[1-9][0-9]{0,9}-[0-9]{1,18}(\.[0-9a-f]{1,8})?$/;
 const STATES = [['all', 'All'], ['ready', 'Ready'], ['leased', 'Leased'], ['delayed', 'Delayed'], ['retrying', 'Retrying'],
   ['dead', 'Dead'], ['done', 'Done']];
-const STATES_OF_LEVEL_4 = ['retrying', 'done'];
 
 /** A stack frame, as the Java and Python workers write it. */
 const FRAME = /^at /;
@@ -24,7 +23,6 @@ const pageBefore = new Map();
 /** The items on the page, by their checkboxes. */
 const listed = new Map();
 let place = {};
-let level = 0;
 
 const tabs = STATES.map(([, title]) => make('a', {}, title));
 $('states').append(...tabs);
@@ -49,7 +47,7 @@ const showChoice = () => {
   offer('retry-chosen', canBeRetried, some => ['delayed', 'retrying'].includes(place.state) ? `Run${count(some)} now` : `Retry${count(some)}`);
   offer('delete-chosen', () => place.state !== 'done', some => `Delete${count(some)}`);
   offer('restart-chosen', canStartOver, some => `Retry${count(some)} from the start`);
-  offer('cancel-chosen', item => level >= 6 && canBeCancelled(item), some => `Cancel${count(some)}`);
+  offer('cancel-chosen', canBeCancelled, some => `Cancel${count(some)}`);
   $('items').classList.toggle('grouped', [...listed.values()].some(item => item.group));
   $('retry-all').hidden = place.state !== 'dead' || !listed.size;
   $('choose-all').checked = items.length > 0 && items.length === listed.size;
@@ -83,8 +81,7 @@ export const shortReason = reason => {
   return [line('reason', lines.length > 1 ? `${lines[0].slice(0, 40)} … ${lines.at(-1)}` : lines[0])];
 };
 
-const groupName = group => level < 6 ? named(group)
-  : make('a', { href: href({ queue: place.queue, group, state: place.state }) }, named(group));
+const groupName = group => make('a', { href: href({ queue: place.queue, group, state: place.state }) }, named(group));
 
 const row = item => {
   const box = make('input', { type: 'checkbox' });
@@ -137,7 +134,7 @@ const load = async signal => {
   // An id is no text of its item, so the search would miss it.
   if (!from && ID.test(match?.trim())) {
     add((await getItems({ queue, group, state, id: match }, signal)).items);
-    if (!listed.size && level >= 4) $('id-news').replaceChildren(...await statusNote(match, signal));
+    if (!listed.size) $('id-news').replaceChildren(...await statusNote(match, signal));
   }
   let next = await listItems({ queue, group, state, match, from }, PAGE_ITEMS, signal, add);
   if (next) {
@@ -160,24 +157,22 @@ const report = failure => {
   if (isOverview(place)) reportIn($('overview-news'))(failure);
 };
 
-export const openItems = (newPlace, figures, signal) => {
+export const openItems = (newPlace, signal) => {
   const part = $('items-part');
   if (newPlace.from !== place.from && part.getBoundingClientRect().top < 0) part.scrollIntoView();
   // The window would jump if the page were shorter while the list is empty.
   part.style.minHeight = `${part.offsetHeight}px`;
   place = newPlace;
-  level = figures.level;
   const { queue, group, state, match, from } = place;
   STATES.forEach(([each], i) => {
-    tabs[i].hidden = figures.level < 4 && STATES_OF_LEVEL_4.includes(each);
     tabs[i].href = href({ queue, group, state: each, match });
     tabs[i].setAttribute('aria-current', String(!isOverview(place) && each === (state ?? 'all')));
   });
-  link('to-causes', level >= 4 && !group && ['dead', 'retrying'].includes(state) && href({ view: 'failures', queue }));
+  link('to-causes', !group && ['dead', 'retrying'].includes(state) && href({ view: 'failures', queue }));
   link('to-overview', href({ queue }));
   $('to-overview').ariaCurrent = String(isOverview(place));
   $('search').value = match ?? '';
-  $('keep-form').hidden = state !== 'done' || figures.level < 4;
+  $('keep-form').hidden = state !== 'done';
   $('items').classList.toggle('done', state === 'done');
   say($('notes-title'), state === 'done' ? 'Result' : 'Holder, due time, last failure');
   say($('id-news'), '');
@@ -188,9 +183,7 @@ export const openItems = (newPlace, figures, signal) => {
   link('first-page', from && href({ queue, group, state, match }));
   link('previous-page', pageBefore.get(href({ queue, group, state, match, from })));
   link('next-page', null);
-  const note = STATES_OF_LEVEL_4.includes(state) && upgradeNote(figures, 'This list needs', 4);
-  if (note) say($('items-news'), note);
-  else load(signal).catch(report).finally(() => { if (!signal.aborted) part.style.minHeight = ''; });
+  load(signal).catch(report).finally(() => { if (!signal.aborted) part.style.minHeight = ''; });
 };
 
 $('search-form').addEventListener('submit', event => {

@@ -2,14 +2,13 @@
 import { changes, setPaused } from './actions.js';
 import { showBriefCauses } from './causes.js';
 import { charts, OF_ONE_QUEUE } from './chart.js';
-import { openFirstItem, updateFirstItem } from './first-item.js';
 import { openGroup, showGroups } from './groups.js';
 import { showHeadline } from './headline.js';
 import { isOverview, openItems } from './items.js';
 import { showKeepDone } from './keep-done.js';
 import { renewBars } from './progress.js';
 import { figureClass, figureText } from './queues.js';
-import { Failure, get, upgradeNote } from './requests.js';
+import { Failure, get } from './requests.js';
 import { showTasks } from './tasks.js';
 import { $, bytes, describe, duration, make, say, visible, whole } from './text.js';
 
@@ -49,18 +48,18 @@ const OUTCOMES = [
   { title: 'Dead-lettered', value: queue => queue.deadLettered, format: whole, isBad: true },
   { title: 'Dropped', value: queue => queue.dropped, format: whole, isBad: true },
   { title: 'Kept as done', value: queue => queue.done, format: whole },
-  { title: 'Cancelled', value: queue => queue.cancelled ?? null, format: whole },
+  { title: 'Cancelled', value: queue => queue.cancelled, format: whole },
 ];
 
 const entries = (figures, queue) =>
   figures.map(figure => [figure.title, make('span', { className: figureClass(figure, queue) }, figureText(figure, queue))]);
 
-const show = (queue, level) => {
+const show = queue => {
   paused = queue.paused;
   $('headline').hidden = false;
-  $('overview').hidden = $('overview-end').hidden = level >= 3 && !isOverview(place);
+  $('overview').hidden = $('overview-end').hidden = !isOverview(place);
   showHeadline(queue);
-  $('pause').hidden = level < 3;
+  $('pause').hidden = false;
   say($('pause'), paused ? 'Resume queue' : 'Pause queue');
   showDiagnosis(queue);
   describe($('figures'), [
@@ -68,30 +67,27 @@ const show = (queue, level) => {
     queue.fair && ['Groups', whole(queue.groups)],
     ['Bytes', bytes(queue.bytes)],
     ['Id', String(queue.id)]]);
-  $('outcomes').parentElement.hidden = $('queue-charts').lastElementChild.hidden = level < 4;
   describe($('outcomes'), entries(OUTCOMES, queue));
   showKeepDone(queue);
-  showGroups(isOverview(place) || place.group ? queue : null, signal, level);
+  showGroups(isOverview(place) || place.group ? queue : null, signal);
   // Only a fair queue can move or purge one group.
   $('move-form').classList.toggle('unavailable', !queue.fair);
   showCharts(queue.id);
-  if (level < 3) updateFirstItem(queue);
 };
 
-const showCommands = (queue, level) => {
-  const commands = level < 3 ? [queue?.topCommand, queue?.moveCommand] : [queue?.itemsCommand, queue?.retryCommand];
-  say($('commands'), commands.filter(Boolean).join('\n'));
+const showCommands = queue => {
+  say($('commands'), [queue?.itemsCommand, queue?.retryCommand].filter(Boolean).join('\n'));
   $('terminal').hidden = !queue;
 };
 
-const showNothing = why => {
+const showNothing = () => {
   $('headline').hidden = $('overview').hidden = $('overview-end').hidden = $('pause').hidden = true;
   say($('verdict'), '');
   showTasks(null);
   showBriefCauses(null);
   showKeepDone(null);
   showGroups(null);
-  say($('queue-news'), why);
+  say($('queue-news'), '');
   $('queue-news').classList.remove('stuck');
 };
 
@@ -99,7 +95,7 @@ const showNothing = why => {
  * Asks for the tasks of the queue, and for its figures unless those of console.json are current. That needs a secret and the right to
  * read. `listed` is the queue in console.json, if it is there.
  */
-const askCluster = async (listed, isCurrent, level) => {
+const askCluster = async (listed, isCurrent) => {
   const own = signal;
   if (asking === own) return;
   asking = own;
@@ -107,16 +103,16 @@ const askCluster = async (listed, isCurrent, level) => {
     const queue = await get('queue', { queue: label }, own);
     if (listed) Object.assign(queue, { failureRatio: listed.failureRatio, forDeadLetters: listed.forDeadLetters });
     told = queue.diagnosis;
-    if (isCurrent) showDiagnosis(listed); else show(queue, level);
+    if (isCurrent) showDiagnosis(listed); else show(queue);
     showTasks(queue);
-    if (level >= 4 && isOverview(place)) showBriefCauses(queue, own);
+    if (isOverview(place)) showBriefCauses(queue, own);
   } catch (failure) {
     if (own.aborted) return;
     if (!(failure instanceof Failure)) throw failure;
     if (failure.status === 401 || failure.status === 403) refused = own;
     if (isCurrent) return;
-    // From level 3 on, the list of items fails alike and says why.
-    if (listed) show(listed, level); else showNothing(level < 3 ? failure.message : '');
+    // The list of items fails alike and says why.
+    if (listed) show(listed); else showNothing();
   } finally {
     if (asking === own) asking = null;
   }
@@ -131,24 +127,21 @@ export const queueView = {
   open(newPlace, figures, newSignal) {
     place = newPlace;
     told = null;
-    if (place.queue !== label) showNothing('');
+    if (place.queue !== label) showNothing();
     label = place.queue;
     signal = newSignal;
     say($('queue-title'), visible(label));
-    $('items-part').hidden = $('queue-tabs').hidden = figures.level < 3;
-    $('first-part').hidden = figures.level >= 3;
-    say($('first-part').querySelector('.upgrade'), upgradeNote(figures, 'Lists of items, search, failures, retry by id and pause need'));
     $('items-title').hidden = !isOverview(place);
     openGroup(place);
-    if (figures.level < 3) openFirstItem(place); else openItems(place, figures, signal);
+    openItems(place, signal);
   },
 
   update(figures) {
     const listed = figures.queues.find(queue => queue.label === label);
-    showCommands(listed, figures.level);
+    showCommands(listed);
     const isCurrent = Boolean(listed) && performance.now() - changedMillis > STALE_MILLIS;
-    if (isCurrent) show(listed, figures.level);
-    if (!isCurrent || isOverview(place) && refused !== signal) askCluster(listed, isCurrent, figures.level);
+    if (isCurrent) show(listed);
+    if (!isCurrent || isOverview(place) && refused !== signal) askCluster(listed, isCurrent);
     renewBars($('items'), signal);
   },
 };

@@ -27,7 +27,7 @@ const FIGURES = [
   { title: 'Leased', value: queue => queue.leased, format: whole, state: 'leased' },
   { title: 'Delayed', value: queue => queue.delayed, format: whole, state: 'delayed' },
   { title: 'Pushes/s', value: queue => queue.pushesPerSecond ?? null, format: rate },
-  { title: 'Pops/s', value: queue => queue.popsPerSecond ?? null, format: rate, help: 'items popped, acknowledged or moved away; from level 4 on, without dead-lettered ones' },
+  { title: 'Pops/s', value: queue => queue.popsPerSecond ?? null, format: rate, help: 'items popped, acknowledged or moved away, without dead-lettered ones' },
 ];
 
 export const figureText = (figure, queue) => figure.value(queue) === null ? '–' : figure.format(figure.value(queue));

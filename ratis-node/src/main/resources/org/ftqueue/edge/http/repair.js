@@ -21,8 +21,8 @@ const close = () => {
   $('repair').hidden = true;
 };
 
-/** @type {(item: WholeItem, level: number) => boolean} */
-export const canBeEdited = (item, level) => level >= 7 && Boolean(item.seen) && item.state !== 'delayed' && canBeRetried(item);
+/** @type {(item: WholeItem) => boolean} */
+export const canBeEdited = item => Boolean(item.seen) && item.state !== 'delayed' && canBeRetried(item);
 
 /** @type {(id: string) => void} */
 export const closeEditorOfOthers = id => {

@@ -40,8 +40,6 @@ const send = async (method, path, values, timeoutMillis, body) => {
   } finally {
     clearTimeout(timeout);
   }
-  // Behind a proxy, the page can come from a newer node than this answer.
-  if (answer.status === 404) text = 'This node runs an earlier version, which cannot do this. Use the console of an upgraded node.';
   if (!answer.ok) throw new Failure(answer.status, text, answer.headers.has('Retry-After'));
   return text;
 };
@@ -50,7 +48,7 @@ const send = async (method, path, values, timeoutMillis, body) => {
 export const figuresAt = async (path, values = {}) => JSON.parse(await send('GET', path, values, FIGURES_TIMEOUT_MILLIS));
 
 /** Returns the text of the answer. */
-export const ask = (method, path, values, body) => send(method, path, values, ITEMS_TIMEOUT_MILLIS, body);
+const ask = (method, path, values, body) => send(method, path, values, ITEMS_TIMEOUT_MILLIS, body);
 
 export const post = async (path, values, body) => JSON.parse(await ask('POST', path, values, body));
 
@@ -105,10 +103,3 @@ export const reportIn = element => failure => {
   if (failure.status === 401) askForSecret(element);
   if (!(failure instanceof Failure)) throw failure;
 };
-
-const FIRST_RELEASES = { 3: '0.3.0', 4: '0.4.0', 5: '0.5.0', 6: '0.6.0', 7: '0.7.0' };
-
-/** Returns what a cluster below a level cannot do, and the remedy; an empty text from that level on. */
-export const upgradeNote = (figures, what, level = 3) => figures.level >= level ? ''
-  : `${what} level ${level}, and this cluster is at level ${figures.level}. `
-    + `Once every node runs ${FIRST_RELEASES[level]} or later, run 'ftq cluster upgrade'.`;

@@ -2,7 +2,7 @@
 import { setSchedulePaused } from './actions.js';
 import { href } from './address.js';
 import { bodyCell, cell, timeCell } from './items.js';
-import { get, reportIn, upgradeNote } from './requests.js';
+import { get, reportIn } from './requests.js';
 import { $, counted, duration, make, named, say, visible, visibleLine } from './text.js';
 
 const result = ({ queue, lastItem, lastFailure }) => lastItem ? ['pushed ', make('a', { href: href({ queue, item: lastItem }) }, lastItem)]
@@ -17,7 +17,7 @@ const pauseButton = ({ name, paused }) => make('button', {
   type: 'button', className: 'change', onclick: () => setSchedulePaused(name, !paused),
 }, paused ? 'Resume' : 'Pause');
 
-const row = (schedule, canPause) => make('tr', {},
+const row = schedule => make('tr', {},
   make('th', { scope: 'row', className: 'name', title: schedule.name }, schedule.name),
   cell('name', '', make('code', { title: schedule.when }, schedule.when)),
   cell('name', 'to ', make('a', { href: href({ queue: schedule.queue }) }, named(schedule.queue))),
@@ -25,9 +25,9 @@ const row = (schedule, canPause) => make('tr', {},
   timeCell('last ', schedule.lastDue),
   cell('text', '', ...result(schedule)),
   bodyCell(schedule, ...options(schedule)),
-  cell('buttons', '', canPause ? pauseButton(schedule) : ''));
+  cell('buttons', '', pauseButton(schedule)));
 
-const load = async (signal, canPause) => {
+const load = async signal => {
   say($('schedules-news'), 'Asking the node …');
   const all = [];
   let from = null;
@@ -36,7 +36,7 @@ const load = async (signal, canPause) => {
     all.push(...page.schedules);
     from = page.next;
   } while (from);
-  $('schedules').tBodies[0].replaceChildren(...all.map(schedule => row(schedule, canPause)));
+  $('schedules').tBodies[0].replaceChildren(...all.map(row));
   $('schedules').hidden = !all.length;
   const failing = all.filter(schedule => schedule.lastFailure && !schedule.paused).length;
   say($('schedules-news'), !all.length ? "No schedule pushes to a queue that you may read. 'ftq schedule add' adds one."
@@ -48,7 +48,6 @@ export const schedulesView = {
 
   open(place, figures, signal) {
     $('schedules').hidden = true;
-    say($('schedules-news'), upgradeNote(figures, 'Schedules need'));
-    if (figures.level >= 3) load(signal, figures.level >= 8).catch(reportIn($('schedules-news')));
+    load(signal).catch(reportIn($('schedules-news')));
   },
 };

@@ -1,9 +1,9 @@
 // @ts-check
-// The types of the node's answers, for the type checker. No browser loads this file. A node before 0.6.0 leaves out the optional times.
+// The types of the node's answers, for the type checker. No browser loads this file.
 
 /**
  * @typedef {Record<string, string | undefined>} Place the fragment of the address
- * @typedef {{ level: number, queues: Queue[] }} Figures console.json
+ * @typedef {{ queues: Queue[] }} Figures console.json
  * @typedef {{ cause: string, text: string, healthy: boolean, stuck: boolean }} Diagnosis
  * @typedef {{ done: number, total: number | null, text: string }} Progress
  * @typedef {{ id: string, queue: string, state: string, progress?: Progress, failure?: { reason: string, at: string | null } }} Item

@@ -2,7 +2,7 @@
 import { href } from './address.js';
 import { bodyCell, cell, timeCell } from './items.js';
 import { progressBar, renewBars } from './progress.js';
-import { get, listItems, listQueues, reportIn, upgradeNote } from './requests.js';
+import { get, listItems, listQueues, reportIn } from './requests.js';
 import { $, counted, duration, holderName, make, named, rate, say, whole } from './text.js';
 
 const MOST_QUEUES = 50;
@@ -41,7 +41,7 @@ const group = ({ holder, items, recent, connected }) => make('tbody', {},
 /** While access control is off, a lease may lack the identity of its worker. */
 const isHolder = (worker, holder) => (worker?.worker ?? '') === (holder?.worker ?? '') && (!holder?.identity || holder.identity === worker?.identity);
 
-const gapsOf = nodes => nodes.map(({ id, answered, complete }) => !answered ? ` The workers at ${id} are missing: that node does not answer, or is older than 0.9.0.`
+const gapsOf = nodes => nodes.map(({ id, answered, complete }) => !answered ? ` The workers at ${id} are missing: that node does not answer.`
   : complete ? '' : ` ${id} has more workers than it can list.`).join('');
 
 const takenMillis = item => Date.parse(item.holder?.since) || 0;
@@ -83,8 +83,7 @@ export const workersView = {
     shownSignal = signal;
     $('workers').replaceChildren($('workers').tHead);
     $('workers').hidden = true;
-    say($('workers-news'), upgradeNote(figures, 'The list of workers needs'));
-    if (figures.level >= 3) load(signal).catch(reportIn($('workers-news')));
+    load(signal).catch(reportIn($('workers-news')));
   },
 
   update() {

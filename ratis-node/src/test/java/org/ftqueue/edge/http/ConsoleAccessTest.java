@@ -17,7 +17,6 @@ import org.ftqueue.api.Identity;
 import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
-import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
@@ -33,7 +32,6 @@ import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.Caller;
-import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,8 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The queue {@code jobs} has the item {@code 1}, {@code q2} none. */
 class ConsoleAccessTest {
     private static final String OWN = "ftqueue-console: yes\r\n";
-    private static final String DIGEST = "6b86b273ff34fce19d6b804eff5a3f5747ada4eaa22f1d49c01e52ddb7875b4b";
-    private static final String OTHER_DIGEST = "0" + DIGEST.substring(1);
+    private static final String READY = "\"state\":\"ready\"";
     private static final ConsoleToken TOKEN = ConsoleToken.random(Randomness.seeded(1));
     private static final Outcome NO_SPACE = Outcome.rejected(Reason.NO_SPACE, "the disk is full");
 
@@ -89,8 +86,8 @@ class ConsoleAccessTest {
         return ask(method, target, key(rights));
     }
 
-    private String first(String queue) {
-        return askWith(Rights.ALL, "GET", "/item?queue=" + queue).text();
+    private String jobs() {
+        return askWith(Rights.ALL, "GET", "/items?queue=jobs").text();
     }
 
     @Test
@@ -117,10 +114,6 @@ class ConsoleAccessTest {
 
     @ParameterizedTest
     @CsvSource({
-        "GET,  /item?queue=jobs,                     READ, READ",
-        "POST, /delete-item?queue=jobs&item=DIGEST,  TAKE, TAKE",
-        "POST, /move-item?queue=jobs&to=q2&item=DIGEST, TAKE, PUSH",
-        "POST, /move-items?queue=jobs&to=q2,         TAKE, PUSH",
         "GET,  /queue?queue=jobs,                    READ, READ",
         "GET,  /items?queue=jobs,                    READ, READ",
         "GET,  /failures?queue=jobs&source=retrying, READ, READ",
@@ -138,13 +131,13 @@ class ConsoleAccessTest {
             throws IOException {
         for (Rights rights : GuardedNode.everyRights()) {
             boolean allowed = rights.has(Right.ADMIN) || rights.has(one) && rights.has(other);
-            Page answer = askWith(rights, method, target.replace("DIGEST", DIGEST));
+            Page answer = askWith(rights, method, target);
 
             assertThat(answer.status())
                     .as("%s with %s: %s", target, rights, answer)
                     .isEqualTo(allowed ? 200 : 403);
             if (!allowed) {
-                assertThat(first("jobs")).as("it is still there").endsWith("\n1");
+                assertThat(jobs()).as("it is still there").contains(READY);
             }
             node.beginAgain();
         }
@@ -172,21 +165,8 @@ class ConsoleAccessTest {
                 .isEqualTo(Page.plain(503, "too many listings", Map.of("Retry-After", "1")));
     }
 
-    /** Whether it is the push and the acknowledgement that move an item, and not the trial before the take. */
-    private static boolean isTransaction(Envelope envelope) {
-        return envelope.kind() == Envelope.Kind.COMMAND
-                && QueueOps.decodeCommand(envelope.command()) instanceof QueueCommand.Transaction transaction
-                && transaction.operations().get(0) instanceof QueueCommand.Push;
-    }
-
-    @Test
-    void anItemThatFindsNoSpaceIsReleased() {
-        node.beforeTheLog = envelope -> Optional.of(NO_SPACE).filter(refusal -> isTransaction(envelope));
-
-        assertThat(askWith(Rights.ALL, "POST", "/move-item?queue=jobs&to=q2&item=" + DIGEST))
-                .isEqualTo(Page.plain(409, "the disk is full"));
-
-        assertThat(first("jobs")).isEqualTo(DIGEST + " 1 text\n1");
+    private static boolean isCommand(Envelope envelope) {
+        return envelope.kind() == Envelope.Kind.COMMAND;
     }
 
     @ParameterizedTest
@@ -195,52 +175,30 @@ class ConsoleAccessTest {
         Outcome refusal =
                 sessionExpires ? Outcome.rejected(new Position(99, 0), Reason.SESSION_EXPIRED, "closed") : NO_SPACE;
         node.afterTheLog = (envelope, outcome) -> {
-            if (!isTransaction(envelope)) {
+            if (!isCommand(envelope)) {
                 return outcome;
             }
-            node.beforeTheLog = again -> Optional.of(refusal).filter(any -> isTransaction(again));
+            node.beforeTheLog = again -> Optional.of(refusal).filter(any -> isCommand(again));
             return new Outcome.Unknown("the leader is gone");
         };
 
-        Page answer = askWith(Rights.ALL, "POST", "/move-item?queue=jobs&to=q2&item=" + DIGEST);
+        Page answer = askWith(Rights.ALL, "POST", "/delete-items?queue=jobs&ids=1-0");
 
-        assertThat(first("q2")).as("it was moved").isEqualTo(DIGEST + " 1 text\n1");
+        assertThat(jobs()).as("it was deleted").contains("\"items\":[]");
         assertThat(answer.text()).startsWith("It may have happened or not");
     }
 
     @Test
-    void anItemIsShownWithItsDigestAndLeavesByItOnly() {
-        assertThat(first("jobs")).isEqualTo(DIGEST + " 1 text\n1");
-
-        Page other = askWith(Rights.ALL, "POST", "/delete-item?queue=jobs&item=" + OTHER_DIGEST);
-        assertThat(other).isEqualTo(Page.plain(409, "another item is the first one now"));
-        assertThat(first("jobs")).isEqualTo(DIGEST + " 1 text\n1");
-
-        assertThat(askWith(Rights.ALL, "POST", "/move-item?queue=jobs&to=q2&item=" + DIGEST))
-                .isEqualTo(Page.plain(200, "1"));
-        assertThat(first("jobs")).isEqualTo("queue 'jobs' is empty");
-        assertThat(first("q2")).isEqualTo(DIGEST + " 1 text\n1");
-    }
-
-    @Test
-    void anItemThatCannotBeMovedStaysWhereItIs() {
-        Page answer = askWith(Rights.ALL, "POST", "/move-item?queue=jobs&to=gone&item=" + DIGEST);
-
-        assertThat(answer.status()).isEqualTo(409);
-        assertThat(first("jobs")).isEqualTo(DIGEST + " 1 text\n1");
-    }
-
-    @Test
     void withoutAKeyOrWithAWrongOneNothingIsShown() {
-        assertThat(ask("GET", "/item?queue=jobs", OWN).status()).isEqualTo(401);
+        assertThat(ask("GET", "/items?queue=jobs", OWN).status()).isEqualTo(401);
         byte[] random = new byte[AccessKey.RANDOM_BYTES];
         random[random.length - 1] = 1;
         AccessKey forged = AccessKey.of(random);
-        assertThat(ask("GET", "/item?queue=jobs", OWN + "Authorization: Bearer " + forged.text() + "\r\n")
+        assertThat(ask("GET", "/items?queue=jobs", OWN + "Authorization: Bearer " + forged.text() + "\r\n")
                         .status())
                 .isEqualTo(401);
         connection.caller = Caller.PLAIN;
-        assertThat(askWith(Rights.ALL, "GET", "/item?queue=jobs").text())
+        assertThat(askWith(Rights.ALL, "GET", "/items?queue=jobs").text())
                 .startsWith("access keys are accepted over TLS only");
     }
 
@@ -248,8 +206,6 @@ class ConsoleAccessTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "/delete-item?queue=jobs&item=" + DIGEST,
-                "/move-items?queue=jobs&to=q2",
                 "/delete-items?queue=jobs&ids=1-0",
                 "/retry-items?queue=jobs&ids=1-0",
                 "/cancel-items?queue=jobs&ids=1-0",
@@ -263,7 +219,7 @@ class ConsoleAccessTest {
                         .status())
                 .isEqualTo(403);
         assertThat(ask("GET", target, key).status()).isEqualTo(405);
-        assertThat(first("jobs")).endsWith("\n1");
+        assertThat(jobs()).contains(READY);
     }
 
     private static String bearer(ConsoleToken token) {
@@ -273,10 +229,6 @@ class ConsoleAccessTest {
     /** A reverse proxy on the node's machine connects from loopback, and may send the node's address as Host. */
     @ParameterizedTest
     @CsvSource({
-        "GET,  /item?queue=jobs",
-        "POST, /delete-item?queue=jobs&item=" + DIGEST,
-        "POST, /move-item?queue=jobs&to=q2&item=" + DIGEST,
-        "POST, /move-items?queue=jobs&to=q2",
         "GET,  /queue?queue=jobs",
         "GET,  /queues",
         "GET,  /items?queue=jobs",
@@ -307,7 +259,7 @@ class ConsoleAccessTest {
 
     @Test
     void withAccessControlTheTokenGivesNothing() {
-        assertThat(ask("GET", "/item?queue=jobs", bearer(TOKEN)))
+        assertThat(ask("GET", "/items?queue=jobs", bearer(TOKEN)))
                 .isEqualTo(Page.unauthorized("Access control is on, so items need an access key."));
     }
 
@@ -327,7 +279,7 @@ class ConsoleAccessTest {
 
     @Test
     void aRequestThatNamesNoQueueIsToldSo() {
-        assertThat(askWith(Rights.ALL, "GET", "/item")).isEqualTo(Page.plain(400, "the request names no queue"));
-        assertThat(askWith(Rights.ALL, "GET", "/item?queue=").status()).isEqualTo(400);
+        assertThat(askWith(Rights.ALL, "GET", "/items")).isEqualTo(Page.plain(400, "the request names no queue"));
+        assertThat(askWith(Rights.ALL, "GET", "/items?queue=").status()).isEqualTo(400);
     }
 }

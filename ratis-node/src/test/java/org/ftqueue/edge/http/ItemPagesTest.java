@@ -26,7 +26,6 @@ import org.ftqueue.edge.NodeSession;
 import org.ftqueue.edge.ObservedNode;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.RequestRouter;
-import org.ftqueue.env.EventThread;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
@@ -38,7 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The queue {@code jobs} has the items {@code 1} and {@code 2}, and allows one delivery of each. */
 class ItemPagesTest {
-    private static final String DIGEST_OF_1 = "6b86b273ff34fce19d6b804eff5a3f5747ada4eaa22f1d49c01e52ddb7875b4b";
     private static final ConsoleToken TOKEN = ConsoleToken.random(Randomness.seeded(1));
     private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
     private static final Lease FIRST_LEASE = new Lease(1, 0, 1);
@@ -93,59 +91,12 @@ class ItemPagesTest {
         assertThat(node.state.digest()).as(target).isEqualTo(before);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {2, 3})
-    void aRefusedChangeOfTheFirstItemUsesUpNoDelivery(int level) {
-        start(level == 2 ? Level.SECOND : Level.THIRD);
-        apply(Rig.create("other"));
-
-        assertRefusedWithoutChange("/move-item?queue=jobs&to=gone&item=" + DIGEST_OF_1, 409, "gone");
-        apply(new QueueCommand.Pop(JOBS, 1, false));
-        assertRefusedWithoutChange("/delete-item?queue=jobs&item=" + DIGEST_OF_1, 409, "another item");
-        assertRefusedWithoutChange("/move-item?queue=jobs&to=other&item=" + DIGEST_OF_1, 409, "another item");
-    }
-
     @Test
-    void anItemThatBecomesTheFirstAfterTheCheckIsGivenBackUncounted() {
-        start(Level.THIRD);
-
-        EventThread slow = new EventThread() {
-            @Override
-            public boolean isCurrent() {
-                return true;
-            }
-
-            @Override
-            public Timer schedule(long delayMillis, Runnable task) {
-                return thread.schedule(delayMillis, task);
-            }
-
-            @Override
-            public void execute(Runnable task) {
-                thread.schedule(1, task);
-            }
-        };
-
-        Page answer = await(done -> {
-            // The check is ordered at once. The pop comes before the console's thread has read its answer.
-            console.answer(request("/delete-item?queue=jobs&item=" + DIGEST_OF_1), new FakeConnection(slow), done);
-            client.submit(new QueueCommand.Pop(JOBS, 1, false), popped -> {});
-        });
-
-        assertThat(answer).isEqualTo(Page.plain(409, "another item is the first one now"));
-        assertThat(ask("/items?queue=jobs").text())
-                .contains("\"id\":\"1-1\",\"queue\":\"jobs\",\"state\":\"ready\",\"deliveries\":0");
-    }
-
-    @Test
-    void atLevel2QueuesAreFoundAndTheFirstItemIsMovedAndTheRestNamesTheUpgrade() {
+    void atLevel2QueuesAndItemsNameTheUpgrade() {
         start(Level.SECOND);
-        apply(Rig.create("other"));
 
-        assertThat(ask("/move-item?queue=jobs&to=other&item=" + DIGEST_OF_1)).isEqualTo(Page.plain(200, "1"));
-        assertThat(ask("/queue?queue=other").text()).contains("\"size\":1,", "\"paused\":false");
-        assertThat(ask("/queues?match=the").text()).contains("\"other\"").doesNotContain("\"jobs\"");
-        for (String path : List.of("/items", "/delete-items", "/retry-items", "/pause", "/resume")) {
+        for (String path :
+                List.of("/queue", "/queues", "/items", "/delete-items", "/retry-items", "/pause", "/resume")) {
             assertRefusedWithoutChange(path + "?queue=jobs&ids=1-1", 409, "ftq cluster upgrade");
         }
     }
@@ -220,6 +171,8 @@ class ItemPagesTest {
                 "/move-group?group=a&to=b&",
                 "/group-items?group=a&",
                 "/item-status?",
+                "/repair-item?seen=1-0@5/6&",
+                "/pause-schedule?name=a&",
                 "/cancel-items?ids=1-0&",
                 "/retry-from-start?ids=1-0&",
                 "/failures?source=retrying&",
