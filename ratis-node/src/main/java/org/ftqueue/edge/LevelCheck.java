@@ -86,6 +86,6 @@ final class LevelCheck {
     /** Returns the end of a hint, which names the cluster's level and the command that raises it. */
     static String remedy(Level level) {
         return "this cluster is at level " + level.number() + "; once all its nodes run FTQueue " + Level.NEWEST.since()
-                + ", 'ftq cluster upgrade' raises it";
+                + " or newer, 'ftq cluster upgrade' raises it";
     }
 }
