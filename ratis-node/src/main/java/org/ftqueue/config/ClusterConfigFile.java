@@ -110,10 +110,7 @@ public final class ClusterConfigFile {
         line(out, "  ", ConfigKeys.SNAPSHOT_SECONDS, raft.snapshotEverySeconds());
         line(out, "  ", ConfigKeys.KEEP_FREE, raft.keepFreeMebibytes());
         line(out, "  ", ConfigKeys.THROUGH_GRPC, raft.throughGrpc());
-        if (raft.itemMemoryKibibytes() != RaftConfig.DEFAULT.itemMemoryKibibytes()) {
-            // FTQueue 0.2.0 refuses a file with this key.
-            line(out, "  ", ConfigKeys.ITEM_MEMORY, raft.itemMemoryKibibytes());
-        }
+        line(out, "  ", ConfigKeys.ITEM_MEMORY, raft.itemMemoryKibibytes());
         limits(out, config.limits());
         return out.toString();
     }

@@ -67,7 +67,6 @@ public final class ConfigText {
         return ", host: " + quoted(host) + (bind.equals(host) ? "" : ", bind: " + quoted(bind));
     }
 
-    /** Writes numbers only, since earlier versions read the same file and do not know {@code none}. */
     static void limits(StringBuilder out, QueueLimits limits) {
         out.append("limits:\n");
         line(out, "  ", ConfigKeys.MAX_QUEUES, limits.maxQueues());

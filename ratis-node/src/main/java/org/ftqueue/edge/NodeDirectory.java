@@ -77,7 +77,7 @@ public interface NodeDirectory {
     /** Returns the workers that are connected to this node. */
     WorkerRoster workers();
 
-    /** Asks another member for the workers of all queues. The future fails if that member does not answer, or is older than 0.9.0. */
+    /** Asks another member for the workers of all queues. The future fails if that member does not answer. */
     default CompletableFuture<WorkerList> workersAt(Member other) {
         return CompletableFuture.failedFuture(new UnavailableException(other.id() + " cannot be asked"));
     }

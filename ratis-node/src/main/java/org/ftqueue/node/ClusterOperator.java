@@ -109,6 +109,12 @@ final class ClusterOperator implements ClusterChanges {
                     there + " and runs FTQueue " + who.levels().node().versions() + ", but the cluster is at level "
                             + level.number() + " and needs " + level.since() + " or newer"));
         }
+        if (OlderMembers.PREVIOUS_RELEASE.isAbove(who.levels().node())) {
+            return Optional.of(Outcome.rejected(
+                    Reason.NOT_JOINING,
+                    there + " and runs FTQueue " + who.levels().node().versions()
+                            + "; start it with the version of the members"));
+        }
         boolean waits =
                 state.equals(NodeStatus.WAITING) && who.membership().members().contains(newcomer);
         return waits

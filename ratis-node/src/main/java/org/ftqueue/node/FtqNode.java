@@ -332,6 +332,7 @@ public final class FtqNode implements AutoCloseable {
             listeners.open(Stage.LAST);
             startupCheck.awaitFounders();
         } else {
+            startupCheck.requireNoOlderMember(identity.get(), storage);
             startupCheck.requireSameCluster(identity.get(), storage);
         }
         identity.claimDirectory();

@@ -2,7 +2,6 @@ package org.ftqueue.node;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.ftqueue.client.MemberProbe;
 import org.ftqueue.client.NodeAddress;
@@ -23,8 +22,6 @@ final class GroupContact {
      * @throws NodeStartException if it cannot join, with one line for the operator
      */
     static Packet.JoinOffer offer(NodeAddress contact, int member, InetSocketAddress address, Duration patience) {
-        // A member of an earlier release answers this one only.
-        CompletableFuture<Packet.Welcome> anybody = MemberProbe.welcome(contact, patience);
         try {
             return MemberProbe.offer(contact, member, SequencerMember.packed(address), patience)
                     .join();
@@ -32,15 +29,12 @@ final class GroupContact {
             if (e.getCause() instanceof MemberProbe.RefusedException refused) {
                 throw new NodeStartException(refused.getMessage());
             }
-            throw new NodeStartException(silence(contact, !anybody.isCompletedExceptionally() && anybody.isDone()));
+            throw new NodeStartException(silence(contact));
         }
     }
 
-    private static String silence(NodeAddress contact, boolean earlierRelease) {
+    private static String silence(NodeAddress contact) {
         String where = contact.host() + ":" + contact.port();
-        if (earlierRelease) {
-            return "the group at " + where + " runs an earlier release, which cannot change its members";
-        }
         return "no member of a sequencer group answers at " + where
                 + (HostConnector.accepts(contact.host(), contact.port(), TCP_MILLIS)
                         ? ": what listens there speaks TCP, as the nodes of a Raft cluster do"

@@ -50,7 +50,8 @@ final class KnownMembers {
                 || Files.exists(admissionFile(node));
     }
 
-    private boolean believes(NodeId node) {
+    /** As {@link #contains}, but a node that has yet to join also believes its configuration. */
+    boolean believes(NodeId node) {
         return contains(node) || (!identity.get().member() && config.node(node).isPresent());
     }
 

@@ -81,6 +81,27 @@ final class StartupMembershipCheck {
     }
 
     /**
+     * For a node that was here before. Waits for the answers of the others, but only while the cluster's level lets an older release
+     * take part.
+     *
+     * @throws NodeStartException if a running member is older than the previous release
+     */
+    void requireNoOlderMember(NodeIdentity us, Storage storage) {
+        if (OlderMembers.PREVIOUS_RELEASE.isAbove(us.level())) {
+            KnownMembers members = new KnownMembers(config, () -> us, () -> storage.membership(config.nodes()));
+            refuseOlder(discovery.askUntil(soFar -> false), members::believes);
+        }
+    }
+
+    private void refuseOlder(PeerDiscovery.Answers answers, Predicate<NodeId> isMember) {
+        OlderMembers.in(answers, config.name()).forEach((id, newest) -> {
+            if (isMember.test(id)) {
+                throw new NodeStartException(OlderMembers.refusal(id, newest));
+            }
+        });
+    }
+
+    /**
      * Returns whether both nodes were restored, and the other has had no leader since. Either may have the wrong backup, so {@link
      * MembershipMonitor} leaves that to the majority.
      */
@@ -109,6 +130,7 @@ final class StartupMembershipCheck {
 
     /** While nobody has begun, this node counts too; afterwards only those who would remember it. */
     private boolean mayBegin(PeerDiscovery.Answers answers, int majority) {
+        refuseOlder(answers, id -> true);
         answers.known().forEach(this::requireStrangerThere);
         int founded = founded(answers).size();
         return founded == 0 ? answers.known().size() + 1 >= majority : founded >= majority;
@@ -160,6 +182,7 @@ final class StartupMembershipCheck {
     NodeIdentity join() {
         PeerDiscovery.Answers answers = await(
                 soFar -> {
+                    refuseOlder(soFar, id -> true);
                     soFar.known().forEach(this::requireOurs);
                     return !founded(soFar).isEmpty();
                 },

@@ -26,7 +26,7 @@ class SqsConfigTest {
     }
 
     @Test
-    void aFileWithoutSqsStaysReadableForEarlierReleases() {
+    void aFileWithoutSqsHasNoSqsKeys() {
         assertThat(ClusterConfigFile.write(parse(NODES.formatted("")))).doesNotContain("sqs");
     }
 

@@ -202,7 +202,7 @@ class PeerAnswersTest {
                 Optional.of(OTHER_CLUSTER),
                 levels,
                 new Membership(stored(N1).group(), 0, false, members));
-        posing.add(new PosingNode(cluster.node(at), tls(files, as), answer));
+        posing.add(new PosingNode(cluster.node(at), Optional.of(tls(files, as)), answer));
         return certificate;
     }
 

@@ -2,8 +2,10 @@ package org.ftqueue.node;
 
 import java.io.IOException;
 import java.util.Optional;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
+import org.ftqueue.api.Reason;
 import org.ftqueue.client.NodeInfo;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.env.Connection;
@@ -21,8 +23,8 @@ final class PosingNode implements AutoCloseable {
     private final ServerSockets sockets;
     private final ServerSockets.Listening port;
 
-    PosingNode(NodeConfig at, Tls tls, NodeInfo answer) throws IOException {
-        sockets = ServerSockets.forNode(1, "posing").with(Optional.of(tls));
+    PosingNode(NodeConfig at, Optional<Tls> tls, NodeInfo answer) throws IOException {
+        sockets = ServerSockets.forNode(1, "posing").with(tls);
         port = sockets.listen(at.host(), at.binaryPort(), () -> new Answering(answer));
     }
 
@@ -55,7 +57,11 @@ final class PosingNode implements AutoCloseable {
 
         private void answer(ClientFrame frame) {
             WireWriter out = new WireWriter();
-            if (frame instanceof ClientFrame.Hello hello) {
+            if (frame instanceof ClientFrame.Hello hello && who.levels().node().equals(Level.FIRST)) {
+                // As FTQueue 0.1.0 does.
+                String hint = "this node speaks protocol version 1, not " + hello.version();
+                FrameCodec.encode(out, new NodeFrame.Goodbye(Reason.UNSUPPORTED_VERSION, hint));
+            } else if (frame instanceof ClientFrame.Hello hello) {
                 FrameCodec.encode(
                         out,
                         new NodeFrame.Welcome(

@@ -128,7 +128,6 @@ final class ChunkTransfers implements AutoCloseable {
         new PeriodicTask("delete consumed chunks", this::makeSpace, events::warning).start(timer, 0, DISCARD_MILLIS);
     }
 
-    /** Only a cluster at level 3 has chunks, so the leader knows the message. */
     private void makeSpace() {
         if (shortage().isPresent() && !storage.chunks().isEmpty()) {
             Future<?> unused = exchange.discardConsumed().thenAccept(needsSnapshot -> {

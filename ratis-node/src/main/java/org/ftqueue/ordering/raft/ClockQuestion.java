@@ -29,9 +29,4 @@ final class ClockQuestion {
         return new MajorityClock.Reading(
                 bytes.getLong(), bytes.hasRemaining() ? OptionalLong.of(bytes.getLong()) : OptionalLong.empty());
     }
-
-    /** Returns whether this is how the releases 0.3.0 to 0.5.0 refuse the question. */
-    static boolean isUnknownThere(IOException failure) {
-        return String.valueOf(failure.getMessage()).contains("type " + TYPE + " is not known");
-    }
 }

@@ -1,7 +1,6 @@
 package org.ftqueue.ordering.raft;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,7 +19,6 @@ import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.leader.MajorityClock;
 import org.ftqueue.ordering.raft.transfer.Peers;
-import org.jspecify.annotations.Nullable;
 
 /** Asks the other members for their time once a second, keeps a {@link MajorityClock} right, and logs a wrong clock. Thread-safe. */
 final class ClockWatch implements AutoCloseable {
@@ -43,16 +41,12 @@ final class ClockWatch implements AutoCloseable {
     private final ExecutorService calls = Executors.newCachedThreadPool(DaemonThreads.named("raft-clock-call"));
     private final Set<NodeId> inFlight = ConcurrentHashMap.newKeySet();
 
-    /** The members that answered the last question, also if only to say that they do not know it. */
+    /** The members that answered the last question. */
     private final Set<NodeId> answering = ConcurrentHashMap.newKeySet();
 
-    /** The members whose last answer was that they do not know the question. */
-    private final Set<NodeId> older = ConcurrentHashMap.newKeySet();
+    /** Own timer only, as the next. */
+    private boolean wrong;
 
-    private volatile @Nullable NodeId lastLeader;
-    private volatile boolean wrong;
-
-    /** Own timer only. */
     private int contraryLooks;
 
     /** For the thread of {@link #isReady} only, as the next. */
@@ -82,17 +76,9 @@ final class ClockWatch implements AutoCloseable {
             long now = clock.monotonicNanos();
             electedNanos = OptionalLong.of(electedNanos.orElse(now));
             Set<NodeId> members = members();
-            long readings = 1
-                    + members.stream()
-                            .filter(member -> answering.contains(member) && !older.contains(member))
-                            .count();
-            long possible =
-                    members.stream().filter(member -> !older.contains(member)).count();
+            long readings = 1 + members.stream().filter(answering::contains).count();
             clock.adjust(members, state.dayMillis());
-            ready = clock.isConfirmed()
-                    || 2 * readings > members.size()
-                    || 2 * possible <= members.size()
-                    || !state.takesTimeOfDay();
+            ready = clock.isConfirmed() || 2 * readings > members.size() || !state.takesTimeOfDay();
             if (!ready && now - electedNanos.getAsLong() > FIRST_ANSWERS_NANOS) {
                 events.warning(
                         "node " + self + " leads with an unchecked clock, since no majority has told it the time yet");
@@ -101,24 +87,6 @@ final class ClockWatch implements AutoCloseable {
             askAll();
         }
         return ready;
-    }
-
-    /**
-     * Returns the members that should lead in place of this node. There are none unless it has to guess the time beside older nodes.
-     * The last leader comes last, since the wrong clock may be its.
-     */
-    List<NodeId> betterLeaders() {
-        if (!wrong || clock.isConfirmed() || !NodeClocks.isWrong(clock.ownOffsetMillis())) {
-            return List.of();
-        }
-        List<NodeId> all = members().stream()
-                .filter(older::contains)
-                .filter(answering::contains)
-                .sorted()
-                .toList();
-        return all.stream()
-                .filter(member -> all.size() == 1 || !member.equals(lastLeader))
-                .toList();
     }
 
     private Set<NodeId> members() {
@@ -146,12 +114,8 @@ final class ClockWatch implements AutoCloseable {
             long askedNanos = clock.monotonicNanos();
             ByteString answer = peers.call(peer, ClockQuestion.MESSAGE, MajorityClock.ROUND_TRIP_MILLIS);
             answered = clock.hear(member, ClockQuestion.reading(answer), askedNanos);
-            older.remove(member);
-        } catch (IOException e) {
-            answered = ClockQuestion.isUnknownThere(e);
-            if (answered) {
-                older.add(member);
-            }
+        } catch (IOException silent) {
+            // The member is asked again in a second.
         } finally {
             if (answered) {
                 answering.add(member);
@@ -166,10 +130,6 @@ final class ClockWatch implements AutoCloseable {
         long stateMillis = clock.isConfirmed() ? 0 : state.dayMillis();
         if (!peers.isLeader(peers.self())) {
             clock.followLog(stateMillis);
-            peers.others().stream()
-                    .map(RaftPeer::getId)
-                    .filter(peers::isLeader)
-                    .forEach(leader -> lastLeader = RaftPeers.node(leader));
         }
         Set<NodeId> members = members();
         long stepMillis = clock.adjust(members, stateMillis);

@@ -424,7 +424,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     }
 
     private void handOverIfUnfit() {
-        unfit.look(watch.accepting(), membership(), services.isDiskFull(), clocks.betterLeaders());
+        unfit.look(watch.accepting(), membership(), services.isDiskFull());
     }
 
     private void handOverTo(NodeId successor) {

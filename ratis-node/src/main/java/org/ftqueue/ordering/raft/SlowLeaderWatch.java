@@ -61,8 +61,8 @@ final class SlowLeaderWatch {
                 try {
                     long millis = DiskQuestion.millis(messages.call(member, DiskQuestion.FSYNC, ANSWER_MILLIS));
                     followers.add(new SlowLeader.Follower(RaftPeers.node(member.getId()), millis, match));
-                } catch (IOException silentOrOlder) {
-                    // It does not count as faster. Releases before 0.5.0 refuse the question.
+                } catch (IOException silent) {
+                    // It does not count as faster.
                 }
             }
         }

@@ -1,7 +1,6 @@
 package org.ftqueue.ordering.raft;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -78,11 +77,10 @@ final class StalledLeader {
         Collection<RaftPeer> members = division.getRaftConf().getCurrentPeers();
         Map<RaftPeerId, CompletableFuture<Boolean>> answers = new LinkedHashMap<>();
         for (RaftPeer member : members) {
-            Long match = matches.get(member.getId());
-            if (match != null) {
+            if (matches.containsKey(member.getId())) {
                 answers.put(
                         member.getId(),
-                        CompletableFuture.supplyAsync(() -> hasFasterDisk(member, match, waitMillis), threads)
+                        CompletableFuture.supplyAsync(() -> hasFasterDisk(member, waitMillis), threads)
                                 .completeOnTimeout(false, ANSWER_MILLIS, TimeUnit.MILLISECONDS));
             }
         }
@@ -120,23 +118,13 @@ final class StalledLeader {
                 .orElse(longest);
     }
 
-    private boolean hasFasterDisk(RaftPeer member, long matchIndex, long waitMillis) {
+    private boolean hasFasterDisk(RaftPeer member, long waitMillis) {
         try {
             return isFaster(
                     DiskQuestion.millis(messages.call(member, DiskQuestion.MESSAGE, ANSWER_MILLIS)), waitMillis);
-        } catch (InterruptedIOException silent) {
+        } catch (IOException silent) {
             return false;
-        } catch (IOException refused) {
-            // Releases before 0.4.0 do not know the question.
-            return matchIndex > division.getRaftLog().getFlushIndex() && isHeard(member.getId());
         }
-    }
-
-    private boolean isHeard(RaftPeerId member) {
-        return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
-                .anyMatch(follower -> follower.getId().getId().equals(member.toByteString())
-                        && follower.getLastRpcElapsedTimeMs()
-                                <= division.properties().maxRpcTimeoutMs());
     }
 
     /**

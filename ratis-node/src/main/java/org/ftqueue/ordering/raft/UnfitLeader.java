@@ -9,7 +9,7 @@ import org.ftqueue.env.Clock;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.leader.FullLeader;
 
-/** Hands the leadership over while this node has a full disk or is unsure of the time. Confined to one thread. */
+/** Hands the leadership over while this node has a full disk. Confined to one thread. */
 final class UnfitLeader {
     private final NodeId self;
     private final FullLeader attempts;
@@ -24,22 +24,15 @@ final class UnfitLeader {
         this.events = events;
     }
 
-    /**
-     * Looks once, in any role. Call it about every second.
-     *
-     * @param betterClocks see {@link ClockWatch#betterLeaders}
-     */
-    void look(boolean leads, Membership membership, boolean diskFull, List<NodeId> betterClocks) {
-        List<NodeId> candidates = diskFull
-                ? membership.members().stream()
-                        .map(Member::id)
-                        .filter(id -> !id.equals(self))
-                        .toList()
-                : betterClocks;
-        attempts.successor(!candidates.isEmpty(), leads ? candidates : List.of())
+    /** Looks once, in any role. Call it about every second. */
+    void look(boolean leads, Membership membership, boolean diskFull) {
+        List<NodeId> others = membership.members().stream()
+                .map(Member::id)
+                .filter(id -> !id.equals(self))
+                .toList();
+        attempts.successor(diskFull && !others.isEmpty(), leads && diskFull ? others : List.of())
                 .ifPresent(successor -> {
-                    events.notice("node " + self + " asks " + successor + " to lead, since its own "
-                            + (diskFull ? "disk is full" : "clock may be wrong"));
+                    events.notice("node " + self + " asks " + successor + " to lead, since its own disk is full");
                     handOver.accept(successor);
                 });
     }

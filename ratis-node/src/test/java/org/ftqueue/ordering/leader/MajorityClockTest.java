@@ -131,32 +131,32 @@ class MajorityClockTest {
 
     @ParameterizedTest
     @ValueSource(longs = {YEAR, -YEAR})
-    void besideOlderNodesAJumpIsIgnoredAndACorrectionIsFollowed(long error) {
-        Machine upgraded = firstOf(3);
-        upgraded.answers = false;
-        upgraded.error = error;
+    void withoutAnswersAJumpIsIgnoredAndACorrectionIsFollowed(long error) {
+        Machine unheard = firstOf(3);
+        unheard.answers = false;
+        unheard.error = error;
         pass(1);
-        assertThat(upgraded.usedError()).isZero();
+        assertThat(unheard.usedError()).isZero();
 
-        upgraded.restartWith(error);
-        upgraded.error = 0;
+        unheard.restartWith(error);
+        unheard.error = 0;
         pass(1);
-        assertThat(upgraded.usedError()).isZero();
+        assertThat(unheard.usedError()).isZero();
     }
 
     @ParameterizedTest
     @ValueSource(longs = {YEAR, -YEAR})
-    void besideOlderNodesNewEntriesTellTheTimeAndAReplayDoesNot(long error) {
-        Machine upgraded = firstOf(3);
-        upgraded.answers = false;
-        upgraded.restartWith(error);
+    void withoutAnswersNewEntriesTellTheTimeAndAReplayDoesNot(long error) {
+        Machine unheard = firstOf(3);
+        unheard.answers = false;
+        unheard.restartWith(error);
         for (long age : List.of(90_000L, 60_000L, 0L, 0L)) {
-            assertThat(upgraded.usedError()).isEqualTo(error);
+            assertThat(unheard.usedError()).isEqualTo(error);
             logged = now - age;
-            upgraded.clock.followLog(logged);
+            unheard.clock.followLog(logged);
             pass(1);
         }
-        assertThat(upgraded.usedError()).isZero();
+        assertThat(unheard.usedError()).isZero();
     }
 
     @Test

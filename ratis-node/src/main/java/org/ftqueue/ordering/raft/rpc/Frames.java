@@ -34,7 +34,7 @@ final class Frames {
     /** As a refusal, of the caller itself, whatever it asks. */
     static final int NOT_ADMITTED = 6;
 
-    /** One of the {@link PeerMessages}. Nodes of 0.2.0 refuse it; it is sent from level 3 on. */
+    /** One of the {@link PeerMessages}. */
     static final int MESSAGE = 7;
 
     /** Entries that go together take 4 MiB at most, a part of a snapshot one. */

@@ -16,8 +16,7 @@ import org.ftqueue.observe.EventLog;
  *
  * <p>A node that replaces one whose disk was lost may stand where that stood, and until it has taken its place the leader sends
  * to both. And the Raft group follows from the name of a cluster, so two clusters of one name could take each other's entries.
- * Ratis looks at neither. Nodes of earlier versions do not say of which cluster they are, and a node that has never been in
- * one does not know yet; both are served. Thread-safe.
+ * Ratis looks at neither. A node that has never been in a cluster does not know its id yet, and is served. Thread-safe.
  */
 public final class RecipientCheck {
     private static final String KEY = "ftq.addressee";

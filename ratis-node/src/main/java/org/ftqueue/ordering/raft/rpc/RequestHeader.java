@@ -19,7 +19,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 
 /**
  * What every request from node to node begins with: who sends it, to whom, and in which Raft group. The id of the cluster is
- * one field more, which Ratis does not know and passes on unread. Nodes of earlier versions neither send it nor look at it.
+ * one field more, which Ratis does not know and passes on unread.
  */
 final class RequestHeader {
     private static final int CLUSTER_ID = 1_001;
@@ -132,7 +132,7 @@ final class RequestHeader {
     }
 
     /**
-     * Empty if the sender does not know its cluster's id yet, or does not send it.
+     * Empty if the sender does not know its cluster's id yet.
      *
      * @throws IOException if it cannot be one
      */

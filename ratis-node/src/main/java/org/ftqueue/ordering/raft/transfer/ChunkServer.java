@@ -58,7 +58,7 @@ final class ChunkServer {
         }
     }
 
-    /** The answer for a single chunk can end with the reason why a copy may still exist. Release 0.3.0 ignores these bytes. */
+    /** The answer for a single chunk can end with the reason why a copy may still exist. */
     private static ByteString encode(SearchResult result, boolean single) {
         if (result instanceof SearchResult.Found found) {
             return COPY.concat(UnsafeByteOperations.unsafeWrap(found.bytes()));

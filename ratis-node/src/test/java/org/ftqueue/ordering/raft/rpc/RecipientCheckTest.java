@@ -88,7 +88,7 @@ class RecipientCheckTest {
         }
     }
 
-    /** A cluster that begins has no id yet, and nodes of earlier versions send none. */
+    /** A cluster that begins has no id yet. */
     @Test
     void whoDoesNotKnowItsClusterIsServedAndServes() throws IOException {
         for (Message unsigned : messagesTo("n1.58213")) {
