@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What changes access control, or closes sessions of others. From level 2 on; while it is on, for those with {@link Right#ADMIN}. As text, each is a line
+ * What changes access control, or closes sessions of others. While it is on, for those with {@link Right#ADMIN}. As text, each is a line
  * for the log.
  */
 public sealed interface AccessCommand {
@@ -108,7 +108,7 @@ public sealed interface AccessCommand {
 
     /**
      * Closes sessions of any owner, except the one that sends this command. Answer: how many were closed; an id that names no
-     * session is skipped. From level 3 on.
+     * session is skipped.
      *
      * @param sessions   1 to {@link SessionInfo#MAX_PAGE} ids
      * @param idleMillis a session stays open if its {@link SessionInfo#idleMillis} is less than this
@@ -135,7 +135,7 @@ public sealed interface AccessCommand {
 
     /**
      * Makes the nodes refuse a certificate and close its connections. Answer: nothing; {@link Reason#LIMIT_EXCEEDED} if too many
-     * are revoked. From level 3 on.
+     * are revoked.
      */
     record RevokeCertificate(RevokedCertificate certificate) implements AccessCommand {
         public RevokeCertificate {
@@ -148,7 +148,7 @@ public sealed interface AccessCommand {
         }
     }
 
-    /** Undoes a {@link RevokeCertificate}. Answer: nothing; {@link Reason#NO_SUCH_GRANT} if there was none. From level 3 on. */
+    /** Undoes a {@link RevokeCertificate}. Answer: nothing; {@link Reason#NO_SUCH_GRANT} if there was none. */
     record ReinstateCertificate(String serialNumber) implements AccessCommand {
         public ReinstateCertificate {
             RevokedCertificate.requireSerialNumber(serialNumber);
@@ -160,7 +160,7 @@ public sealed interface AccessCommand {
         }
     }
 
-    /** Gives a client the right to chat. Answer: nothing; {@link Reason#LIMIT_EXCEEDED} if too many have it. From level 3 on. */
+    /** Gives a client the right to chat. Answer: nothing; {@link Reason#LIMIT_EXCEEDED} if too many have it. */
     record GrantChat(String name) implements AccessCommand {
         public GrantChat {
             AccessGrant.requireName(name);
@@ -172,7 +172,7 @@ public sealed interface AccessCommand {
         }
     }
 
-    /** Takes the right to chat from a client. Answer: nothing; {@link Reason#NO_SUCH_GRANT} if it lacks it. From level 3 on. */
+    /** Takes the right to chat from a client. Answer: nothing; {@link Reason#NO_SUCH_GRANT} if it lacks it. */
     record RevokeChat(String name) implements AccessCommand {
         public RevokeChat {
             AccessGrant.requireName(name);
@@ -184,7 +184,7 @@ public sealed interface AccessCommand {
         }
     }
 
-    /** Switches chat on or off, or opens it to every client. Answer: nothing. From level 3 on. */
+    /** Switches chat on or off, or opens it to every client. Answer: nothing. */
     record SetChatMode(ChatRules.Mode mode) implements AccessCommand {
         public SetChatMode {
             Objects.requireNonNull(mode, "mode");
@@ -211,14 +211,14 @@ public sealed interface AccessCommand {
         /** Answer: a {@link KeyInfo} for each access key. */
         record Keys() implements Query {}
 
-        /** Answer: the {@link ChatRules}, with no other client than the caller unless it is an admin. From level 3 on. */
+        /** Answer: the {@link ChatRules}, with no other client than the caller unless it is an admin. */
         record Chat() implements Query {}
 
-        /** Answer: each {@link RevokedCertificate}. From level 3 on. */
+        /** Answer: each {@link RevokedCertificate}. */
         record RevokedCertificates() implements Query {}
 
         /**
-         * Lists open sessions in order of their ids. Answer: a {@link SessionInfo.Page}. From level 3 on.
+         * Lists open sessions in order of their ids. Answer: a {@link SessionInfo.Page}.
          *
          * @param after list ids above this one; {@link SessionId#NONE} for the first page
          * @param rows  most sessions of the page

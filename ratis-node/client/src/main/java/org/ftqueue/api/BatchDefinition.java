@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param item         the body of the follow-up; not copied, and must not be changed
  * @param withinMillis so long after the batch was opened, the follow-up comes even if members are pending
  * @param parent       a batch of which the follow-up is a member
- * @param group        of the follow-up: its tenant in a fair queue. From level 6 on
+ * @param group        of the follow-up: its tenant in a fair queue
  */
 @SuppressWarnings("ArrayRecordComponent") // See equals.
 public record BatchDefinition(

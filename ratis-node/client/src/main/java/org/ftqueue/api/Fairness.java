@@ -6,7 +6,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * The settings by which the groups of a queue take turns, from level 5 on. Only a fair queue can have limits for its groups.
+ * The settings by which the groups of a queue take turns. Only a fair queue can have limits for its groups.
  *
  * @param fair           whether groups take turns; otherwise each group is delivered in order, one item at a time
  * @param groupMaxLeased most leased items of each group; 0 for no limit
@@ -54,7 +54,7 @@ public record Fairness(boolean fair, int groupMaxLeased, Rate groupRate, long gr
             groupMaxItems.ifPresent(Fairness::requireMaxItems);
         }
 
-        /** Returns this change with fairness turned on or off. Only an empty queue can turn it off, or below level 6 on. */
+        /** Returns this change with fairness turned on or off. Only an empty queue can turn it off. */
         public Change withFair(boolean on) {
             return new Change(Optional.of(on), groupMaxLeased, groupRate, groupMaxItems);
         }

@@ -1,6 +1,6 @@
 package org.ftqueue.api;
 
-/** A command on exactly one group of a fair queue, from level 6 on. Any other queue answers {@link Reason#MALFORMED}. */
+/** A command on exactly one group of a fair queue. Any other queue answers {@link Reason#MALFORMED}. */
 public sealed interface GroupCommand extends QueueCommand.OnGroup {
 
     /** Most paused groups of one queue. */

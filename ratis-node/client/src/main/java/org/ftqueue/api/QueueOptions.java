@@ -35,7 +35,7 @@ public record QueueOptions(int maxDeliveries, Optional<Label> deadLetters) {
     }
 
     /**
-     * Changes each option that is given, and leaves the other. From level 7 on.
+     * Changes each option that is given, and leaves the other.
      *
      * @param deadLetters the label of the dead-letter queue, or an empty text for {@code LABEL.dead}
      */

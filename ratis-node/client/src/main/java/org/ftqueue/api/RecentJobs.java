@@ -15,7 +15,7 @@ import java.util.function.ToLongFunction;
 public record RecentJobs(
         Percentiles waitTime, Attempts attempts, double drainPerSecond, List<Task> tasks, List<Worker> workers) {
 
-    /** Of a queue without recent jobs, and from nodes before version 0.6.0. */
+    /** Of a queue without recent jobs. */
     public static final RecentJobs NONE = new RecentJobs(Percentiles.NONE, Attempts.NONE, 0, List.of(), List.of());
 
     public RecentJobs {

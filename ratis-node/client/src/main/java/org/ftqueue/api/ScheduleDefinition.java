@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param name  unique in the cluster
  * @param queue looked up at each due time, so it may be destroyed and created again
  * @param item  not copied, and must not be changed
- * @param options of each push: attributes, a time to live, a group and a unique key. From level 4 on
+ * @param options of each push: attributes, a time to live, a group and a unique key
  */
 public record ScheduleDefinition(String name, Timetable timetable, Label queue, byte[] item, PushOptions options) {
     /** Most schedules of a cluster. */

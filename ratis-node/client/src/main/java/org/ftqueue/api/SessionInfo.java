@@ -16,7 +16,7 @@ public record SessionInfo(SessionId id, Optional<Identity> owner, long idleMilli
     /** Most open sessions of a cluster, not counting the reserve for admins. */
     public static final int MAX_SESSIONS = 100_000;
 
-    /** Most open sessions of one identity while access control is on. From level 3 on. */
+    /** Most open sessions of one identity while access control is on. */
     public static final int MAX_PER_IDENTITY = 20_000;
 
     /** An identity with fewer sessions loses none of them to a new one. An admin gets so many even in a full table. */

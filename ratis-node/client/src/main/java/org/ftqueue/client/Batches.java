@@ -16,7 +16,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.wire.queue.JobOps;
 
 /**
- * The batches of a cluster, from level 4 on. Members are pushed with {@link PushOptions#inBatch}. The futures complete as those of the
+ * The batches of a cluster. Members are pushed with {@link PushOptions#inBatch}. The futures complete as those of the
  * typed operations of {@link FtqClient}; an unknown name is {@link Reason#NO_SUCH_BATCH}. Thread-safe.
  */
 public final class Batches {

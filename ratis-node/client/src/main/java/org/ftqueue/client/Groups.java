@@ -19,7 +19,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.wire.queue.GroupOps;
 
 /**
- * The groups of one fair queue, from level 5 on. Producers name a group with {@link PushOptions#inGroup}. The futures complete as those
+ * The groups of one fair queue. Producers name a group with {@link PushOptions#inGroup}. The futures complete as those
  * of the typed operations of {@link FtqClient}; a queue that is not fair gives {@link Reason#MALFORMED}. Thread-safe.
  */
 public final class Groups {
@@ -58,13 +58,13 @@ public final class Groups {
                 reply -> GroupOps.UNSET_GROUP.decodeReply(reply) > 0);
     }
 
-    /** Stops the deliveries of a group until {@link #resume}; it still accepts pushes. Returns false if it was paused already. Level 6. */
+    /** Stops the deliveries of a group until {@link #resume}; it still accepts pushes. Returns false if it was paused already. */
     public CompletableFuture<Boolean> pause(Label group) {
         return TypedCalls.call(
                 client, new PauseGroup(queue, group), reply -> GroupOps.PAUSE_GROUP.decodeReply(reply) > 0);
     }
 
-    /** Ends a {@link #pause}; returns false if the group was not paused. Level 6. */
+    /** Ends a {@link #pause}; returns false if the group was not paused. */
     public CompletableFuture<Boolean> resume(Label group) {
         return TypedCalls.call(
                 client, new ResumeGroup(queue, group), reply -> GroupOps.RESUME_GROUP.decodeReply(reply) > 0);
@@ -72,7 +72,7 @@ public final class Groups {
 
     /**
      * Deletes the ready, delayed and leased items that a group has now, and returns their number. Dead letters stay. This takes many
-     * requests: after a failure or a cancellation, some items are deleted, and another call deletes the rest. Level 6.
+     * requests: after a failure or a cancellation, some items are deleted, and another call deletes the rest.
      */
     public CompletableFuture<Long> purge(Label group) {
         return new GroupSteps(client)

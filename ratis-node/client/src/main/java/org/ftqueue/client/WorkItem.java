@@ -160,8 +160,7 @@ public final class WorkItem {
     }
 
     /**
-     * Opens a batch in the step that acknowledges this item, in order with its pushes. Nothing is opened if the handler throws. From
-     * level 4 on.
+     * Opens a batch in the step that acknowledges this item, in order with its pushes. Nothing is opened if the handler throws.
      *
      * @throws IllegalStateException if the handler has ended
      */
@@ -172,7 +171,7 @@ public final class WorkItem {
     }
 
     /**
-     * Closes a batch in the step that acknowledges this item, after the members that the handler has pushed so far. From level 4 on.
+     * Closes a batch in the step that acknowledges this item, after the members that the handler has pushed so far.
      *
      * @throws IllegalStateException if the handler has ended
      */
@@ -190,7 +189,7 @@ public final class WorkItem {
 
     /**
      * Sets the result that {@link FtqClient#status} shows once the item is done, if its queue keeps done items. The last call counts. With
-     * more than 64 KiB the attempt fails. From level 4 on.
+     * more than 64 KiB the attempt fails.
      *
      * @param bytes not copied
      * @throws IllegalStateException if the handler has ended, or inside a {@link #step}
@@ -212,7 +211,7 @@ public final class WorkItem {
 
     /**
      * Stores a value for later deliveries, together with the pushes so far, and restarts the handler's timeout. Blocks until a majority has
-     * both, also while space is short. From level 6 on.
+     * both, also while space is short.
      *
      * @param name 1 to 255 bytes that do not begin with {@code ftq.}; a later call replaces its value
      * @param json JSON text; null stands for {@code "null"}

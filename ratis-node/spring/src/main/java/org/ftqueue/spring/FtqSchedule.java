@@ -11,7 +11,7 @@ import org.ftqueue.api.Timetable;
  *
  * @param queue is created if it does not exist
  * @param body as for {@link FtqTemplate#push(String, Object)}
- * @param options of each push: attributes, a time to live, a group and a unique key; they need a cluster at level 4
+ * @param options of each push: attributes, a time to live, a group and a unique key
  */
 public record FtqSchedule(String name, Timetable timetable, String queue, Object body, PushOptions options) {
     /** A schedule whose pushes have no options. */

@@ -38,7 +38,7 @@ public final class ClusterCommands extends CommandGroup {
                 "Show the status of every node, including unreachable nodes. Exit code 4 if none answers.",
                 "Plain output has four columns, separated by tabs: id, role, state, term.",
                 "'last index' and 'last term' name the last entry in a node's log, committed or not. They differ from",
-                "the leader's while that log is behind or has diverged. Nodes before 0.9.0 do not report them.",
+                "the leader's while that log is behind or has diverged.",
                 "A narrow terminal shows fewer columns; -o json and -o csv have all of them."
             },
             footer = {"", "Examples:", "  ftq cluster status", "  ftq cluster status -o json --connect 127.0.0.1:7201"})

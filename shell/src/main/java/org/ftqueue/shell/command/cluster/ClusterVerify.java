@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
             "Exit code 0 if the digests of all reachable nodes are equal, 1 if they differ, 3 if a reachable",
             "node did not reach that position.",
             "It also compares the members of a sequencer group. A group needs all of its members, so the exit",
-            "code is 4 if one does not answer. Members before 0.9.0 send no digests, and are shown as behind."
+            "code is 4 if one does not answer."
         },
         footer = {"", "Examples:", "  ftq cluster verify", "  ftq cluster verify -o json"})
 final class ClusterVerify extends ShellCommand {
