@@ -20,12 +20,10 @@ from ._connection._engine import Engine, Waiting
 from ._connection._methods import (
     _async_iterator,
     _awaitable,
-    _awaitable_change,
     _awaitable_list,
     _awaitable_push,
     _awaitable_sum,
     _blocking,
-    _blocking_change,
     _blocking_iterator,
     _blocking_list,
     _blocking_push,
@@ -88,15 +86,14 @@ class _BaseClient:
             engine.close()
 
     def _start_pop(self, queue: Queue, count: int, wait: Duration, callback: Callback) -> Waiting:
-        pop = commands.pop(queue, count)
-        return self._engine().wait_for_items([queue], lambda execute: execute(pop), _seconds(wait), callback)
+        return self._engine().wait_for_items([queue], commands.pop(queue, count), _seconds(wait), callback)
 
     def _start_take(
         self, queues: Queues, count: int, lease: Duration, name: str | None, wait: Duration, callback: Callback
     ) -> Waiting:
-        engine, named = self._engine(), commands._queue_list(queues)
-        take = partial(commands.take, named, count, lease=lease, name=name)
-        return engine.wait_for_items(named, partial(engine.take, take, named[0]), _seconds(wait), callback)
+        named = commands._queue_list(queues)
+        take = commands.take(named, count, lease=lease, name=name)
+        return self._engine().wait_for_items(named, take, _seconds(wait), callback)
 
 
 def _complete_for_callbacks(future: Future[Any], value: Any, error: BaseException | None) -> None:
@@ -252,7 +249,7 @@ class Client(_BaseClient):
     resume = _blocking(commands.resume)
     retry = _blocking(commands.retry)
     delete = _blocking(commands.delete)
-    configure = _blocking_change(commands.configure)
+    configure = _blocking(commands.configure)
     set_group = _blocking(commands.set_group)
     unset_group = _blocking(commands.unset_group)
     pause_group = _blocking(commands.pause_group)
@@ -390,7 +387,7 @@ class AsyncClient(_BaseClient):
     resume = _awaitable(commands.resume)
     retry = _awaitable(commands.retry)
     delete = _awaitable(commands.delete)
-    configure = _awaitable_change(commands.configure)
+    configure = _awaitable(commands.configure)
     set_group = _awaitable(commands.set_group)
     unset_group = _awaitable(commands.unset_group)
     pause_group = _awaitable(commands.pause_group)

@@ -34,7 +34,6 @@ _MAX_RESULT_BYTES = 64 << 10
 _RELEASE, _UNCOUNTED, _REJECT = 1, 2, 3
 #: An opcode alone does not tell whether its operation is a query, so each new query needs a place here.
 _QUERIES = frozenset(range(0x41, 0x54))
-_UP_TO_LEVEL_2 = frozenset((*range(0x10), *range(0x41, 0x48)))
 
 
 @dataclass(slots=True)
@@ -52,11 +51,6 @@ class Command(Generic[T]):
     def is_query(self) -> bool:
         """Whether it changes nothing."""
         return self.encoded[0] in _QUERIES
-
-    def needs_level_3(self) -> bool:
-        """Tells whether it, or a step of it, is unknown to FTQueue 0.2.0."""
-        steps = _replies.bodies(self.encoded[1:]) if self.encoded[:1] == b"\x0e" else [self.encoded]
-        return any(step[0] not in _UP_TO_LEVEL_2 for step in steps if step)
 
     def __repr__(self) -> str:
         return f"<command 0x{self.encoded[:1].hex()} of {len(self.encoded)} bytes>"
@@ -122,8 +116,8 @@ def push(
     """
     target, bodies = _reference(queue), _batch(items)
     adds = (queue, len(items), len(bodies) - 2 - 4 * len(items))
-    of_level_4 = unique is not None or replace or batch is not None
-    if not (delay or at or ttl or key is not None or key_for or attributes or group is not None or ids or of_level_4):
+    needs_tags = at or attributes or group is not None or ids or unique is not None or replace or batch is not None
+    if not (delay or ttl or key is not None or key_for or needs_tags):
         return Command(b"\x03" + target + bodies, _replies.pushed, adds)
     delay_millis, key_millis, ttl_millis = _millis("delay", delay), _millis("key_for", key_for), _millis("ttl", ttl)
     if (key is None) != (key_millis == 0):
@@ -133,7 +127,7 @@ def push(
     if unique is not None and len(items) > 1:
         raise ValueError(f"a push with a unique key has one item, not {len(items):,}")
     key_bytes, group_bytes = _optional(key, "key"), _optional(group, "group")
-    if not (at or ttl_millis or attributes or group_bytes or ids or of_level_4):
+    if not (ttl_millis or needs_tags):
         options = struct.pack(">Q", delay_millis) + sized(1, key_bytes) + struct.pack(">Q", key_millis)
         return Command(b"\x08" + target + options + bodies, _replies.pushed, adds)
     if at and (delay_millis or at.utcoffset() is None or at.timestamp() < 0):
@@ -179,8 +173,7 @@ def configure(
 ) -> Command[None]:
     """Changes the given settings of a queue, as `ftq queue set` does. 0 lifts a limit; an empty `dead_letters` is LABEL.dead.
 
-    Acknowledged items and their results are kept for `keep_done`; 0 deletes them. Below level 7, the command needs both
-    `max_deliveries` and `dead_letters`, or neither; the method of a client then reads the missing one.
+    Acknowledged items and their results are kept for `keep_done`; 0 deletes them.
     The groups of a `fair` queue take turns, and only they can have limits. `fair` ends only while the queue is empty.
     """
     deliveries = _limit("max_deliveries", max_deliveries, 2**31 - 1)
@@ -295,17 +288,13 @@ def pop(queue: Queue, count: int = 1) -> Command[list[bytes]]:
     return Command(b"\x04" + _reference(queue) + _count(count) + b"\x00", _replies.bodies)
 
 
-def take(
-    queues: Queues, count: int = 1, *, lease: Duration = 30, name: str | None = None, records: bool = True
-) -> Command[list[Item]]:
+def take(queues: Queues, count: int = 1, *, lease: Duration = 30, name: str | None = None) -> Command[list[Item]]:
     """Leases up to `count` items of the first queue that has a ready one. `name` is shown as their holder (default: HOST:PID).
 
-    Outside a transaction it is rejected with QUEUE_EMPTY if none is ready. Below level 3, `records` must be False.
+    Outside a transaction it is rejected with QUEUE_EMPTY if none is ready.
     """
     named = _queue_list(queues)
     fields = _count(count) + struct.pack(">QB", _millis("lease", lease, 7), len(named)) + b"".join(map(_reference, named))
-    if not records:
-        return Command(b"\x09" + fields, partial(_replies.items_without_records, named))
     holder = _cut(name or f"{socket.gethostname()}:{os.getpid()}", 128)
     return Command(b"\x12" + fields + sized(1, holder), _replies.taken_items)
 
@@ -322,9 +311,7 @@ def ack(item: Item | Lease, *, result: bytes | str | None = None) -> Command[boo
 
 def release(item: Item | Lease, *, delay: Duration = 0, reason: str = "", uncounted: bool = False) -> Command[None]:
     """Gives a leased item back, ready after `delay`. `reason` is stored as its failure; `uncounted` uses up no delivery."""
-    if reason or uncounted:
-        return _give_back(item, _UNCOUNTED if uncounted else _RELEASE, delay, reason)
-    return Command(b"\x0b" + _lease(item) + struct.pack(">Q", _millis("delay", delay)), _replies.nothing)
+    return _give_back(item, _UNCOUNTED if uncounted else _RELEASE, delay, reason)
 
 
 def extend(item: Item | Lease, lease: Duration = 30) -> Command[None]:
@@ -335,7 +322,7 @@ def extend(item: Item | Lease, lease: Duration = 30) -> Command[None]:
 
 def reject(item: Item | Lease, *, reason: str = "") -> Command[None]:
     """Moves a leased item to the dead-letter queue. `reason` is stored as its failure."""
-    return _give_back(item, _REJECT, 0, reason) if reason else Command(b"\x0d" + _lease(item), _replies.nothing)
+    return _give_back(item, _REJECT, 0, reason)
 
 
 def checkpoint(item: Item | Lease, name: str, value: object) -> Command[None]:
@@ -403,7 +390,7 @@ def remove_schedule(name: str) -> Command[None]:
 
 
 def pause_schedule(name: str) -> Command[bool]:
-    """Stops the pushes of a schedule until it is resumed, even if it is added again or replaced. Needs level 8.
+    """Stops the pushes of a schedule until it is resumed, even if it is added again or replaced.
 
     Returns False if it was paused already. Rejected with NO_SUCH_SCHEDULE if there is none of this name.
     """
@@ -411,7 +398,7 @@ def pause_schedule(name: str) -> Command[bool]:
 
 
 def resume_schedule(name: str) -> Command[bool]:
-    """Lets a schedule push again from its next due time, without catching up. Needs level 8.
+    """Lets a schedule push again from its next due time, without catching up.
 
     Returns False if it was not paused.
     """
@@ -489,9 +476,8 @@ def _give_back(item: Item | Lease, how: int, delay: Duration, reason: str) -> Co
 
 
 def _telling_death(settlement: Command[None]) -> Command[bool]:
-    """Returns a release or a rejection whose reply says whether the item is known to be a dead letter now."""
-    opcode = settlement.encoded[0]
-    return Command(settlement.encoded, lambda reply: any(reply[:1]) if opcode == 0x13 else opcode == 0x0D)
+    """Returns a release or a rejection whose reply says whether the item is a dead letter now."""
+    return Command(settlement.encoded, lambda reply: any(reply[:1]))
 
 
 def _within(what: str, value: int, least: int, most: int) -> int:

@@ -14,6 +14,8 @@ if TYPE_CHECKING:
 class Reason(Enum):
     """Why a request was rejected. The values are the codes of the binary protocol."""
 
+    #: A reason of a newer node, which this library does not know. The hint explains it.
+    UNKNOWN = 0
     NO_SUCH_QUEUE = 1
     QUEUE_EMPTY = 2
     NOT_AN_INT = 3
@@ -57,6 +59,7 @@ class Obstacle(Enum):
     SEARCHING = 4
     GROUPS = 5
     STALLED = 6
+    PAUSED_GROUP = 7
 
 
 @dataclass(frozen=True)
@@ -91,7 +94,21 @@ class Cancelled:
     """The detail of a LEASE_LOST for an item that was cancelled."""
 
 
-Detail = Obstacle | QueueFull | GroupFull | Moved | Cancelled | None
+@dataclass(frozen=True)
+class MissingRight:
+    """The detail of an ACCESS_DENIED for a right on a queue, such as "push". `queue` is the label or the id of the request."""
+
+    identity: str
+    right: str
+    queue: str | int
+
+
+@dataclass(frozen=True)
+class LargeGroup:
+    """The detail of a NO_SPACE if one large group of a fair queue takes the space. The small groups can still push."""
+
+
+Detail = Obstacle | QueueFull | GroupFull | Moved | Cancelled | MissingRight | LargeGroup | None
 
 
 class FtqError(Exception):
@@ -101,11 +118,13 @@ class FtqError(Exception):
 class RejectedError(FtqError):
     """The operation was not executed and never will be. `log_index` is where the log has the rejection, or 0."""
 
-    def __init__(self, reason: Reason, hint: str, log_index: int = 0, detail: Detail = None) -> None:
+    def __init__(self, reason: Reason, hint: str, log_index: int = 0, detail: Detail = None, step: int = 0) -> None:
         super().__init__(reason, hint, log_index)
         self.reason, self.hint, self.log_index = reason, hint, log_index
         #: What the rejection says beyond its reason, or None.
         self.detail = detail
+        #: Which operation of a transaction was refused, from 1; 0 if the node does not say.
+        self.step = step
 
     def __str__(self) -> str:
         return f"{self.reason.name}: {self.hint}"

@@ -77,15 +77,12 @@ class Pushed(NamedTuple):
 
 @dataclass
 class Item:
-    """An item under a lease. `id` is the same in each delivery, and `deliveries` includes this one.
-
-    Below level 3 an item has no attributes, time, failure or group, and `queue` is an id unless the take named one queue.
-    """
+    """An item under a lease. `id` is the same in each delivery, and `deliveries` includes this one."""
 
     body: bytes
     lease: Lease
     id: str
-    queue: str | int
+    queue: str
     deliveries: int
     attributes: dict[str, str]
     pushed_at: datetime | None

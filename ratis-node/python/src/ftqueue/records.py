@@ -7,13 +7,15 @@ from typing import Any, Literal
 from ._wire import _checkpoints
 from .items import Failure, _idempotency_key
 
-ItemState = Literal["ready", "leased", "delayed", "dead", "done", "cancelled"]
-BatchState = Literal["open", "closed", "blocked", "finished"]
+#: In each of these, "unknown" is a value of a newer node that this library does not know.
+ItemState = Literal["ready", "leased", "delayed", "dead", "done", "cancelled", "unknown"]
+BatchState = Literal["open", "closed", "blocked", "finished", "unknown"]
+HeldBy = Literal["max_leased", "rate", "paused", "unknown"]
 
 
 @dataclass(frozen=True)
 class QueueOutcomes:
-    """What became of a queue's items, since it was created or the cluster reached level 4."""
+    """What became of a queue's items, since it was created."""
 
     acknowledged: int = 0
     #: Attempts that ended with a counted release, a rejection or an expired lease.
@@ -91,7 +93,7 @@ class GroupInfo:
     rate: int
     per: timedelta
     #: Its pause, or else the limit of the group that holds back its ready items.
-    held_by: Literal["max_leased", "rate", "paused"] | None
+    held_by: HeldBy | None
     #: Whether `set_group` has given it settings of its own.
     overridden: bool
 

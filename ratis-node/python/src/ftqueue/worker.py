@@ -16,6 +16,7 @@ from ._worker._causes import TakenBackError
 from ._worker._excuses import uncounted_deliveries
 from ._worker._held_takes import HoldingWait, TakeSession
 from ._worker._insisting import insist, is_cancelled, is_lost
+from ._worker._level import LevelWait
 from ._worker._rules import Phase
 from ._worker._run import Run, run_of
 from ._worker._saves import Saves
@@ -81,6 +82,7 @@ class Worker:
         #: Whether the last take has left its queue empty, and whether any take has got items.
         self._emptied = self._ever_took = False
         self._take_session = TakeSession(engine)
+        self._level = LevelWait(engine)
         self._left = options.count
         self._blocker: object = None
         self._watched_at = self._blocked_since = self._now()
@@ -113,6 +115,7 @@ class Worker:
             self._stopped_at = self._now()
             for run in self._runs:
                 self._settlement.retry_now(run, restart=True)
+        self._level.cancel()
         self._wait.cancel()
         self._changed.set()
         in_the_way = len(self._faults_in_a_row) >= _MOST_FAULTS_IN_A_ROW
@@ -283,7 +286,9 @@ class Worker:
         while self._runs or self._takes or (self._left and not self._stopped):
             free = int(min(self._left, self._options.parallel - self._busy)) - sum(self._takes)
             may_take = free > 0 and not self._stopped and len(self._takes) < (_MOST_TAKES if self._plenty else 1)
-            if may_take and self._waiting.open_queues():
+            if may_take and not self._level.is_reached:
+                await self._await_level()
+            elif may_take and self._waiting.open_queues():
                 self._takes.append(free)
                 self._spawn(self._take_for(free))
             elif not self._left and self._suspects and self._must_not_wait() and not self._stopped:
@@ -292,13 +297,19 @@ class Worker:
                 self._changed.clear()
                 await self._changed.wait()
 
+    async def _await_level(self) -> None:
+        try:
+            await self._level.run()
+        except FtqError as error:
+            self._fail(error)
+
     async def _take_for(self, free: int) -> None:
         try:
             if not self._stopped and (queues := self._waiting.open_queues()):
                 await self._take(free, queues)
         except Exception as error:
             self._plenty = False
-            if isinstance(error, RejectedError) and error.reason in (Reason.LIMIT_EXCEEDED, Reason.NO_SPACE):
+            if isinstance(error, RejectedError) and error.reason in (Reason.LIMIT_EXCEEDED, Reason.NO_SPACE, Reason.NOT_YET):
                 log.warning("cannot take items: %s; the worker tries again", error)
                 await _clock.sleep(1)
             else:
@@ -328,7 +339,7 @@ class Worker:
             if holding and (held := await holding.held_items()):
                 return held
             sent_at = self._now()
-            return await self._engine.take(take, queues[0], partial(insist, self._engine))
+            return await insist(self._engine, take())
 
         items = await wait.retry(attempt, math.inf if alone else 0, emptied=waits and self._emptied)
         self._left -= len(items)
@@ -453,7 +464,7 @@ class Worker:
         verdict = self._suspects[run] = self._engine.loop.create_future()
         self._faults_in_a_row.add(run.item.id)
         self._last_fault = fault
-        if len(self._faults_in_a_row) >= _MOST_FAULTS_IN_A_ROW or not self._engine.has_records:
+        if len(self._faults_in_a_row) >= _MOST_FAULTS_IN_A_ROW:
             self._fail(fault)
         self._note_change()
         await asyncio.wait([verdict], timeout=GRACE_SECONDS)

@@ -49,9 +49,7 @@ def command(text):
             key_for = KEY_SECONDS if key else 0
             return commands.push(int(queue), *values.split(","), delay=delay, key=key, key_for=key_for, ids="ids" in words)
         case ["take", queues, count, millis, *_]:
-            return commands.take(
-                [int(each) for each in queues.split(",")], int(count), lease=int(millis) / 1000, records="ids" in words
-            )
+            return commands.take([int(each) for each in queues.split(",")], int(count), lease=int(millis) / 1000)
     lease = Lease(*map(int, words[1].split("-")))
     match words:
         case ["ack", _]:

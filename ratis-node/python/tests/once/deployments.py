@@ -15,7 +15,7 @@ from sqlalchemy import NullPool, create_engine, orm
 import ftqueue
 from ftqueue import testing
 from ftqueue._worker import _last_pushes, _presence
-from ftqueue._worker._once import known, owed, sweeper
+from ftqueue._worker._once import call, known, sweeper
 from tests import LIMIT, eventually
 
 
@@ -202,13 +202,14 @@ class DeploymentCases:
             run(lambda: self.sql("DELETE FROM bills"))
         self.assertIn("another connection", logged.output[0])
 
-    def test_below_level_7_a_skipped_call_with_an_own_key_is_logged(self):
+    def test_a_skipped_call_with_an_own_key_is_logged_if_its_row_has_its_pushes(self):
         def charge(key, item):
             item.once(self.engine, "charge", lambda _: bool(item.push(self.mail, "1")), key=f"{self.schema}-{key}")
             if item.deliveries == 1:
                 os.kill(os.getpid(), signal.SIGKILL)
 
-        with mock.patch.object(owed, "read_report", return_value=None):
+        # As for pushes that are too large to be owed, and in the rows that were written below level 7.
+        with mock.patch.object(call._serials, "count_fitting", return_value=0):
             self.kill(partial(charge, "repeated"))
             with self.assertNoLogs("ftqueue", "ERROR"):
                 self.client.work(self.jobs, partial(charge, "repeated"), count=1)

@@ -12,6 +12,7 @@ import ftqueue
 from ftqueue import Reason
 from ftqueue._wire import _codec
 from ftqueue._wire._codec import frame, sized
+from ftqueue._worker._level import NEEDED_LEVEL
 from tests import LIMIT
 
 Attempt = namedtuple("Attempt", "node kind session number acknowledged command")
@@ -22,12 +23,14 @@ DROP, EXECUTE_AND_DROP, EXECUTE_AND_SAY_UNKNOWN, SAY_NOTHING = "drop", "execute 
 
 class FakeCluster:
     def __init__(self, size, name):
-        self.id, self.name, self.level = uuid.uuid4(), name, 3
-        #: Of its nodes; and the commands that have come as SUBMIT_LAZY.
-        self.version, self.lazy = "0.3.0", []
+        self.id, self.name, self.level = uuid.uuid4(), name, NEEDED_LEVEL
+        #: The index that its nodes have applied, and how often they were asked for their status. Each answer has the index 1.
+        self.applied_index, self.statuses = 1, 0
+        #: The commands that have come as SUBMIT_LAZY.
+        self.lazy = []
         self.lock = threading.RLock()
         self.script = lambda attempt: None
-        #: Returns the bytes of a reply, or as text the hint of a QUEUE_EMPTY.
+        #: Returns the bytes of a reply, or a `rejection`.
         self.reply_to = lambda command: struct.pack(">q", len(self.executed))
         self.attempts, self.executed, self.opened = [], [], 0
         #: The replies of each open session, in the order of their numbers.
@@ -64,13 +67,15 @@ class FakeCluster:
         if attempt.number > len(replies) or not replies[attempt.number - 1]:
             return rejection(Reason.OUT_OF_ORDER, 1)
         command, reply = replies[attempt.number - 1]
-        if isinstance(reply, str):
-            return rejection(Reason.QUEUE_EMPTY, 1, reply)
+        if isinstance(reply, tuple):
+            return reply
         return (_codec.APPLIED, 1, reply) if command == attempt.command else rejection(Reason.REQUEST_ID_REUSED, 1)
 
 
-def rejection(reason, index=0, hint="as the test says"):
-    return _codec.REJECTED, index, struct.pack(">H", reason.value) + hint.encode()
+def rejection(reason, index=0, hint="as the test says", details=b""):
+    """`reason` is a Reason or a code."""
+    rest = struct.pack(">H", reason.value if isinstance(reason, Reason) else reason) + hint.encode()
+    return (_codec.REJECTED_WITH_DETAIL, index, sized(2, details) + rest) if details else (_codec.REJECTED, index, rest)
 
 
 class FakeNode:
@@ -128,10 +133,13 @@ class FakeNode:
             members = [b"\x01n" + bytes(5) + sized(1, node.reported.encode()) + bytes(4) for node in cluster.nodes]
             return answer(body, _codec.APPLIED, 0, bytes(26) + bytes([len(members)]) + b"".join(members))
         if body[0] == 0x07:
-            return answer(body, _codec.APPLIED, 0, bytes(26) + sized(1, cluster.version.encode()))
+            cluster.statuses += 1
+            leader = sized(1, cluster.leader.name.encode() if cluster.leader else b"")
+            status = bytes(37) + leader + struct.pack(">q58x", cluster.applied_index) + struct.pack(">Hx", cluster.level) * 2
+            return answer(body, _codec.APPLIED, 0, status)
         if body[0] == 0x1C:
             cluster.lazy.append(body[39:])
-        if body[0] in (0x05, 0x06):
+        if body[0] in (0x05, 0x06, 0x15):
             return b""
         if body[0] == 0x13:
             return answer(body, _codec.APPLIED, 0, _codec.EMPTY)

@@ -11,7 +11,24 @@ from datetime import datetime, timedelta, timezone
 from unittest import mock
 from uuid import UUID
 
-from ftqueue import Failure, Item, Lease, OutcomeUnknownError, Progress, Pushed, Reason, RejectedError, commands
+from ftqueue import (
+    Cancelled,
+    Failure,
+    GroupFull,
+    Item,
+    LargeGroup,
+    Lease,
+    MissingRight,
+    Moved,
+    Obstacle,
+    OutcomeUnknownError,
+    Progress,
+    Pushed,
+    QueueFull,
+    Reason,
+    RejectedError,
+    commands,
+)
 from ftqueue._wire import _codec, _crc32c, _details, _replies
 from tests import REPOSITORY
 
@@ -47,13 +64,10 @@ class GoldenTest(unittest.TestCase):
             "command-push-group": commands.push(1, "42", group="ann"),
             "command-configure-pace": commands.set_pace(1, rate=100, per=timedelta(minutes=1), max_leased=20),
             "command-pop": commands.pop(1),
-            "command-take": commands.take([1, "jobs"], 10, records=False),
             "command-take-items": commands.take(1, 10, name="h:7"),
             "command-ack": commands.ack(LEASE),
-            "command-release": commands.release(LEASE, delay=5),
             "command-give-back": commands.release(LEASE, delay=5, reason="boom"),
             "command-extend": commands.extend(LEASE, 60),
-            "command-reject": commands.reject(LEASE),
             "command-transaction": commands.transaction([commands.ack(LEASE), commands.push(1, "42")]),
             "query-id": commands.queue_id("jobs"),
             "query-size": commands.size("jobs"),
@@ -63,7 +77,6 @@ class GoldenTest(unittest.TestCase):
             with self.subTest(name):
                 self.assertEqual(command.encoded.hex(" "), golden(name).hex(" "))
                 self.assertEqual(command.is_query, name.startswith("query"))
-                self.assertEqual(command.needs_level_3(), name.endswith(("tagged", "ids", "items", "give-back", "group", "pace")))
 
     def test_frames_of_the_client(self):
         key = "ftqkey_1a2b3c4d_" + "00112233445566778899aabbccddeeff" * 2
@@ -88,7 +101,7 @@ class GoldenTest(unittest.TestCase):
                 self.assertEqual(frame.hex(" "), golden(name).hex(" "))
 
     def test_frames_of_the_node(self):
-        self.assertEqual(_codec.read_welcome(body("welcome-levels")), (UUID("00112233445566778899aabbccddeeff"), "n1", "demo", 2))
+        self.assertEqual(_codec.read_welcome(body("welcome-levels")), (UUID("00112233445566778899aabbccddeeff"), "n1", "demo"))
         self.assertEqual(_codec.read_leader(body("leader")), ("n1", "127.0.0.1:7201"))
         self.assertEqual(_codec.read_leader(body("leader-none")), ("", ""))
         self.assertEqual(_codec.read_ready(body("ready")), (8, 3))
@@ -98,14 +111,26 @@ class GoldenTest(unittest.TestCase):
         rejection = _codec.read_answer(body("answer-rejected"))[3]
         self.assertEqual(_details.read_rejection(rejection), (Reason.QUEUE_EMPTY, "queue 'jobs' is empty"))
         self.assertEqual(_codec.read_members(golden("reply-members")), ["h:7201", "h:7202", "h:7203"])
+        self.assertEqual(_codec.read_status(golden("reply-status") + b"\0\5\0\0\x08\0"), (5, 9, True))
 
-    def test_the_hint_of_a_released_node_gives_the_same_detail_as_the_bytes_of_a_new_one(self):
+    def test_details(self):
         lines = (REPOSITORY / "ratis-node/client/src/test/resources/rejection-details.txt").read_text().splitlines()
-        found = []
-        for reason, hint, data in (map(str.strip, line.split("|")) for line in lines if line[0] != "#"):
-            found.append(_details.decode(bytes.fromhex(data)) if data else None)
-            self.assertEqual(_details.of_hint(Reason.__members__.get(reason), hint), found[-1], hint)
-        self.assertEqual(found[:7], [*_details.Obstacle, _details.QueueFull("q", False, 1, 2, 3)])
+        found = {_details.decode(bytes.fromhex(line.split("|")[2])) for line in lines if line[0] != "#"}
+        alone = [
+            *Obstacle,
+            QueueFull("q", False, 1, 2, 3),
+            QueueFull("q", True, 1, 2, 3),
+            GroupFull("q", "g", 1, 2, 3),
+            GroupFull("q", "", 0, 2, 3),
+            MissingRight("o'n", "push", "q"),
+            MissingRight("ann", "take", 7),
+            Moved(),
+            Cancelled(),
+            LargeGroup(),
+            None,
+        ]
+        with_steps = {(None, 2), (MissingRight("ann", "push", "q"), 1), (QueueFull("q'", False, 0, 2, 3), 2)}
+        self.assertEqual(found, {(each, 0) for each in alone} | with_steps)
 
     def test_replies(self):
         self.assertEqual(_replies.pushed(golden("reply-pushed")), Pushed(True, 5, ("3-1042", "3-1043")))
@@ -113,11 +138,6 @@ class GoldenTest(unittest.TestCase):
         self.assertEqual(commands.take(1).decode(golden("reply-taken")), [taken])
         grouped = Item(b"42", LEASE, "3-1042", "jobs", 1, {}, None, None, "ann")
         self.assertEqual(commands.take(1).decode(golden("reply-taken-group")), [grouped])
-        leased = commands.take([3, 4], records=False).decode(golden("reply-leased-items"))
-        self.assertEqual(
-            [(item.body, item.id, item.queue, item.deliveries) for item in leased],
-            [(b"42", "3-1042", 3, 1), (b"x", "3-1043", 3, 2)],
-        )
         transaction = commands.transaction([commands.ack(LEASE), commands.push(1, "42")])
         self.assertEqual(transaction.decode(golden("reply-transaction")), [None, Pushed(True, 1)])
 
@@ -157,7 +177,7 @@ class GoldenTest(unittest.TestCase):
         page = (REPOSITORY / "ratis-node/docs/reference/protocol.md").read_text(encoding="utf-8")
         rows = re.findall(r"(?m)^\| ([A-Z_]+) \| (\d+) \| (yes|no) \|", page)
         of_queues = {(name, int(code), retry == "yes") for name, code, retry in rows if not 60 <= int(code) < 90}
-        ours = {(reason.name, reason.value, reason.retryable) for reason in Reason}
+        ours = {(reason.name, reason.value, reason.retryable) for reason in Reason if reason is not Reason.UNKNOWN}
         self.assertLessEqual(ours, of_queues)
         self.assertEqual(
             {row[0] for row in of_queues - ours}, {"ALREADY_FOUNDED", "NO_SUCH_POSITION", "NO_ADMIN", "NO_SUCH_GRANT"}

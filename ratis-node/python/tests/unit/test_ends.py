@@ -13,7 +13,7 @@ FRAMES = {0x17: "await", 0x13: "check", 0x06: "cancel"}
 
 
 class EndWaitTest(unittest.IsolatedAsyncioTestCase):
-    async def exchange(self, script, level=4):
+    async def exchange(self, script):
         """Runs a wait against a node that answers as the script says after '>', and compares what it got with the script."""
         loop, steps = asyncio.get_running_loop(), script.split()
         dispatcher = _dispatcher.Dispatcher(mock.Mock(addresses=[]), loop)
@@ -38,7 +38,7 @@ class EndWaitTest(unittest.IsolatedAsyncioTestCase):
             if reply := {"ok": EMPTY, "retry": b"\x00"}.get(step(FRAMES[frame[8]])):
                 dispatcher.answered(int.from_bytes(frame[9:], "big"), APPLIED, NO_POSITION, reply)
 
-        dispatcher._route = mock.Mock(newest_level=level, send=send)
+        dispatcher._route = mock.Mock(send=send)
         execute = mock.AsyncMock(side_effect=lambda command: step("read"))
         wait = _ends.EndWait(
             mock.Mock(loop=loop, dispatcher=dispatcher, execute=execute, end_reads=_end_reads.EndReads()), SUBJECT, 1000
@@ -66,9 +66,6 @@ class EndWaitTest(unittest.IsolatedAsyncioTestCase):
     async def test_a_cluster_that_was_never_reached_is_reported(self):
         with self.assertRaises(UnavailableError):
             await self.exchange("await read>unavailable cancel")
-
-    async def test_an_older_node_gets_no_new_frame(self):
-        await self.exchange("read>finished", level=3)
 
     async def test_few_reads_are_in_flight_and_the_others_share_their_outage(self):
         reads, sent = _end_reads.EndReads(), []

@@ -42,7 +42,6 @@ class EngineFailuresTest(WithEndlessQueue):
         self.addCleanup(quick.stop)
 
     def keep_silent(self):
-        """A take must have told the client the level, since the read for that would wait for earlier commands."""
         self.fake.attempts.clear()
         self.fake.script = lambda attempt: SAY_NOTHING if attempt.kind == _codec.COMMAND else None
 

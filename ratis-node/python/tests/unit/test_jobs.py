@@ -2,7 +2,6 @@
 
 import copy
 import pickle
-import types
 import unittest
 
 import ftqueue
@@ -10,7 +9,6 @@ from ftqueue import WorkerFaultError, commands, testing
 from ftqueue._connection import _failures
 from ftqueue._wire import _listings
 from tests.unit.test_bytes import LEASE, golden
-from tests.unit.test_worker import ACK, WithEndlessQueue
 
 IDS = ("3-1042", "1-7.9f3a1c2e")
 
@@ -37,7 +35,7 @@ class JobBytesTest(unittest.TestCase):
         }.items():
             self.assertEqual(pickle.loads(pickle.dumps(command)).encoded, golden(name), name)
 
-    def test_the_details_of_a_released_node_have_no_outcomes(self):
+    def test_details_without_outcomes(self):
         queue = commands.details(1).decode(golden("reply-description"))
         self.assertEqual((queue.ready, queue.popped, queue.dead, queue.oldest_ready.seconds, queue.waiting), (2, 3, 4, 5, 5))
         self.assertEqual((queue.pushes_per_second, queue.pops_per_second, queue.outcomes), (2.5, None, ftqueue.QueueOutcomes()))
@@ -62,30 +60,6 @@ class JobBytesTest(unittest.TestCase):
             ("0 to 255", lambda: _listings.items("q", match="x" * 256)),
         ):
             self.assertRaisesRegex((ValueError, TypeError), message, call)
-
-
-class OlderClusterTest(WithEndlessQueue):
-    def test_a_single_option_is_completed_with_the_other(self):
-        other = commands.details(1).decode(golden("reply-description")).settings.dead_letters
-        single, both = commands.configure(1, max_deliveries=3), commands.configure(1, max_deliveries=3, dead_letters=other)
-        sent = []
-
-        def execute(command):
-            sent.append(command.encoded)
-            if command.encoded == single.encoded:
-                raise ftqueue.RejectedError(ftqueue.Reason.MALFORMED, "tag 12 is unknown")
-            return command.decode(golden("reply-description") if command.is_query else b"")
-
-        ftqueue.Client.configure(types.SimpleNamespace(_execute=execute), 1, max_deliveries=3)
-        self.assertEqual(sent, [single.encoded, commands.details(1).encoded, both.encoded])
-
-    def test_an_item_is_acknowledged_without_its_result(self):
-        for reason in (ftqueue.Reason.NOT_YET, ftqueue.Reason.MALFORMED):
-            self.fake.script = lambda attempt, reason=reason: reason if attempt.command[:1] == b"\x1a" else None
-            with self.assertLogs("ftqueue") as logged:
-                self.connect(*self.fake.nodes).work("q", lambda item: item.result("r"), count=2)
-            self.assertEqual(["level 4" in line for line in logged.output], [True])
-        self.assertEqual(len(self.executed(ACK)), 4)
 
 
 class HandlerTest(unittest.TestCase):

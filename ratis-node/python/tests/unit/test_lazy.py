@@ -2,10 +2,10 @@
 
 from unittest import mock
 
-from ftqueue import Lease, commands
+from ftqueue import Lease, Reason, commands
 from ftqueue._connection import _dispatcher
 from tests import eventually
-from tests.unit.fake import SAY_NOTHING
+from tests.unit.fake import SAY_NOTHING, rejection
 from tests.unit.test_worker import ACK, TAKE, WithEndlessQueue
 
 
@@ -15,31 +15,27 @@ class LazyAcknowledgementsTest(WithEndlessQueue):
         if command[0] != TAKE:
             return super().reply_to(command)
         if self.taken > len(self.executed(ACK)):
-            return "queue 'q' is empty"
+            return rejection(Reason.QUEUE_EMPTY, 1)
         return super().reply_to(command[:1] + b"\0\1")
 
-    def lazy_of_ten_jobs(self, version, handler=lambda item: None, parallel=4, **options):
-        self.fake.version = version
+    def lazy_of_ten_jobs(self, handler=lambda item: None, parallel=4, **options):
         # The fake node wakes no wait, so the worker has to poll.
         with mock.patch.object(_dispatcher.Dispatcher, "await_item", return_value=0):
             self.connect(*self.fake.nodes).work("q", handler, count=10, parallel=parallel, **options)
         self.assertEqual(len(self.executed(ACK)), 10)
         return len(self.fake.lazy)
 
-    def test_all_but_the_first_which_asks_for_the_version_and_the_last_which_ends_the_worker(self):
-        self.assertEqual(self.lazy_of_ten_jobs("0.8.0"), 8)
+    def test_all_but_the_last_which_ends_the_worker(self):
+        self.assertEqual(self.lazy_of_ten_jobs(), 9)
 
     def test_none_while_each_take_gets_all_that_it_asks_for(self):
-        self.assertEqual(self.lazy_of_ten_jobs("0.8.0", parallel=1), 0)
-
-    def test_none_at_an_earlier_version(self):
-        self.assertEqual(self.lazy_of_ten_jobs("0.7.0"), 0)
+        self.assertEqual(self.lazy_of_ten_jobs(parallel=1), 0)
 
     def test_none_with_pushes(self):
-        self.assertEqual(self.lazy_of_ten_jobs("0.8.0", lambda item: item.push("q", "more")), 0)
+        self.assertEqual(self.lazy_of_ten_jobs(lambda item: item.push("q", "more")), 0)
 
     def test_none_of_a_worker_that_ends_at_an_empty_queue(self):
-        self.assertEqual(self.lazy_of_ten_jobs("0.8.0", until_empty=True), 0)
+        self.assertEqual(self.lazy_of_ten_jobs(until_empty=True), 0)
 
     def test_a_read_does_not_wait_for_one(self):
         client = self.connect(*self.fake.nodes)

@@ -152,7 +152,7 @@ class OnceTest(unittest.TestCase):
 
         def handle(item):
             for queue, overtakes in (("a", True), ("b", False)):
-                refusal = ftqueue.RejectedError(ftqueue.Reason.ACCESS_DENIED, f"'bob' needs the right 'push' on queue '{queue}'")
+                refusal = ftqueue.RejectedError(ftqueue.Reason.ACCESS_DENIED, "no", 0, ftqueue.MissingRight("bob", "push", queue))
                 self.assertEqual(_split.SplitRequest(item, [], results).split_at(refusal), overtakes)
 
         testing.call(handle, "")

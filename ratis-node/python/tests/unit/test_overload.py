@@ -16,7 +16,7 @@ class OverloadTest(unittest.TestCase):
     def setUp(self):
         self.now, self.ends = 0, Counter()
         loop = SimpleNamespace(time=lambda: self.now, call_later=lambda *_: None)
-        with mock.patch.object(_dispatcher, "Route", return_value=mock.Mock(newest_level=4, send=len)):
+        with mock.patch.object(_dispatcher, "Route", return_value=mock.Mock(send=len)):
             self.dispatcher = _dispatcher.Dispatcher(mock.Mock(timeout=10, addresses=[]), loop)
         self.dispatcher._session.id = _codec.POSITION.pack(1, 0)
 

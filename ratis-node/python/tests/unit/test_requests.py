@@ -96,12 +96,9 @@ class RequestTest(WithFakeNodes):
                 calls = [client.pop("q"), client.push("q", "a"), client.take("q"), client.push("q", "b"), client.take("q", 0)]
                 return await asyncio.gather(*calls, client.take("q"), client.purge("q"), return_exceptions=True)
 
-        for level, take in ((3, 0x12), (2, 0x09)):
-            with self.subTest(level=level):
-                fake = self.cluster()
-                fake.level, fake.reply_to = level, lambda command: bytes(8)
-                self.assertIsInstance(asyncio.run(main(fake.nodes[0].address))[4], ValueError)
-                self.assertEqual([each[0] for each in fake.executed], [0x04, 0x03, take, 0x03, take, 0x05])
+        self.fake.reply_to = lambda command: bytes(8)
+        self.assertIsInstance(asyncio.run(main(self.fake.nodes[0].address))[4], ValueError)
+        self.assertEqual([each[0] for each in self.fake.executed], [0x04, 0x03, 0x12, 0x03, 0x12, 0x05])
 
     def test_at_most_256_commands_are_unacknowledged(self):
         self.assertEqual(push_all(self.client, 1000), [None] * 1000)
@@ -188,21 +185,11 @@ class RequestTest(WithFakeNodes):
             self.client.push("q", "a")
             eventually(lambda: any(each.kind == _codec.KEEP_ALIVE and each.session == 1 for each in self.fake.attempts))
 
-    def test_a_node_of_the_previous_release_is_not_sent_what_it_does_not_know(self):
-        self.fake.level = 2
-        with self.assertRaisesRegex(RejectedError, "NOT_YET: .*level 3"), self.client.transaction() as transaction:
-            transaction.push("q", "a", ttl=1)
-        self.client.push("q", "b")
-        self.assertEqual([(each.number, each.command[0]) for each in self.fake.commands()], [(1, 0x03)])
-
-    def test_a_take_at_level_2_returns_its_items_although_the_next_question_for_the_level_fails(self):
-        async def execute(command):
-            if command.is_query:
-                raise errors.pop()
-            return ["item"]
-
-        errors, engine = [UnavailableError("silent"), RejectedError(Reason.NOT_YET, "")], self.client._engine()
-        self.assertEqual(asyncio.run(engine.take(partial(commands.take, "q"), "q", execute)), ["item"])
+    def test_a_call_that_the_level_lacks_is_sent_once_and_raises_the_rejection(self):
+        self.fake.script = lambda attempt: Reason.NOT_YET if attempt.command else None
+        for call in (partial(self.client.take, "q"), partial(self.client.configure, "q", max_deliveries=3)):
+            self.assertRaisesRegex(RejectedError, "^NOT_YET: as the test says$", call)
+        self.assertEqual([each.command[0] for each in self.fake.attempts if each.command], [0x12, 0x19])
 
     def test_a_reply_that_cannot_be_decoded_fails_only_its_operation(self):
         self.assertRaisesRegex(FtqError, "executed, but its reply", self.client.qPop, 1)

@@ -11,7 +11,7 @@ from ftqueue._wire._codec import APPLIED, EMPTY, NO_POSITION, THROTTLED
 
 
 class WaitTest(unittest.TestCase):
-    def checks_between_attempts(self, states, level=3, **options):
+    def checks_between_attempts(self, states, **options):
         """Waits for two queues at a node that answers checks with these states, and then no more. Returns how many it got."""
         checks = []
 
@@ -25,7 +25,7 @@ class WaitTest(unittest.TestCase):
                     if states:
                         dispatcher.answered(checks[-1], APPLIED, NO_POSITION, states.pop(0))
 
-            dispatcher._route = mock.Mock(newest_level=level, send=send)
+            dispatcher._route = mock.Mock(send=send)
             wait = _engine.ItemWait(mock.Mock(loop=loop, dispatcher=dispatcher), ["a", "b"], **options)
             empty = RejectedError(Reason.QUEUE_EMPTY, "queue 'a' has reached its rate, 1/s", 1, detail=Obstacle.RATE)
             self.assertEqual(await wait.retry(mock.AsyncMock(side_effect=[empty, ["item"]]), math.inf), ["item"])
@@ -39,9 +39,6 @@ class WaitTest(unittest.TestCase):
 
     def test_it_tries_again_if_a_check_has_no_answer(self):
         self.assertEqual(self.checks_between_attempts([EMPTY] * 3), 4)
-
-    def test_an_older_node_gets_no_check(self):
-        self.assertEqual(self.checks_between_attempts([], level=2), 0)
 
     def test_a_worker_that_ends_with_empty_queues_waits_while_one_is_throttled(self):
         self.assertEqual(self.checks_between_attempts([THROTTLED, EMPTY] * 5 + [EMPTY] * 9, only_while_throttled=True), 12)

@@ -18,10 +18,10 @@ from ftqueue._worker._insisting import insist
 from ftqueue._worker._work_options import Application
 from tests import LIMIT, eventually
 from tests.clock import virtual_clock
-from tests.unit.fake import DROP, EXECUTE_AND_DROP, EXECUTE_AND_SAY_UNKNOWN, SAY_NOTHING, WithFakeNodes
+from tests.unit.fake import DROP, EXECUTE_AND_DROP, EXECUTE_AND_SAY_UNKNOWN, SAY_NOTHING, WithFakeNodes, rejection
 
 ACK, EXTEND, TRANSACTION, TAKE, GIVE_BACK = 0x0A, 0x0C, 0x0E, 0x12, 0x13
-AT_ITS_RATE = "queue 'q' has reached its rate, 1/s"
+AT_ITS_RATE = rejection(Reason.QUEUE_EMPTY, 1, "queue 'q' has reached its rate, 1/s", b"\x02")
 
 
 class WithEndlessQueue(WithFakeNodes):

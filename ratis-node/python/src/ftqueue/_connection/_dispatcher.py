@@ -103,14 +103,6 @@ class Dispatcher:
         if place.command is _NO_COMMAND:
             place.finish(None, None)
 
-    def add_ahead(self, read: Request, place: Request) -> None:
-        """Accepts a read on whose answer the command of a reserved place depends."""
-        read.deadline = place.deadline if place.command is _NO_COMMAND else self._loop.time() + self._timeout
-        if self.closed:
-            read.finish(None, _CLOSED.error())
-        else:
-            self._admit(read)
-
     def _admit(self, request: Request) -> None:
         if request.kind == _codec.COMMAND and not request.number:
             self._session.unsent.append(request)
@@ -163,8 +155,8 @@ class Dispatcher:
         return self._await(lambda correlation: _codec.await_item(correlation, after_index, ticket, queue), wake)
 
     def await_end(self, query: bytes, wake: Callable[[int], None]) -> int:
-        """Like `await_item`, for the end of the item or batch of a query. A node before 0.4.0 would close the connection."""
-        return self._await(lambda correlation: _codec.await_end(correlation, query), wake) if self._route.newest_level >= 4 else 0
+        """Like `await_item`, for the end of the item or batch of a query."""
+        return self._await(lambda correlation: _codec.await_end(correlation, query), wake)
 
     def _await(self, frame: Callable[[int], bytes], wake: Callable[[int], None]) -> int:
         if not self._route.is_ready():
@@ -175,14 +167,14 @@ class Dispatcher:
         return correlation
 
     def check_await(self, correlation: int, answered: Callable[[bytes], None]) -> None:
-        """Has `answered` called with the state of the wait, unless the node is silent or of release 0.2.0."""
-        if correlation in self._awaits and self._route.newest_level >= 3:
+        """Has `answered` called with the state of the wait, unless the node is silent."""
+        if correlation in self._awaits:
             self._checks[correlation] = answered
             self._route.send(_codec.check_await(correlation))
 
-    def holds_takes(self) -> bool:
-        """Tells whether `hold` can be called now."""
-        return self._route.is_ready() and self._route.newest_level >= 7
+    def is_connected(self) -> bool:
+        """Tells whether a wait can be registered, and `hold` be called, now."""
+        return self._route.is_ready()
 
     def hold(self, awaits: list[int], take: Request, answered: Callable[[bytes | Refusal | None], None]) -> Callable[[], object]:
         """Lets the node submit a take behind a push. Then `answered` gets its reply. Returns what forgets `answered`."""
@@ -270,17 +262,13 @@ class Dispatcher:
         correlation, encoded = next(self._correlations), request.command.encoded
         self._in_flight[correlation] = request
         request.in_flight = True
-        if self._route.newest_level < 3 and request.command.needs_level_3():
-            hint = b"the request needs level 3, and the node runs FTQueue 0.2.0; upgrade the cluster first"
-            self._loop.call_soon(self._refuse_here, correlation, Reason.NOT_YET.value.to_bytes(2, "big") + hint)
+        if request.kind == _codec.STATUS:
+            self._route.send(_codec.ask_status(correlation))
             return
         acknowledged = request.acknowledged if request in self._unnumbered else self._session.acknowledged
-        lazy = request.lazy and self._route.takes_lazy_submits()
-        self._route.send(_codec.submit(correlation, request.kind, request.session, request.number, acknowledged, encoded, lazy))
-
-    def _refuse_here(self, correlation: int, rejection: bytes) -> None:
-        self.answered(correlation, _codec.REJECTED, _codec.NO_POSITION, rejection)
-        self.flush()
+        self._route.send(
+            _codec.submit(correlation, request.kind, request.session, request.number, acknowledged, encoded, request.lazy)
+        )
 
     def _may_open_session(self, now: float) -> bool:
         if self._sessions_used_until - now > (_SESSIONS_AT_ONCE - 1) * _SECONDS_PER_SESSION:
@@ -394,11 +382,9 @@ class Dispatcher:
 
     def _refusal(self, status: int, position: bytes, reply: bytes) -> Refusal:
         reader = _codec.Reader(reply)
-        detail = _details.decode(reader.sized(2)) if status == _codec.REJECTED_WITH_DETAIL else None
+        detail, step = _details.decode(reader.sized(2) if status == _codec.REJECTED_WITH_DETAIL else b"")
         reason, hint = _details.read_rejection(reply[reader.at :])
-        if self._route.newest_level < 4:
-            detail = _details.of_hint(reason, hint)
-        return Refusal(reason, hint, _codec.POSITION.unpack(position)[0], detail)
+        return Refusal(reason, hint, _codec.POSITION.unpack(position)[0], detail, step)
 
     def _applied(self, request: Request, position: bytes, reply: bytes) -> None:
         request.settled = True

@@ -27,8 +27,6 @@ from ._session import Callback, Request
 from ._settings import Settings
 
 T = TypeVar("T")
-Execute = Callable[[Command[Any]], Awaitable[Any]]
-Attempt = Callable[[Execute], Awaitable[list[Any]]]
 #: Gets why the engine cannot end a call, and returns the error of that call. Any thread may call it.
 GiveUp = Callable[[str], FtqError]
 
@@ -122,8 +120,6 @@ class Engine:
         self._failure = ""
         self.dispatcher = Dispatcher(settings, self.loop)
         self.end_reads = EndReads()
-        #: Whether the cluster is known to be at level 3.
-        self.has_records = False
         self._tasks: dict[asyncio.Task[Any], _Spawned] = {}
         self.mailbox = Mailbox(self.loop, self.dispatcher.flush)
         self.post = self.mailbox.post
@@ -149,13 +145,13 @@ class Engine:
         """Runs a coroutine on the engine's thread. `close` calls `hurry`, and waits for the coroutine."""
         self._post_if_open(partial(self._begin, start, _Spawned(hurry, UnavailableError, callback)))
 
-    def wait_for_items(self, queues: list[Queue], attempt: Attempt, seconds: float, callback: Callback) -> Waiting:
+    def wait_for_items(self, queues: list[Queue], attempt: Command[list[T]], seconds: float, callback: Callback) -> Waiting:
         """Pops or takes until it gets items or `seconds` pass. The first attempt has this call's place among all requests."""
         waiting = ItemWait(self, queues)
 
         async def retry(place: Request) -> list[Any]:
             try:
-                return await waiting.retry(partial(attempt, partial(waiting.execute, place)), seconds)
+                return await waiting.retry(partial(waiting.execute, place, attempt), seconds)
             finally:
                 self.dispatcher.vacate(place)
                 self.flush_soon()
@@ -205,7 +201,7 @@ class Engine:
         if error is not None:
             self.post(partial(self.dispatcher.unread.add, error))
         elif isinstance(value, Item):
-            self.post(partial(self.dispatcher.add, Request.of(commands.release(value, uncounted=self.has_records), self.abandon)))
+            self.post(partial(self.dispatcher.add, Request.of(commands.release(value, uncounted=True), self.abandon)))
         elif isinstance(value, list):
             if lost := sum(isinstance(each, bytes) for each in value):
                 log.warning("a cancelled pop was executed; items lost: %d. A take gives such items back", lost)
@@ -290,10 +286,7 @@ class Engine:
         future: asyncio.Future[T] = self.loop.create_future()
         request = Request.of(command, partial(complete, future), request_id)
         request.lease_from, request.lazy = lease_from, lazy
-        if place and command.is_query:
-            self.dispatcher.add_ahead(request, place)
-        else:
-            self.dispatcher.add(request, place)
+        self.dispatcher.add(request, place)
         self.flush_soon()
         return future
 
@@ -311,38 +304,6 @@ class Engine:
         if not self._flushing:
             self._flushing = True
             self.loop.call_soon(flush)
-
-    async def take(self, take: Callable[..., Command[list[Item]]], queue: Queue, execute: Execute) -> list[Item]:
-        """Takes once, with records if the cluster's level has them. Raises RejectedError with QUEUE_EMPTY."""
-        while True:
-            records = self.has_records or await self._ask_for_level(queue, execute)
-            try:
-                items: list[Item] = await execute(take(records=records))
-            except RejectedError as error:
-                if error.reason is not Reason.NOT_YET or not records:
-                    raise
-                self.has_records = False
-                items = await execute(take(records=False))
-                records = False
-            if not records:
-                with suppress(FtqError):
-                    await self._ask_for_level(queue, execute)
-            if records or not self.has_records:
-                return items
-            # The level was raised meanwhile, so these items may have attributes.
-            releases = [execute(commands.release(item, uncounted=True)) for item in items]
-            errors = await asyncio.gather(*releases, return_exceptions=True)
-            if kept := [item for item, error in zip(items, errors, strict=True) if error]:
-                return kept
-
-    async def _ask_for_level(self, queue: Queue, execute: Execute) -> bool:
-        # A read, since a rejected command would hold up those after it.
-        try:
-            await execute(Command(b"\x49" + commands._reference(queue), bytes))
-            self.has_records = True
-        except RejectedError as error:
-            self.has_records = error.reason in (Reason.NO_SUCH_QUEUE, Reason.ACCESS_DENIED)
-        return self.has_records
 
 
 #: This also keeps the parent's engines alive in a forked child, where their destructors would touch the parent's connections.
@@ -439,9 +400,8 @@ class ItemWait(NodeWait):
         self._given_up = False
 
     def execute(self, place: Request, command: Command[T]) -> "asyncio.Future[T]":
-        """Sends a request of an attempt. Raises UnavailableError after `give_up`."""
-        if not command.is_query:
-            self._attempted = command
+        """Sends the pop or take of an attempt. Raises UnavailableError after `give_up`."""
+        self._attempted = command
         if self._given_up:
             raise UnavailableError("its caller has given up")
         return self._engine.execute(command, place=place)
@@ -454,11 +414,11 @@ class ItemWait(NodeWait):
     async def retry(self, attempt: Callable[[], Awaitable[list[T]]], seconds: float, emptied: bool = False) -> list[T]:
         """Returns the first items that an attempt gets; none if `seconds` pass or `cancel` is called before.
 
-        After a take that has `emptied` a queue it begins by waiting, unless the node is too old to report a stalled queue.
+        After a take that has `emptied` a queue it begins by waiting.
         """
         loop, dispatcher = self._engine.loop, self._engine.dispatcher
         deadline, last_index = loop.time() + seconds, _codec.POSITION.unpack(dispatcher.last_position)[0]
-        if emptied and dispatcher.holds_takes() and not await self._sleep(last_index, deadline):
+        if emptied and dispatcher.is_connected() and not await self._sleep(last_index, deadline):
             return []
         while True:
             try:
@@ -469,7 +429,7 @@ class ItemWait(NodeWait):
                 self._attempted = None
                 empty_at, self.throttled = error.log_index, error.detail in _THROTTLING
                 self.stall = error if error.detail is Obstacle.STALLED else None
-                self.pause = error.hint if error.detail is Obstacle.PAUSED or "' is in a paused group;" in error.hint else ""
+                self.pause = error.hint if error.detail in (Obstacle.PAUSED, Obstacle.PAUSED_GROUP) else ""
                 if self.stall:
                     self._engine.note_stall(error.hint)
             finally:

@@ -6,7 +6,7 @@ from contextlib import suppress
 from types import FrameType
 from typing import TypeGuard
 
-from ..errors import PermanentFailureError, RetryLaterError, WorkerFaultError
+from ..errors import PermanentFailureError, Reason, RejectedError, RetryLaterError, WorkerFaultError
 from ._tls import ACCESS_KEY
 
 _MOST_REASON_BYTES, _MOST_FRAMES = 1024, 64
@@ -36,10 +36,26 @@ class _DescribedPermanentError(DescribedError, PermanentFailureError):
     pass
 
 
+class _DescribedNotYetError(DescribedError):
+    pass
+
+
+def is_not_yet(raised: BaseException) -> bool:
+    """Tells whether it is a NOT_YET or a rejection with an unknown reason, or wraps one with `raise ... from` or in a group."""
+    for each in _with_causes(raised):
+        if isinstance(each, RejectedError):
+            return each.reason in (Reason.NOT_YET, Reason.UNKNOWN)
+        if each.__cause__ is None and _leaves(each) == [each]:
+            return isinstance(each, _DescribedNotYetError)
+    return False
+
+
 def portable(raised: BaseException, excusable: bool = False) -> BaseException:
     """Returns an exception that can be pickled, and that means the same to a worker unless it is made `excusable`."""
     if isinstance(raised, PermanentFailureError):
         error: DescribedError = _DescribedPermanentError(describe(raised))
+    elif is_not_yet(raised):
+        error = _DescribedNotYetError(describe(raised))
     elif is_worker_fault(raised):
         return WorkerFaultError(describe(raised))
     else:

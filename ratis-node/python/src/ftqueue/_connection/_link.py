@@ -44,8 +44,6 @@ class Link(asyncio.Protocol):
         self.led_term = 0
         #: The key of the hello, if any.
         self.access_key = ""
-        #: None until the node was asked for its version.
-        self.takes_lazy_submits: bool | None = None
         self.heard = self.closed = False
         self.receiver: Callable[[list[bytes]], None] = lambda bodies: None
         self.on_close: Callable[[], None] = lambda: None

@@ -6,11 +6,9 @@ import inspect
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterator
 from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar
 
-from .. import commands
 from .._wire import _push_hooks
 from .._wire._listings import Page
-from ..commands import Command, Queue
-from ..errors import Reason, RejectedError
+from ..commands import Command
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -138,45 +136,5 @@ def _awaitable_sum(first: Callable[P, Command[Page[int]]]) -> Callable[Concatena
     @_like(first)
     async def method(client: Awaiting, /, *args: P.args, **kwargs: P.kwargs) -> int:
         return sum([count async for count in _async_rows(client, first(*args, **kwargs))])
-
-    return method
-
-
-def _completion(refusal: RejectedError, /, queue: Queue, **given: Any) -> Command[Command[None]]:
-    """Returns the read that completes a change for a cluster below level 7, which sets two settings only together.
-
-    Raises the refusal if that cannot be its cause.
-    """
-    missing = {name: example for name, example in (("max_deliveries", 0), ("dead_letters", "")) if given.get(name) is None}
-    if len(missing) != 1 or refusal.reason not in (Reason.NOT_YET, Reason.MALFORMED):
-        raise refusal
-    read, (name,) = commands.details(queue), missing
-    return Command(
-        read.encoded, lambda reply: commands.configure(queue, **given | {name: getattr(read.decode(reply).settings, name)})
-    )
-
-
-def _blocking_change(build: Callable[P, Command[None]]) -> Callable[Concatenate[Blocking, P], None]:
-    completion: Callable[..., Command[Command[None]]] = _completion
-
-    @_like(build)
-    def method(client: Blocking, /, *args: P.args, **kwargs: P.kwargs) -> None:
-        try:
-            client._execute(build(*args, **kwargs))
-        except RejectedError as refusal:
-            client._execute(client._execute(completion(refusal, *args, **kwargs)))
-
-    return method
-
-
-def _awaitable_change(build: Callable[P, Command[None]]) -> Callable[Concatenate[Awaiting, P], Coroutine[Any, Any, None]]:
-    completion: Callable[..., Command[Command[None]]] = _completion
-
-    @_like(build)
-    async def method(client: Awaiting, /, *args: P.args, **kwargs: P.kwargs) -> None:
-        try:
-            await client._execute(build(*args, **kwargs))
-        except RejectedError as refusal:
-            await client._execute(await client._execute(completion(refusal, *args, **kwargs)))
 
     return method

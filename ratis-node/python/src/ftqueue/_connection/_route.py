@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import re
 import time
 from typing import Protocol
 
@@ -18,9 +17,7 @@ from ._standbys import Standbys
 _STAGGER_SECONDS = 0.05
 _GREETING_SECONDS = 2.0
 #: Requests count from 1.
-_MEMBERS_CORRELATION, _VERSION_CORRELATION = 0, 2**64 - 1
-#: The versions that know SUBMIT_LAZY.
-_LAZY_VERSIONS = re.compile(r"0\.([89]|[1-9][0-9]+)\.|[1-9]")
+_MEMBERS_CORRELATION = 0
 
 log = logging.getLogger("ftqueue")
 
@@ -60,7 +57,6 @@ class Route:
         self._failures: dict[str, LinkError] = {}
         self._linked_at = self._pause = 0.0
         self._closed = False
-        self.newest_level = 0
 
     def is_ready(self) -> bool:
         return self._link is not None and self._leader_link is None
@@ -68,13 +64,6 @@ class Route:
     def is_led(self) -> bool:
         """Tells whether the node names a leader."""
         return bool(self._link and self._link.leader[0])
-
-    def takes_lazy_submits(self) -> bool:
-        """Tells whether the node is known to understand them. One of 0.7.0 has the same level, so this asks for its version."""
-        if (link := self._link) and link.takes_lazy_submits is None:
-            link.takes_lazy_submits = False
-            link.send(_codec.ask_status(_VERSION_CORRELATION))
-        return bool(link and link.takes_lazy_submits)
 
     def send(self, frame: bytes) -> None:
         if self._link:
@@ -191,9 +180,7 @@ class Route:
 
     def _use(self, link: Link) -> None:
         self._link, self._leader_link, self._linked_at = link, None, time.monotonic()
-        self.newest_level = link.welcome.newest_level
-        if self.newest_level >= 4:
-            link.send(_codec.want_details())
+        link.send(_codec.want_details())
         link.receiver, link.on_close = self._received, self._lost
         self._keys.watch(link)
         self._follow(link, link.leader)
@@ -219,9 +206,7 @@ class Route:
                 return
             if body[0] == _codec.ANSWER:
                 correlation, status, position, reply = _codec.read_answer(body)
-                if correlation == _VERSION_CORRELATION:
-                    link.takes_lazy_submits = status == _codec.APPLIED and bool(_LAZY_VERSIONS.match(_codec.read_version(reply)))
-                elif correlation != _MEMBERS_CORRELATION:
+                if correlation != _MEMBERS_CORRELATION:
                     self._dispatcher.answered(correlation, status, position, reply)
                 elif status == _codec.APPLIED:
                     self._learn(_codec.read_members(reply))

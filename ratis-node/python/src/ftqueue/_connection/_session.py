@@ -16,6 +16,8 @@ from ._overload import SendWindow
 Callback = Callable[[Any, BaseException | None], None]
 
 MAX_OUTSTANDING = 256
+#: The connected node answers it without the log. It needs no right, and works at every level.
+NODE_STATUS = Command(b"", _codec.read_status)
 
 
 class Refusal(NamedTuple):
@@ -25,6 +27,7 @@ class Refusal(NamedTuple):
     hint: str
     log_index: int = 0
     detail: Detail = None
+    step: int = 0
 
     def error(self) -> FtqError:
         return UnavailableError(self.hint) if self.reason is Reason.NO_LEADER else RejectedError(*self)
@@ -68,7 +71,8 @@ class Request:
     @classmethod
     def of(cls, command: Command[Any], callback: Callback, request_id: str | None = None, holds_back: bool = False) -> "Request":
         """Returns a new request, or with an id one that asks for the outcome of an earlier one."""
-        request = cls(_codec.READ if command.is_query else _codec.COMMAND, command, callback)
+        kind = _codec.STATUS if command is NODE_STATUS else _codec.READ if command.is_query else _codec.COMMAND
+        request = cls(kind, command, callback)
         request.holds_back = holds_back and command.is_query
         if request_id is not None:
             parts = re.fullmatch(r"([0-9]{1,18})-([0-9]{1,9})\.([1-9][0-9]{0,17})", request_id)

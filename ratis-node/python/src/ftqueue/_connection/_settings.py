@@ -118,7 +118,7 @@ def _cluster_in(directory: Path, resolved: Path) -> tuple[str, dict[str, str], U
     is_current = (written.get("file"), written.get("sha256")) == (str(file), hashlib.sha256(file.read_bytes()).hexdigest())
     values = written if is_current else _plain_yaml.read(text)
     if not values:
-        remedy = f"run 'ftq use {shlex.quote(str(directory))}' with ftq 0.5.0 or later, or set FTQ_CONNECT"
+        remedy = f"run 'ftq use {shlex.quote(str(directory))}', or set FTQ_CONNECT"
         raise ValueError(f"ftq has not resolved the addresses in {file}; {remedy}")
     credentials: dict[str, str] = {name: str(directory / values[name]) for name in ("certificate", "authority") if name in values}
     if "certificate" in credentials:

@@ -5,6 +5,7 @@ import logging
 import threading
 import time
 from collections.abc import Callable, Mapping, Sequence
+from concurrent import futures
 from contextlib import nullcontext, suppress
 from datetime import timedelta
 from functools import partial
@@ -13,6 +14,7 @@ from typing import Any
 from .. import commands
 from .._connection._settings import resolve
 from .._worker._handlers import stop_signals
+from .._worker._level import LevelWait
 from .._worker._work_options import Flag
 from ..client import Client, connect
 from ..commands import Duration
@@ -73,7 +75,7 @@ class TaskQueues:
         self.client.batches.close(name)
 
     def prepare(self, queues: Sequence[str], stop: Flag | None, *afterwards: Callable[[], None]) -> bool:
-        """Prepares the queues and runs the further steps, however long the cluster is away.
+        """Prepares the queues and runs the further steps, however long the cluster is away or below the worker's level.
 
         Returns False after a signal or `stop`. Another thread makes the calls, since each can last as long as its timeout.
         """
@@ -90,6 +92,7 @@ class TaskQueues:
 
         def prepare() -> None:
             try:
+                self._await_level(is_stopped)
                 self._insist([*(partial(self._prepare, queue) for queue in queues), *afterwards], is_stopped)
             except Exception as error:
                 failures.append(error)
@@ -107,6 +110,15 @@ class TaskQueues:
         if failures:
             raise failures[0]
         return True
+
+    def _await_level(self, is_stopped: Callable[[], bool]) -> None:
+        level = LevelWait(engine := self.client._engine())
+        ended, callback = self.client._future()
+        engine.spawn(level.run, level.cancel, callback)
+        while not futures.wait([ended], _TICK_SECONDS).done:
+            if is_stopped():
+                engine.post(level.cancel)
+        ended.result()
 
     def _insist(self, left: list[Callable[[], None]], is_stopped: Callable[[], bool]) -> None:
         while left and not is_stopped():

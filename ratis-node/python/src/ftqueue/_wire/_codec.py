@@ -8,6 +8,8 @@ from ._crc32c import crc32c
 
 WELCOME, ANSWER, LEADER, READY, GOODBYE = range(0x81, 0x86)
 OPEN, CLOSE, COMMAND, READ, KEEP_ALIVE = range(1, 6)
+#: The kind of a request that is sent as ASK_STATUS, and not as SUBMIT.
+STATUS = 0
 APPLIED, REJECTED, UNKNOWN, REJECTED_WITH_DETAIL = range(1, 5)
 #: The replies to CHECK_AWAIT after which a waiter can go on waiting.
 EMPTY, THROTTLED = b"\x01", b"\x02"
@@ -21,6 +23,7 @@ _MAX_FRAME_BYTES = 1_093_696
 _HEADER = struct.Struct(">II")
 _SUBMIT = struct.Struct(">BQBB12sQQ")
 _ANSWER = struct.Struct(">xQB12s")
+_STATUS_FIGURES = struct.Struct(">q56x")
 
 
 class Reader:
@@ -137,19 +140,17 @@ def ask_members(correlation: int) -> bytes:
 
 
 class Welcome(NamedTuple):
-    """`newest_level` is that of the node, not of its cluster. `cluster_id` is None until the cluster is founded."""
+    """`cluster_id` is None until the cluster is founded."""
 
     cluster_id: UUID | None
     node: str
     cluster: str
-    newest_level: int
 
 
 def read_welcome(body: bytes) -> Welcome:
     reader = Reader(body, 3)
     cluster_id, node, cluster = reader.number(16), reader.text(), reader.text()
-    reader.take(2), reader.text()
-    return Welcome(UUID(int=cluster_id) if cluster_id else None, node, cluster, reader.number(2))
+    return Welcome(UUID(int=cluster_id) if cluster_id else None, node, cluster)
 
 
 def read_leader(body: bytes) -> tuple[str, str]:
@@ -174,11 +175,23 @@ def read_ready(body: bytes) -> tuple[int, int]:
     return struct.unpack(">xQQ", body)
 
 
-def read_version(status: bytes) -> str:
-    """Returns the node's version of FTQueue, from the reply to ASK_STATUS."""
-    reader = Reader(status)
-    reader.text(), reader.take(16), reader.text(), reader.take(8)
-    return reader.text()
+class NodeStatus(NamedTuple):
+    """`level` is that of the cluster after the log entry `applied_index`."""
+
+    level: int
+    applied_index: int
+    knows_leader: bool
+
+
+def read_status(reply: bytes) -> NodeStatus:
+    """Decodes the reply to ASK_STATUS."""
+    reader = Reader(reply)
+    _cluster, _cluster_id, _node, _pid = reader.text(), reader.take(16), reader.text(), reader.take(8)
+    _version, _state, _role, _term = reader.text(), reader.text(), reader.text(), reader.take(8)
+    leader, (applied_index,) = reader.text(), reader.fields(_STATUS_FIGURES)
+    for _ in range(reader.number(2)):
+        _id_and_addresses, _last_heard = [reader.text() for _ in range(6)], reader.take(8)
+    return NodeStatus(reader.number(2), applied_index, bool(leader))
 
 
 def read_members(reply: bytes) -> list[str]:

@@ -10,7 +10,7 @@ from .. import commands
 from ..commands import Command, Queue
 from ..items import Schedule
 from ..records import BatchInfo, ItemState, QueueDetails, QueuedItem
-from . import _record_replies
+from . import _codes, _record_replies
 from ._codec import Reader, sized
 
 T = TypeVar("T")
@@ -56,12 +56,12 @@ def items(
     a text that the body, an attribute, the failure or the holder contains. Each body is cut after `body_bytes`.
     With `group`, it lists exactly that group.
     """
-    by_code = (None, *_record_replies.ITEM_STATES)
-    if state not in (*by_code, "retrying"):
-        raise ValueError(f"state must be {', '.join(_record_replies.ITEM_STATES)} or retrying, not {state!r}")
+    codes: dict[str | None, int] = {name: code for code, name in _codes.ITEM_STATES.known.items()}
+    codes |= {"cancelled": codes["done"], "retrying": codes["delayed"], None: 0}
+    if state not in codes:
+        raise ValueError(f"state must be {', '.join(_codes.ITEM_STATES.known.values())}, cancelled or retrying, not {state!r}")
     sizes = struct.pack(">HI", _PAGE_ROWS, commands._within("body_bytes", body_bytes, 0, 1 << 20))
-    stored_as = "done" if state == "cancelled" else state
-    code, failed = (by_code.index("delayed"), b"\x01") if state == "retrying" else (by_code.index(stored_as), b"")
+    code, failed = codes[state], b"\x01" if state == "retrying" else b""
     wanted = bytes([code]) + commands._tags((_bounded("match", match, 255), b"", failed, commands._optional(group, "group")))
 
     def query(cursor: bytes) -> Command[Page[QueuedItem]]:
@@ -71,7 +71,7 @@ def items(
         reader = Reader(reply)
         following = query(reader.take(_CURSOR_BYTES)) if reader.number(1) else None
         rows = [_record_replies.read_item(reader) for _ in range(reader.number(2))]
-        return Page([each for each in rows if stored_as != "done" or each.state == state], following)
+        return Page([each for each in rows if code != codes["done"] or each.state == state], following)
 
     return query(b"")
 

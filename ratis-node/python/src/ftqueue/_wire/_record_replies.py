@@ -3,11 +3,9 @@
 import json
 import struct
 from datetime import timedelta
-from typing import Literal, get_args
 
 from ..records import (
     BatchInfo,
-    BatchState,
     GroupInfo,
     Holder,
     ItemState,
@@ -17,19 +15,14 @@ from ..records import (
     QueueOutcomes,
     QueueSettings,
 )
-from . import _checkpoints, _replies
+from . import _checkpoints, _codes, _replies
 from ._codec import Reader
 from ._replies import _item_id, _span, _text, _time
-
-#: In the order of their codes, which begin at 1. The last has no code, but a tag.
-ITEM_STATES: tuple[ItemState, ...] = get_args(ItemState)
-_BATCH_STATES: tuple[BatchState, ...] = get_args(BatchState)
 
 _QUEUE_COUNTS = struct.Struct(">8QI")
 _TRAFFIC_AND_FLAGS = struct.Struct(">IqqBB")
 _BATCH_COUNTS = struct.Struct(">B3Q")
 _GROUP_COUNTS = struct.Struct(">3Q3IB")
-_HELD_BY: tuple[Literal["max_leased", "rate"] | None, ...] = (None, "max_leased", "rate")
 # The tags of a queue, of an item, of a batch and of a group.
 _MAX_ITEMS, _MAX_BYTES, _RATE, _MAX_LEASED, _KEEP_DONE, _OUTCOMES = 1, 2, 3, 4, 5, 32
 _FAIR, _GROUP_MAX_LEASED, _GROUP_RATE, _GROUP_MAX_ITEMS, _GROUPS, _CANCELLATIONS = 6, 7, 8, 9, 33, 40
@@ -56,7 +49,7 @@ def groups(reply: bytes) -> list[GroupInfo]:
 
 
 def states(reply: bytes) -> list[ItemState | None]:
-    return [ITEM_STATES[code - 1] if code else None for code in Reader(reply).sized(2)]
+    return [_codes.ITEM_STATES.decode(code) if code else None for code in Reader(reply).sized(2)]
 
 
 def read_queue(reader: Reader) -> QueueDetails:
@@ -115,7 +108,7 @@ def read_item(reader: Reader) -> QueuedItem:
     return QueuedItem(
         id=item_id,
         queue=queue,
-        state="cancelled" if _CANCELLED in tags else ITEM_STATES[state - 1],
+        state="cancelled" if _CANCELLED in tags else _codes.ITEM_STATES.decode(state),
         deliveries=deliveries,
         body=body,
         length=length,
@@ -141,7 +134,7 @@ def read_batch(reader: Reader) -> BatchInfo:
     tags = reader.tags()
     return BatchInfo(
         name=name,
-        state=_BATCH_STATES[state - 1],
+        state=_codes.BATCH_STATES.decode(state),
         pending=pending,
         done=done,
         failed=failed,
@@ -167,7 +160,7 @@ def _group(reader: Reader) -> GroupInfo:
         max_leased=max_leased,
         rate=rate,
         per=timedelta(milliseconds=period_millis),
-        held_by="paused" if paused else _HELD_BY[held_by],
+        held_by="paused" if paused else _codes.HELD_BY.decode(held_by),
         overridden=bool(overrides),
     )
 

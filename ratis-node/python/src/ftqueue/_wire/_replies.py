@@ -1,7 +1,6 @@
 """Decodes the replies to commands and queries."""
 
 import struct
-from collections.abc import Sequence
 from datetime import datetime, timedelta, timezone
 
 from ..items import Failure, Item, Lease, Pushed, Schedule, ScheduleOptions
@@ -54,15 +53,6 @@ def pushed(reply: bytes) -> Pushed:
 def taken_items(reply: bytes) -> list[Item]:
     reader = Reader(reply)
     return [_taken_item(reader) for _ in range(reader.number(2))]
-
-
-def items_without_records(queues: Sequence[str | int], reply: bytes) -> list[Item]:
-    reader, items = Reader(reply), []
-    for _ in range(reader.number(2)):
-        lease = Lease(*reader.fields(LEASE))
-        queue = queues[0] if len(queues) == 1 else lease.queue_id
-        items.append(Item(reader.sized(4), lease, _item_id(*lease[:2]), queue, lease.delivery, {}, None, None))
-    return items
 
 
 def schedule_page(reply: bytes) -> tuple[list[Schedule], bool]:

@@ -1,4 +1,4 @@
-"""The operations with which the cluster stores the pushes of an effect once, whoever sends them. They need level 7."""
+"""The operations with which the cluster stores the pushes of an effect once, whoever sends them."""
 
 import struct
 from collections.abc import Iterator, Sequence

@@ -5,19 +5,26 @@ import shlex
 from collections.abc import Sequence
 from typing import Any
 
-from .._connection._failures import DescribedError, is_worker_fault
+from .._connection._failures import DescribedError, is_not_yet, is_worker_fault
 from .._wire import _replies
-from .._wire._details import blames_a_group, missing_right, refused_step
 from .._wire._pushes import read_push
 from .._wire._serials import is_guard
 from ..commands import Command, Queue
-from ..errors import GroupFull, JobInterrupted, OutcomeUnknownError, PermanentFailureError, QueueFull, Reason, RejectedError
+from ..errors import (
+    GroupFull,
+    JobInterrupted,
+    LargeGroup,
+    MissingRight,
+    OutcomeUnknownError,
+    PermanentFailureError,
+    QueueFull,
+    Reason,
+    RejectedError,
+)
 from ._rules import Cause
 
-BELOW_THE_LEVEL = (Reason.NOT_YET, Reason.MALFORMED)
 #: The refusals at which a run can wait.
 OBSTACLES = (Reason.LIMIT_EXCEEDED, Reason.NO_SPACE, Reason.ACCESS_DENIED)
-UPGRADE = "checkpoints need level 6; run 'ftq cluster upgrade'"
 
 
 class TakenBackError(DescribedError):
@@ -29,7 +36,7 @@ def of_handler(raised: BaseException, overdue: bool) -> Cause:
         return Cause.PERMANENT
     if isinstance(raised, TakenBackError):
         return Cause.INTERRUPTED
-    if is_worker_fault(raised) or isinstance(raised, ImportError):
+    if is_worker_fault(raised) or isinstance(raised, ImportError) or is_not_yet(raised):
         return Cause.WORKER_FAULT
     return Cause.TIMED_OUT if overdue else Cause.FAILED
 
@@ -58,10 +65,8 @@ def explained(error: RejectedError, results: Sequence[Command[Any]], checkpoint:
     """Returns what the handler, the log and the item's record get for a refusal."""
     if checkpoint and error.reason is Reason.TOO_LARGE:
         return PermanentFailureError(error.hint)
-    if checkpoint and error.reason in BELOW_THE_LEVEL:
-        return RejectedError(Reason.NOT_YET, f"{UPGRADE} ({error.hint})")
-    if missing := missing_right(error.reason, error.hint):
-        identity, right, queue = missing
+    if isinstance(missing := error.detail, MissingRight):
+        identity, right, queue = missing.identity, missing.right, missing.queue
         # A grant would read a label with a wildcard as a pattern.
         grant = shlex.join([identity, right, queue if isinstance(queue, str) and not re.search(r"[*?[\\]", queue) else "QUEUE"])
         error = RejectedError(error.reason, f"{error.hint}; cancel the job, or run: ftq access grant {grant}", error.log_index)
@@ -74,12 +79,12 @@ def explained(error: RejectedError, results: Sequence[Command[Any]], checkpoint:
 
 def is_of_one_group(error: RejectedError) -> bool:
     """Tells whether the results of other tenants would be accepted."""
-    return isinstance(error.detail, GroupFull) or blames_a_group(error.reason, error.hint)
+    return isinstance(error.detail, (GroupFull, LargeGroup))
 
 
 def refused_target(request: Command[Any], error: RejectedError) -> Queue | None:
     """Returns the queue of the refused step as that push names it, which may be by id."""
-    if not (number := refused_step(error.hint)):
+    if not (number := error.step):
         return None
     steps = _replies.bodies(request.encoded[1:])
     return push.queue if number <= len(steps) and (push := read_push(steps[number - 1])) else None

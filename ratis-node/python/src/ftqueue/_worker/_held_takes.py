@@ -115,7 +115,7 @@ class HoldingWait(ItemWait):
             self._wake(0)
 
         dispatcher = self._engine.dispatcher
-        if self._take or not dispatcher.holds_takes() or not self._engine.has_records:
+        if self._take or not dispatcher.is_connected():
             return
         if self._session.is_open():
             self._take, self._answer = self._build(), None

@@ -165,7 +165,7 @@ class Run:
     deadline = extend_at = ending_at = math.inf
     #: Since when its work is not stored.
     started_at = 0.0
-    overdue = has_saved = drops_progress = outlasts_cancellation = False
+    overdue = has_saved = outlasts_cancellation = False
     #: The log says that the job is dead or cancelled. Its report or its last pushes may still keep the run.
     end_is_logged = False
     #: The refusal which has said that the lease is lost.
@@ -207,7 +207,7 @@ class Run:
 
     @property
     def taken_millis(self) -> int:
-        """By the cluster's clock; 0 below level 3 and in a sequencer group, where the idempotency key is not reliable."""
+        """By the cluster's clock."""
         return self.item._taken_millis
 
     @property

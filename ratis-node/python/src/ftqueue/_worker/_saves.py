@@ -14,7 +14,6 @@ from ..errors import FtqError, JobInterrupted, RejectedError
 from ..items import Item
 from ..records import Progress
 from . import _clock
-from ._causes import BELOW_THE_LEVEL, UPGRADE
 from ._excuses import stops
 from ._insisting import is_cancelled, is_lost
 from ._messages import MayGoOn, Message, Reply, RunEnds, Save, TimedOut, Verdict, refuse_late
@@ -45,7 +44,6 @@ class Saves:
         self, engine: Engine, worker: Owner, store: Callable[[Run, Sequence[Command[Any]], Save], Awaitable[Any]]
     ) -> None:
         self._engine, self._worker, self._store, self._now = engine, worker, store, _clock.now
-        self._told_level = False
 
     def receive(self, run: Run, message: Message, reply: Reply) -> None:
         if not run.awaits_handler:
@@ -105,16 +103,11 @@ class Saves:
         def answered(answer: "asyncio.Future[None]") -> None:
             if (error := answer.exception()) and is_lost(error):
                 self._worker._lose(run, error)
-            elif isinstance(error, RejectedError) and error.reason in BELOW_THE_LEVEL:
-                run.drops_progress = True
-                if not self._told_level:
-                    self._told_level = True
-                    log.warning("progress is dropped: progress and %s. This is logged once", UPGRADE)
             self._engine.loop.call_later(sent_at + _PROGRESS_SECONDS - self._now(), reply, False)
 
         run.progress = progress
         sent_at, command = self._now(), commands.progress(run.item, progress.done, progress.total, progress.text)
-        if run.lost or run.drops_progress:
+        if run.lost:
             self._engine.loop.call_later(_PROGRESS_SECONDS, reply, False)
         else:
             self._engine.execute(command, lease_from=run.lease_from).add_done_callback(answered)

@@ -11,7 +11,7 @@ from typing import Any, Protocol
 
 from .. import commands
 from .._connection._engine import Engine
-from .._connection._failures import DescribedError, describe, is_worker_fault, retry_delay, stack_of, with_frames
+from .._connection._failures import DescribedError, describe, is_not_yet, is_worker_fault, retry_delay, stack_of, with_frames
 from .._wire import _checkpoints
 from .._wire._task_bodies import NO_VALUE
 from ..commands import Command
@@ -122,7 +122,8 @@ class Settlement:
             uncounted_deliveries(item),
             lambda deliveries: 1000 * self._options.delay_after(deliveries, run.limits.backoff),
             None if asked is None else 1000 * asked,
-            cause in (Cause.WORKER_FAULT, Cause.OVERSIZED) and self._excuses.excuse(item, self._worker._last_take),
+            cause in (Cause.WORKER_FAULT, Cause.OVERSIZED)
+            and (is_not_yet(why) or self._excuses.excuse(item, self._worker._last_take)),
         )
         return cause, _rules.decide(cause, self._worker._phase, job, wait)
 
@@ -143,14 +144,9 @@ class Settlement:
         except ValueError as too_large:
             await self._carry_out(run, too_large, *self._decide(run, Cause.FAILED, too_large))
         except RejectedError as error:
-            if run.decided:
-                await self._carry_out(run, error, *run.decided)
-            elif is_lost(error):
+            if not run.decided:
                 raise
-            else:
-                run.output.whole.value = None
-                self._note_result(run, False, "results need a cluster at level 4")
-                await self._acknowledge(run)
+            await self._carry_out(run, error, *run.decided)
         else:
             self.succeeded(run, reply[0] if isinstance(reply, list) else reply)
             self._worker._worked()
@@ -162,15 +158,16 @@ class Settlement:
         self._options.application.faults.job_finished()
         self._full.succeeded(run.item.group)
 
-    def _note_result(self, run: Run, kept: bool | None, why: str = "its queue has no keep_done, or space is short") -> None:
+    def _note_result(self, run: Run, kept: bool | None) -> None:
         if kept is False and run.output.whole.value != NO_VALUE and not self._told_unkept:
             self._told_unkept = True
+            why = "its queue has no keep_done, or space is short"
             log.warning("the result of item %s was not kept: %s. This is logged once", str(run), why)
 
     async def store(self, run: Run, head: Sequence[Command[Any]], save: Save | None = None) -> Any:
         """Sends an acknowledgement or a save for as long as the rules say to wait. Then it sets `run.decided`, and raises.
 
-        A lost lease, and a result that the cluster's level lacks, are raised without a decision.
+        A lost lease is raised without a decision.
         """
         item, waiting, checkpoint = run.item, self._worker._waiting, bool(save and run.saving)
         request = SplitRequest(item, head, save.results if save else run.output.commands())
@@ -189,8 +186,7 @@ class Settlement:
                         self._restart_pauses(run)
                         continue
                     except RejectedError as error:
-                        has_result = not save and run.output.whole.value is not None
-                        if is_lost(error) or (has_result and error.reason in _causes.BELOW_THE_LEVEL):
+                        if is_lost(error):
                             raise
                         refusal = error
                 if run.lost:
@@ -292,21 +288,20 @@ class Settlement:
         stops, at_checkpoint = self._worker._phase is not Phase.WORKING, isinstance(run.ending, JobInterrupted)
         if cause is Cause.FULL_GROUP:
             self._full.went_back(run.item.group)
-        if not stops and is_worker_fault(why) and not await self._worker._suspect(run, why):
+        blames_worker = not stops and not is_not_yet(why)
+        if blames_worker and is_worker_fault(why) and not await self._worker._suspect(run, why):
             seconds = 0
         if isinstance(run.ending, OutcomeUnknownError):
             log.warning("item %s goes back uncounted, to read whether its checkpoint is stored: %s", str(run), why)
         elif not at_checkpoint:
             log.warning("item %s goes back uncounted: %s", str(run), self._reason(run, why))
         # A worker that ends for its faults has an error of its own.
-        if cause is Cause.WORKER_FAULT and not stops and not self._worker._failure:
+        if cause is Cause.WORKER_FAULT and blames_worker and not self._worker._failure:
             self._options.application.faults.job_returned(why)
         if not ((stops or at_checkpoint) and run.has_saved and not seconds and await self._hand_over(run)):
             # A stop is no failure of the job.
             reason = "" if cause in (Cause.INTERRUPTED, Cause.FAILED) else with_frames(describe(why), why)
-            await self._give_back(
-                run, partial(commands.release, run.item, delay=seconds, uncounted=self._engine.has_records), reason
-            )
+            await self._give_back(run, partial(commands.release, run.item, delay=seconds, uncounted=True), reason)
         if at_checkpoint:
             log.info("item %s is stopped, and goes on from its checkpoints in its next delivery", str(run))
 
@@ -324,16 +319,15 @@ class Settlement:
     async def _give_back(self, run: Run, build: Callable[..., Command[None]], reason: str) -> bool | None:
         """Settles the item, and returns whether it is known to be dead. Without the right, releases it and returns None."""
         await _last_pushes.send(self._engine, run, Job.HELD)
-        records = self._engine.has_records
         try:
-            return await insist(self._engine, commands._telling_death(build(reason=reason if records else "")), run)
+            return await insist(self._engine, commands._telling_death(build(reason=reason)), run)
         except RejectedError as error:
             if error.reason is Reason.NO_SPACE:
                 return await insist(self._engine, commands._telling_death(build()), run)
             if error.reason is not Reason.ACCESS_DENIED:
                 raise
             log.warning("item %s goes back uncounted: %s", str(run), error)
-            await insist(self._engine, commands.release(run.item, uncounted=records), run)
+            await insist(self._engine, commands.release(run.item, uncounted=True), run)
             return None
 
 

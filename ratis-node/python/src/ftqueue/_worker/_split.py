@@ -13,9 +13,8 @@ from typing import Any
 from .. import commands
 from .._connection._engine import Engine
 from .._wire import _checkpoints, _serials, _tracing
-from .._wire._details import missing_right
 from ..commands import Command
-from ..errors import Reason, RejectedError
+from ..errors import MissingRight, Reason, RejectedError
 from ..items import Item
 from ._causes import OBSTACLES, never_fit, refused_target
 
@@ -75,8 +74,8 @@ class SplitRequest:
         return bool(calls)
 
     def _denies_only_plain_pushes(self, refusal: RejectedError) -> bool:
-        missing = missing_right(refusal.reason, refusal.hint)
-        denied = [group for group in self._groups if missing and any(step.adds[0] == missing[2] for step in group)]
+        missing = refusal.detail if isinstance(refusal.detail, MissingRight) else None
+        denied = [group for group in self._groups if missing and any(step.adds[0] == missing.queue for step in group)]
         return bool(denied) and not any(map(_is_call, denied))
 
     def ask_for_repairs(self, engine: Engine) -> None:

@@ -15,9 +15,8 @@ from dataclasses import dataclass, field
 from itertools import count, takewhile
 from typing import Any
 
-from .._wire._details import missing_right, without_step
 from ..commands import Command, Queue
-from ..errors import QueueFull, Reason, RejectedError
+from ..errors import MissingRight, QueueFull, Reason, RejectedError
 from ..items import Item
 from ._causes import is_of_one_group, refused_target
 from ._split import SplitRequest
@@ -140,7 +139,9 @@ class WaitingResults:
             insort(line.members, result, key=lambda each: each.number)
             line.sources.add(result.source)
         if line.members[0] is result:
-            line.refusal, line.moving = RejectedError(refusal.reason, without_step(refusal.hint), 0, refusal.detail), False
+            # The step, with which such a hint begins, is not that of the results after this one.
+            hint = refusal.hint.partition(": ")[2] if refusal.step else refusal.hint
+            line.refusal, line.moving = RejectedError(refusal.reason, hint, 0, refusal.detail), False
 
     def _leave_line(self, result: _Result) -> None:
         target, result.line = result.line, None
@@ -160,8 +161,7 @@ class WaitingResults:
             return list(self._queues)
         held_back = {queue for queue, each in self._sources.items() if each.for_space >= self._parallel or each.is_at_limit()}
         held_back.update(*(line.sources for line in self._lines.values() if line.moving))
-        # Below level 3 an item has only the id of its queue, which may be any of those that the worker names by label.
-        return [each for each in self._queues if each not in held_back] if held_back.issubset(self._queues) else []
+        return [each for each in self._queues if each not in held_back]
 
     def are_open(self, queues: Sequence[Queue]) -> bool:
         """Tells whether an earlier answer of `open_queues` still holds."""
@@ -179,9 +179,8 @@ def _targets_of(item: Item, pushes: Sequence[Command[Any]]) -> list[Queue]:
 
 def _refusing_target(request: Command[Any], refusal: RejectedError) -> Queue | None:
     """Returns the target that would refuse the pushes of other jobs too."""
-    if missing := missing_right(refusal.reason, refusal.hint):
-        _identity, right, queue = missing
-        return queue if right == "push" else None
+    if isinstance(missing := refusal.detail, MissingRight):
+        return missing.queue if missing.right == "push" else None
     return refused_target(request, refusal) if isinstance(refusal.detail, QueueFull) else None
 
 

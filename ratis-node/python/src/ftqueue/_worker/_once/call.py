@@ -16,7 +16,7 @@ from ... import commands
 from ..._connection._failures import MisuseError
 from ..._wire import _checkpoints, _pushes, _serials, _tracing
 from ...commands import Command, Duration
-from ...errors import PermanentFailureError, WorkerFaultError
+from ...errors import PermanentFailureError
 from .. import _search_path
 from .._output import Committed, commands_of
 from .._presence import warn_once
@@ -35,7 +35,6 @@ Key = str | int | uuid.UUID
 KEEP = timedelta(days=7)
 
 _RETRY_SECONDS = 0.05
-_UPGRADE = "run 'ftq cluster upgrade' for level 7"
 
 log = logging.getLogger("ftqueue")
 cleanup = Cleanup()
@@ -56,7 +55,7 @@ def once(
 
 
 class _Call:
-    #: None if the cluster cannot remember owed pushes.
+    #: None in a test.
     _report: _serials.SentReport | None = None
     _owed: Committed | None = None
     #: An earlier run of this job has committed the effect.
@@ -80,8 +79,6 @@ class _Call:
     async def in_turn(self, run: Run, source: Any) -> Any:
         del run.unstarted[self]
         run.require_going_on()
-        if self._key is None and run.cluster and not run.taken_millis:
-            raise WorkerFaultError("once needs a Raft cluster at level 3 or above, or a key of your own")
         effects = run.effects
         if inside_once.get() and effects.are_running:
             raise RuntimeError(f"once {self._name!r} was called inside another; call them one after the other")
@@ -107,7 +104,7 @@ class _Call:
         async with drivers.opened(source) as database:
             with self._hooks.during_call(run):
                 found = await self._commit(run, database, identity[0])
-            if self._of_earlier_run and not earlier and run.cluster and run.taken_millis:
+            if self._of_earlier_run and not earlier and run.cluster:
                 # That commit may have ended while this call waited.
                 await owed.adopt(run, database, found=identity)
         effects.returned[identity] = scope
@@ -142,7 +139,7 @@ class _Call:
         await owed.adopt(run, database, owed.may_be_repeat(run, self._report))
         if cluster:
             await cleanup.run_if_due(database, cluster, self._keep_millis)
-        job = f"{item.idempotency_key} {quote_plus(item.queue) if isinstance(item.queue, str) else ''}" if item.queue else ""
+        job = f"{item.idempotency_key} {quote_plus(item.queue)}" if item.queue else ""
         try:
             return await self._with_row(run, database, Row(database, key, self._name, job, self._keep_millis))
         except MissingTableError:
@@ -193,7 +190,7 @@ class _Call:
         if steps and self._report:
             await known.given.warn_if_unnamed(row.table)
             self._owed = await owed.insert(run, self._report, row, steps, database.is_async)
-        elif made.steps and self._key and run.cluster and run.taken_millis:
+        elif made.steps and self._key and run.cluster:
             await replays.add_note(run, row, made)
         return made
 
@@ -239,7 +236,7 @@ class _Call:
         free = _pushes.with_their_opens([each for each in steps if each not in waiting], staying)
         if not self._report or (self._shared and waiting) or not _serials.count_fitting([_serials.guarded(1, free)]):
             if run.policy.may_crash and free:
-                remedy = "push less in one call, and close batches outside it" if self._report else _UPGRADE
+                remedy = "push less in one call, and close batches outside it"
                 warn_once(f"after a crash, the pushes of a once arrive only if the next run calls it again; {remedy}")
             return made._replace(steps=_tracing.fitting([*head, *staying], steps), serial=run.effects.next_serial()), ()
         replayed = steps if self._shared else waiting

@@ -29,7 +29,7 @@ _ASKING_SECONDS = 2.0
 _WARNING_SECONDS = 3600
 
 _GONE = (Reason.ITEM_GONE, Reason.NO_SUCH_ITEM, Reason.NO_SUCH_QUEUE)
-_UNKNOWABLE = (Reason.ACCESS_DENIED, Reason.NOT_YET, Reason.MALFORMED)
+_UNKNOWABLE = (Reason.ACCESS_DENIED, Reason.MALFORMED)
 
 log = logging.getLogger("ftqueue")
 
@@ -100,7 +100,7 @@ class Cleanup:
             item = answer.result(_ASKING_SECONDS)
         except RejectedError as error:
             if error.reason in _UNKNOWABLE:
-                self._warn(f"the cleanup needs a cluster at level 4 and the right 'read' on the jobs' queues: {error}")
+                self._warn(f"the cleanup needs the right 'read' on the jobs' queues: {error}")
             elif error.reason not in _GONE:
                 raise
             return error.reason in _GONE and not isinstance(error.detail, Moved)

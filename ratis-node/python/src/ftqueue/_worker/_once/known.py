@@ -133,8 +133,6 @@ def patterns_of(what: str, names: object) -> frozenset[str]:
 def logging_failure(whose: str, place: str) -> Iterator[None]:
     try:
         yield
-    except owed.LevelTooLowError:
-        raise
     except Exception as error:
         # The worker reports an outage. Without the table nothing is owed, and a replica has the rows of its primary.
         is_no_news = (
@@ -197,7 +195,7 @@ async def _adopt(run: Run, source: Source, began: float) -> None:
         await each_table(source, f"item {run.id}", "job_key = ?", run.item.idempotency_key, partial(owed.adopt, run), False)
     except Exception as error:
         is_useless = not source.schemas if isinstance(error, WorkerFaultError) else time.monotonic() > began + _SLOW_SECONDS
-        if is_useless and not isinstance(error, owed.LevelTooLowError):
+        if is_useless:
             source.usable_from = time.monotonic() + _PAUSE_SECONDS
         raise
 

@@ -9,7 +9,7 @@ from ..._wire._codec import MALFORMED, Reader, sized
 from ..._wire._pushes import BATCH_TAG, CLOSE_BATCH, OPEN_BATCH, in_batch, read_push
 from ...commands import Command
 
-#: Both have one layout. A worker of 0.6.0 refuses the second, and so does not push twice.
+#: Both have one layout.
 _FORMAT, _FORMAT_FOR_OTHER_JOBS = 1, 2
 _MOST_VALUE_BYTES = 1 << 20
 

@@ -18,7 +18,7 @@ from weakref import WeakKeyDictionary
 from ... import commands
 from ..._wire import _checkpoints, _replies, _serials
 from ..._wire._serials import SentReport
-from ...errors import FtqError, Reason, RejectedError
+from ...errors import FtqError
 from .._messages import Save
 from .._output import Committed, Origin, commands_of
 from .._run import Cluster, Run
@@ -30,7 +30,7 @@ from .row import Row, explaining_missing_table
 T = TypeVar("T")
 
 #: Is added to `check_at_ms` until the cluster is known to have the pushes. So the column's index finds these rows, and no
-#: cleanup deletes them, also not that of 0.6.0.
+#: cleanup deletes them.
 UNCONFIRMED = 1 << 62
 #: The `check_at_ms` of a row of which nobody can tell whether it was sent. It is never due.
 UNDECIDED = UNCONFIRMED + (1 << 61)
@@ -44,13 +44,7 @@ _MARGIN_MILLIS = 120_000
 #: Each has up to 1 MiB.
 _CLAIMED_AT_ONCE = 16
 _CLAIM_ATTEMPTS = 5
-#: Pushes should be safe soon after the level is raised.
-_FRESH_SECONDS, _FRESH_BELOW_LEVEL_SECONDS = 10, 1
-_TOO_NEW = (Reason.NOT_YET, Reason.MALFORMED)
-
-
-class LevelTooLowError(RuntimeError):
-    """A job owes pushes, and its cluster was restored from a backup below level 7."""
+_FRESH_SECONDS = 10
 
 
 class Head(NamedTuple):
@@ -83,8 +77,6 @@ class _OfCluster:
         self.serials = count(_random_serial())
         self.report: SentReport | None = None
         self.read_at, self.lease_from = -math.inf, -1
-        #: Of the first run on this cluster.
-        self.first_taken_millis = 0
 
 
 _clusters: WeakKeyDictionary[Cluster, _OfCluster] = WeakKeyDictionary()
@@ -110,12 +102,12 @@ async def blocking(suspends: bool, call: Callable[..., T], *arguments: Any) -> T
 
 
 async def recent_report(run: Run, suspends: bool, named: bool = True) -> SentReport | None:
-    """Returns None in a test and below level 7. With `named`, it gives the cluster's set an id if that has none."""
-    if not run.cluster or not run.taken_millis:
+    """Returns None in a test. With `named`, it gives the cluster's set an id if that has none."""
+    if not run.cluster:
         return None
     shared = _shared(run.cluster)
     usable = shared.lease_from == run.lease_from and not (named and shared.report and not shared.report.set_id)
-    if usable and time.monotonic() < shared.read_at + (_FRESH_SECONDS if shared.report else _FRESH_BELOW_LEVEL_SECONDS):
+    if usable and time.monotonic() < shared.read_at + _FRESH_SECONDS:
         return shared.report
     shared.read_at, report = time.monotonic(), shared.report
     try:
@@ -123,34 +115,20 @@ async def recent_report(run: Run, suspends: bool, named: bool = True) -> SentRep
     except FtqError:
         if not usable:
             raise
-    if shared.lease_from != run.lease_from:
-        shared.first_taken_millis = run.taken_millis
     shared.report, shared.lease_from, shared.read_at = report, run.lease_from, time.monotonic()
     return report
 
 
-def read_report(cluster: Cluster, named: bool = False) -> SentReport | None:
-    try:
-        while not (report := cluster._execute(_serials.sent([]))).set_id and named:
-            cluster._execute(_serials.propose_id(_random_serial()))
-    except RejectedError as error:
-        if error.reason in _TOO_NEW:
-            return None
-        raise
+def read_report(cluster: Cluster, named: bool = False) -> SentReport:
+    while not (report := cluster._execute(_serials.sent([]))).set_id and named:
+        cluster._execute(_serials.propose_id(_random_serial()))
     return report
 
 
 def may_be_repeat(run: Run, report: SentReport | None) -> bool:
     """Returns False if it is certain that the job has not run before, also not before a restore. Takes its `recent_report`."""
-    if not run.cluster or not run.taken_millis:
-        return False
     queue_id, number, delivery = run.item.lease
-    if report:
-        return delivery > 1 or run.id != _replies._item_id(queue_id, number, report.era)
-    if delivery > 1 or run.id.partition(".")[0] != _replies._item_id(queue_id, number):
-        return True
-    # The era is unknown, but the jobs of a backup are older than any run on the restored cluster.
-    return int(run.item.idempotency_key.partition("@")[2]) <= _shared(run.cluster).first_taken_millis
+    return report is not None and (delivery > 1 or run.id != _replies._item_id(queue_id, number, report.era))
 
 
 async def insert(run: Run, report: SentReport, effect: Row, steps: Sequence[Any], suspends: bool) -> Committed:
@@ -191,13 +169,7 @@ async def unsent(
 ) -> AsyncIterator[tuple[str, Committed | None]]:
     """Yields what a job owes, in order, each with the name up to which all is yielded. It holds no lock meanwhile."""
     while page := await heads(database, "job_key = ? AND name > ? AND name < ? ORDER BY name", key, after, before):
-        try:
-            report = await blocking(database.is_async, cluster._execute, _serials.sent([each.serial for each in page]))
-        except RejectedError as error:
-            if error.reason in _TOO_NEW:
-                problem = "the job has committed pushes at level 7, and the restored cluster is below that"
-                raise LevelTooLowError(f"{problem}; run 'ftq cluster upgrade'") from None
-            raise
+        report = await blocking(database.is_async, cluster._execute, _serials.sent([each.serial for each in page]))
         missing = [each for each, sent in zip(page, report.sent, strict=True) if not sent and each.is_decidable_by(report)]
         for at in range(0, len(missing), _CLAIMED_AT_ONCE):
             for claimed in await _claim(database, missing[at : at + _CLAIMED_AT_ONCE]):

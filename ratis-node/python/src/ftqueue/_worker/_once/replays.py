@@ -1,4 +1,4 @@
-"""Below level 7 and in 0.6.0, an effect's own row has its pushes, and a later call replays them.
+"""An effect's own row has its pushes if they cannot be owed, or if it was written below level 7. A later call replays them.
 
 A run that takes another path makes no such call, and is told so at its end. Sending them then would double them
 for a program that makes up for them itself, and after a retry from the start.
@@ -21,7 +21,7 @@ _PAGE = (
     "SELECT name, CASE WHEN length(outcome) <= 16384 THEN outcome END FROM ftq_once"
     f" WHERE job_key = ? AND name > ? AND name NOT LIKE ? AND outcome IS NOT NULL ORDER BY name LIMIT {_PAGE_ROWS}"
 )
-#: Begins the name of a row that tells a job of its effect under a key of the user's. Its format hides it from 0.7.0.
+#: Begins the name of a row that tells a job of its effect under a key of the user's.
 _NOTE = "ftq.key "
 _ONE = "SELECT outcome FROM ftq_once WHERE job_key = ? AND name = ?"
 
@@ -67,5 +67,5 @@ def warn_of_uncalled(run: Run) -> None:
         key = run.item.idempotency_key
         unsent = (name for name, serial in effects.awaiting_call.items() if serial not in effects.replayed)
         if left := sorted(name for name in unsent if (key, name) not in effects.returned):
-            problem = "job %s may end without the pushes of %d earlier calls of once from before level 7, which it has not made"
+            problem = "job %s may end without the pushes of %d earlier calls of once, which it has not made"
             log.error(problem + " again; push those that are missing: %r", key, len(left), left[:_MOST_NAMED])

@@ -68,5 +68,7 @@ def _is_in_backup(cluster: Cluster, head: Head) -> bool:
     try:
         head.read_state(cluster)
     except RejectedError as error:
+        if error.reason is Reason.UNKNOWN:
+            raise
         return error.reason is Reason.ITEM_GONE or isinstance(error.detail, Moved)
     return True

@@ -31,7 +31,7 @@ class Sweep:
     async def run(self, database: Database, cluster: Cluster, pause_millis: int) -> bool:
         """Does one round, and returns whether the next should follow at once. A row that stays is due again after the pause."""
         known = await blocking(database.is_async, owed.read_report, cluster)
-        if not known or not known.set_id or time.monotonic() < self._rests_until:
+        if not known.set_id or time.monotonic() < self._rests_until:
             return False
         scans_on = bool(known.era) and await restore.scan(database, cluster, known)
         return await self._check_due(database, cluster, known, pause_millis) or scans_on

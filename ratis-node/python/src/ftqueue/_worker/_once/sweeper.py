@@ -7,6 +7,7 @@ from collections.abc import Callable
 from concurrent.futures import Future, wait
 from functools import partial
 
+from ...errors import Reason, RejectedError
 from .._run import Cluster
 from . import drivers, owed
 from .database import Database
@@ -14,6 +15,7 @@ from .known import Listing, each_table, logging_failure
 from .sweep import Sweep
 
 _PAUSE_SECONDS = 60.0
+_BELOW_THE_LEVEL_SECONDS = 1.0
 _AT_THE_END_SECONDS = 1.5
 _BETWEEN_SCHEMAS_SECONDS = 0.005
 _WHOSE = "ended jobs"
@@ -47,24 +49,35 @@ class Sweeper:
         self._ends.set()
 
     def _repeat(self) -> None:
-        self.round()
+        while not self.round() and not self._ends.wait(_BELOW_THE_LEVEL_SECONDS):
+            pass
         while not self._ends.wait(_PAUSE_SECONDS):
             self.round()
             self._each_minute()
         self.round()
         self._ended.set_result(None)
 
-    def round(self) -> None:
-        """Blocks, and logs a failure. It connects to no database if the cluster has seen no `once`."""
+    def round(self) -> bool:
+        """Blocks, and logs a failure. It connects to no database if the cluster has seen no `once`.
+
+        Returns False if the cluster's level is too low.
+        """
         with logging_failure(_WHOSE, "all databases"):
             cluster, listed = self._cluster, [] if self._left else list(self._listing())
-            if cluster and listed and (report := owed.read_report(cluster)) and report.set_id:
+            try:
+                report = owed.read_report(cluster) if cluster and listed else None
+            except RejectedError as error:
+                if error.reason is Reason.NOT_YET:
+                    return False
+                raise
+            if cluster and report and report.set_id:
                 # After a restore, the confirmed rows count too.
                 since, sweep = 0 if report.era else owed.UNCONFIRMED, partial(self._sweep, cluster, Sweep())
                 for source in listed:
                     if not self._left:
                         with logging_failure(_WHOSE, source.label):
                             drivers.finish(None, each_table(source, _WHOSE, "check_at_ms >= ?", since, sweep, True))
+        return True
 
     async def _sweep(self, cluster: Cluster, rounds: Sweep, table: Database) -> None:
         time.sleep(_BETWEEN_SCHEMAS_SECONDS if table.schema else 0)  # noqa: ASYNC251  # It runs without an event loop.

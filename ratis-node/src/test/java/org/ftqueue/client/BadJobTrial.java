@@ -78,6 +78,8 @@ final class BadJobTrial {
     /** The bad job also pushes to the target of the healthy ones. Returns that job. */
     private QueuedItem fill() {
         cluster.holdTakes();
+        // A late refusal could be crossed by any number of takes.
+        cluster.keepOrder();
         queues.create("second", "side");
         queues.grant("jobs*", "second*", "results", "side", "missing", "batch");
         queues.add("jobs", HEALTHY_SCRIPT + "; " + job.script() + (checkpoint ? "; checkpoint" : ""), PushOptions.NONE);

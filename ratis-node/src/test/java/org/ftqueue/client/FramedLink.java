@@ -11,21 +11,42 @@ import java.util.function.Consumer;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeLevels;
+import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
+import org.ftqueue.wire.StatusCodec;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
 
 /** One connection to the leader of an {@link UnreliableCluster}, in the bytes of the binary protocol. Confined to the test's thread. */
 final class FramedLink implements Route.Listener {
     private static final NodeId NODE = new NodeId("n1");
-
-    /** A client reads only the version from a node's status. So many bytes come before it. */
-    private static final int BYTES_BEFORE_VERSION = 26;
+    private static final Optional<UUID> CLUSTER_ID = Optional.of(new UUID(1, 1));
+    private static final NodeLevels LEVELS = new NodeLevels(Level.NEWEST, Level.NEWEST);
+    private static final NodeStatus STATUS = new NodeStatus(
+            "test",
+            CLUSTER_ID,
+            NODE,
+            1,
+            "test",
+            "running",
+            "leader",
+            1,
+            Optional.of(NODE),
+            0,
+            0,
+            -1,
+            0,
+            0,
+            0,
+            0,
+            0,
+            List.of(),
+            LEVELS);
 
     private final Route route;
     private final Consumer<byte[]> toClient;
@@ -57,10 +78,7 @@ final class FramedLink implements Route.Listener {
         } else if (frame instanceof ClientFrame.WantDetails) {
             details = true;
         } else if (frame instanceof ClientFrame.AskStatus ask) {
-            byte[] status = new WireWriter()
-                    .raw(new byte[BYTES_BEFORE_VERSION])
-                    .text8("0.8.0")
-                    .toByteArray();
+            byte[] status = StatusCodec.encode(STATUS, FrameCodec.VERSION);
             answered(ask.correlation(), new Outcome.Applied(Position.NONE, status));
         } else if (frame instanceof ClientFrame.CancelAwait cancel) {
             if (awaits.remove(cancel.correlation())) {
@@ -95,9 +113,8 @@ final class FramedLink implements Route.Listener {
 
     @Override
     public void ready() {
-        NodeLevels levels = new NodeLevels(Level.NEWEST, Level.NEWEST);
         List.of(
-                        new NodeFrame.Welcome(FrameCodec.VERSION, NODE, Optional.of(new UUID(1, 1)), "test", levels),
+                        new NodeFrame.Welcome(FrameCodec.VERSION, NODE, CLUSTER_ID, "test", LEVELS),
                         new NodeFrame.Leader(1, Optional.of(NODE), "127.0.0.1:1"))
                 .forEach(this::send);
     }

@@ -64,6 +64,7 @@ final class UnreliableCluster implements EventThread {
     private final List<Envelope> lazy = new ArrayList<>();
     private final List<Runnable> waitingForAnEntry = new ArrayList<>();
     private boolean delaysLazy;
+    private boolean steady;
     private boolean refused;
     private Function<Envelope, Optional<Outcome>> refusals = request -> Optional.empty();
     private long submitted;
@@ -127,6 +128,11 @@ final class UnreliableCluster implements EventThread {
 
     long nowNanos() {
         return events.nowNanos();
+    }
+
+    /** From now on each round trip takes equally long, so no request or answer overtakes another. */
+    void keepOrder() {
+        steady = true;
     }
 
     /** From now on a lazy request waits for the next other request, and at most 10 ms, as at a leader. */
@@ -291,7 +297,7 @@ final class UnreliableCluster implements EventThread {
     }
 
     private long nanos(long atMostMillis) {
-        return (long) (chance.nextDouble() * TimeUnit.MILLISECONDS.toNanos(atMostMillis));
+        return (long) ((steady ? 1 : chance.nextDouble()) * TimeUnit.MILLISECONDS.toNanos(atMostMillis));
     }
 
     private boolean happens(double probability) {
