@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import org.ftqueue.api.Level;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.it.check.OrderCheck;
 import org.ftqueue.it.check.ScheduleCheck;
@@ -24,7 +23,6 @@ import org.ftqueue.it.load.chat.ChatCrowd;
 import org.ftqueue.it.load.chat.ChatRecorder;
 import org.ftqueue.it.load.job.JobLoad;
 import org.ftqueue.it.load.sqs.SqsTraffic;
-import org.ftqueue.it.load.work.Opcodes;
 import org.ftqueue.it.load.work.WorkDrain;
 import org.ftqueue.it.load.work.WorkLoad;
 import org.ftqueue.it.load.work.WorkRecorder;
@@ -80,14 +78,14 @@ final class Clients implements AutoCloseable {
             pausedSchedule.start(creator, plan.seed());
             sqs.start(creator, plan.seed());
             if (plan.workers() > 0) {
-                jobLoad = Optional.of(JobLoad.start(Level.NEWEST, options, creator, jobs, plan.seed()));
+                jobLoad = Optional.of(JobLoad.start(options, creator, jobs, plan.seed()));
             }
         }
         SplittableRandom random = new SplittableRandom(plan.seed());
         Workload workload = new Workload(plan.clients(), OUTSTANDING, PAUSE_MILLIS, QUEUES, random.nextLong());
         load = Optional.of(Load.start(workload, options, queues));
         users.add(ChatCrowd.of(plan.users(), options.nodes(), options, chat, random.split()));
-        users.add(WorkLoad.start(plan.workers(), Opcodes.ALL, options, work, queues, random.nextLong()));
+        users.add(WorkLoad.start(plan.workers(), options, work, queues, random.nextLong()));
         return load.get();
     }
 

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.ftqueue.api.Level;
 import org.ftqueue.it.check.Checks;
 import org.ftqueue.it.check.History;
 import org.ftqueue.it.check.Verdict;
@@ -71,9 +70,9 @@ public record Recorded(
                     + verdict.toString().indent(10);
         }
 
-        /** Judges a history of jobs by the claims of this level. */
-        public static List<Judgement> ofJobs(WorkHistory jobs, Level level) {
-            return JobChecks.findings(jobs, level).stream()
+        /** Judges a history of jobs. */
+        public static List<Judgement> ofJobs(WorkHistory jobs) {
+            return JobChecks.findings(jobs).stream()
                     .map(finding -> new Judgement(finding.claim(), finding.verdict(), finding.cases()))
                     .toList();
         }
@@ -89,7 +88,7 @@ public record Recorded(
         if (plan.workers() > 0) {
             WorkChecks.verdicts(work).forEach((claim, verdict) -> judgements.add(new Judgement(claim, verdict)));
         }
-        jobs.ifPresent(history -> judgements.addAll(Judgement.ofJobs(history, Level.NEWEST)));
+        jobs.ifPresent(history -> judgements.addAll(Judgement.ofJobs(history)));
         observations.ifPresent(observed -> judgements.addAll(judgeProgress(observed)));
         judgements.add(new Judgement(REPLICAS_CLAIM, replicas));
         judgements.add(new Judgement(INCIDENTS_CLAIM, judgeIncidents()));

@@ -269,7 +269,7 @@ public enum FaultKind {
     LONG_ABSENCE("a follower is away until it needs a snapshot, and dies again while it catches up", 0, 0) {
         @Override
         public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
-            return new OutliveLog(cluster, any(cluster.followers(), random), true);
+            return new OutliveLog(cluster, any(cluster.followers(), random));
         }
     },
     STARVED_PROCESSORS("twice as many busy loops as processors", 3_000, 8_000) {

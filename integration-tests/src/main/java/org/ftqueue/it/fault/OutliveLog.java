@@ -7,12 +7,8 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.it.process.Operator;
 import org.ftqueue.it.process.TestCluster;
 
-/**
- * A follower that comes back when the log no longer reaches back to it.
- *
- * @param diesAgain whether it is killed once more while it catches up
- */
-public record OutliveLog(TestCluster cluster, NodeId node, boolean diesAgain) implements Fault {
+/** A follower that comes back when the log no longer reaches back to it, and is killed once more while it catches up. */
+public record OutliveLog(TestCluster cluster, NodeId node) implements Fault {
     public OutliveLog {
         Objects.requireNonNull(cluster, "cluster");
         Objects.requireNonNull(node, "node");
@@ -39,13 +35,11 @@ public record OutliveLog(TestCluster cluster, NodeId node, boolean diesAgain) im
     @Override
     public void heal() {
         cluster.restart(node);
-        if (diesAgain) {
-            Awaitility.await(node + " to be heard of")
-                    .atMost(PATIENCE)
-                    .until(() -> cluster.status(node).isPresent());
-            cluster.kill(node);
-            cluster.restart(node);
-        }
+        Awaitility.await(node + " to be heard of")
+                .atMost(PATIENCE)
+                .until(() -> cluster.status(node).isPresent());
+        cluster.kill(node);
+        cluster.restart(node);
         cluster.awaitCaughtUp(node);
     }
 

@@ -5,12 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeClocks;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.UnavailableException;
-import org.ftqueue.client.NodeProbe;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.ClusterSpec.Own;
 import org.ftqueue.it.process.NodeClock;
@@ -50,10 +48,6 @@ public final class WrongClock implements SecondCluster.Experiment {
                     cluster, jobs, "with a leader that jumped " + NodeClocks.describe(jump.toMillis()) + others);
         }
         cluster.kill(WRONG);
-        if (cluster.isRunning(DOWN) && isOlder(cluster, DOWN)) {
-            // If it were elected at its start, nobody could have told it the time.
-            cluster.awaitLeader();
-        }
         // A node must start within the validity of the certificates, which is a day in each direction.
         Duration atStart = cluster.spec().own().contains(Own.CERTIFICATE)
                 ? Duration.ofHours(error.isNegative() ? -12 : 12)
@@ -62,34 +56,10 @@ public final class WrongClock implements SecondCluster.Experiment {
         cluster.restart(WRONG);
         cluster.awaitCaughtUp(WRONG);
         String situation = "with a node that started " + NodeClocks.describe(atStart.toMillis()) + others;
-        learnFromOlderLeader(cluster);
         checkWhileItLeads(cluster, jobs, situation);
     }
 
-    /** Nodes of earlier releases tell their time only by their entries. So if no other runs, one of them must lead first. */
-    private static void learnFromOlderLeader(TestCluster cluster) {
-        List<NodeId> others = cluster.nodes().stream()
-                .filter(node -> !node.equals(WRONG) && cluster.isRunning(node))
-                .toList();
-        if (others.stream().allMatch(node -> isOlder(cluster, node))) {
-            elect(cluster, others.get(0));
-            Awaitility.await(WRONG + " notices its clock")
-                    .atMost(Fault.PATIENCE)
-                    .ignoreExceptions()
-                    .until(() -> NodeClocks.isWrong(NodeProbe.clocks(cluster.address(WRONG), Fault.PATIENCE)
-                            .join()
-                            .offsetMillis()
-                            .getOrDefault(WRONG, 0L)));
-        }
-    }
-
-    private static boolean isOlder(TestCluster cluster, NodeId node) {
-        return cluster.status(node)
-                .filter(status -> !status.levels().node().isAbove(Level.FIFTH))
-                .isPresent();
-    }
-
-    /** Beside older nodes it hands over, but ever less often, so in the end it leads throughout a check. */
+    /** Repeats the check if an election has come between. */
     private static void checkWhileItLeads(TestCluster cluster, DatedJobs jobs, String situation) {
         Awaitility.await("a check " + situation)
                 .atMost(Fault.PATIENCE)

@@ -25,7 +25,7 @@ import org.ftqueue.client.FtqClient;
 /**
  * The only producer and consumer of a queue. The bytes of an item follow from its number, so a backlog of any length is checked
  * without a history: a method throws {@link IllegalStateException} for an item that is not the next one, byte for byte. Uses only
- * what the client library of 0.2.0 has. Methods block. Not thread-safe.
+ * what the client library of the previous release has. Methods block. Not thread-safe.
  */
 public final class NumberedItems {
     private static final int BATCH_BYTES = 512 << 10;

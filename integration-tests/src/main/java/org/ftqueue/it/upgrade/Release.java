@@ -5,10 +5,9 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.ftqueue.api.Level;
-import org.ftqueue.it.load.work.Opcodes;
 import org.ftqueue.it.process.Distribution;
 
-/** A released version from which a cluster can be upgraded. */
+/** A released version. Tests have the data of each, and build only {@link #PREVIOUS}. */
 public enum Release {
     V0_1_0(Level.FIRST, "51de93657890deb06c3fef23f4ed66c9c7a2032f"),
     V0_2_0(Level.SECOND, "362a69b1206754f21e33c694769ee92c866ee503"),
@@ -62,16 +61,6 @@ public enum Release {
     /** Tells whether this version has no higher level, so that a cluster can always go back to it. */
     boolean hasNewestLevel() {
         return level.isAtLeast(Level.NEWEST);
-    }
-
-    /** Tells whether its nodes know leases, push keys and dead letters. */
-    boolean hasWorkQueues() {
-        return level.isAbove(Level.FIRST);
-    }
-
-    /** Returns the operations on work queues that its nodes know, if it {@linkplain #hasWorkQueues has any}. */
-    Opcodes opcodes() {
-        return level.isAtLeast(Level.THIRD) ? Opcodes.ALL : Opcodes.OF_LEVEL_2;
     }
 
     /** Returns its version. */

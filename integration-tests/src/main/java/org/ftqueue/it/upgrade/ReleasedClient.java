@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.process.Python;
 
 /** A program, such as {@link SteadyApplication}, as a process of its own, on the client library of a release. */
 final class ReleasedClient implements AutoCloseable {
@@ -27,6 +28,27 @@ final class ReleasedClient implements AutoCloseable {
 
     /** Starts another program. */
     ReleasedClient(Distribution release, Class<?> program, List<String> arguments) {
+        this(inJava(release, program, arguments));
+    }
+
+    private ReleasedClient(ProcessBuilder command) {
+        try {
+            process = command.redirectErrorStream(true).start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Starts {@code steady.py} on the release's wheel. It works until {@link #finish}. */
+    static ReleasedClient inPython(Distribution release, List<NodeAddress> nodes) {
+        Path program = Python.repository().resolve("integration-tests/src/main/upgrade/steady.py");
+        Path wheel = release.home().resolve("python/ftqueue-" + Release.PREVIOUS + "-py3-none-any.whl");
+        ProcessBuilder command = Python.withSources().command(nodes, program.toString());
+        command.environment().put("PYTHONPATH", wheel.toString());
+        return new ReleasedClient(command);
+    }
+
+    private static ProcessBuilder inJava(Distribution release, Class<?> program, List<String> arguments) {
         try {
             List<String> command = new ArrayList<>(List.of(
                     Distribution.javaExecutable().toString(),
@@ -37,7 +59,7 @@ final class ReleasedClient implements AutoCloseable {
                     classPath(release),
                     program.getName()));
             command.addAll(arguments);
-            process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            return new ProcessBuilder(command);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -10,8 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
+import java.util.stream.Stream;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
@@ -46,7 +45,7 @@ import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.upgrade.Steps.Kind;
 
 /**
- * Three nodes of a release under load, replaced one by one by the current build, on the same directories and ports. While both
+ * Three nodes of the previous release under load, replaced one by one by the current build, on the same directories and ports. While both
  * versions are there, leaders of each die, and each sends a snapshot to the other. Then the way back, forward again, and the level
  * is raised, which ends the way back. To a release of the same level, the way back must stay open.
  */
@@ -68,7 +67,6 @@ final class RollingUpgrade implements AutoCloseable {
     /** What its directory says tells a node that it is too old, or, if it was stopped before that was written, its log. */
     private static final Set<Integer> REFUSED = Set.of(7, 74);
 
-    private final Release from;
     private final Distribution release;
     private final Distribution current;
     private final long seed;
@@ -83,16 +81,14 @@ final class RollingUpgrade implements AutoCloseable {
     private final Operator operator;
     private final ClientOptions options;
     private final TypedCommands commands;
-    private final LevelEightRequests levelEight;
 
     /**
      * Starts the nodes of the release. Does not wait for them.
      *
-     * @param release  the distribution of {@code from}
+     * @param release  the distribution of {@link Release#PREVIOUS}
      * @param progress told in a line what is being done
      */
-    RollingUpgrade(Release from, Distribution release, Distribution current, long seed, Consumer<String> progress) {
-        this.from = from;
+    RollingUpgrade(Distribution release, Distribution current, long seed, Consumer<String> progress) {
         this.release = release;
         this.current = current;
         this.seed = seed;
@@ -102,7 +98,6 @@ final class RollingUpgrade implements AutoCloseable {
         this.operator = new Operator(cluster);
         this.options = ClientOptions.of(cluster.addresses()).withDeadline(DEADLINE);
         this.commands = new TypedCommands(cluster, TYPED);
-        this.levelEight = new LevelEightRequests(options, Label.of(TYPED));
     }
 
     /** Enough that something is always on its way, and little enough that starting nodes have a processor. */
@@ -117,42 +112,32 @@ final class RollingUpgrade implements AutoCloseable {
         SplittableRandom random = new SplittableRandom(seed);
         try (Load load = Load.start(workload(random.nextLong()), options, recorder);
                 ChatCrowd crowd = ChatCrowd.of(USERS, cluster.addresses(), options, chatRecorder, random.split());
-                WorkLoad work = from.hasWorkQueues()
-                        ? WorkLoad.start(WORKERS, from.opcodes(), options, workRecorder, recorder, random.nextLong())
-                        : null;
-                JobLoad jobs = hasJobs() ? startJobs() : null) {
+                WorkLoad work = WorkLoad.start(WORKERS, options, workRecorder, recorder, random.nextLong());
+                JobLoad jobs = startJobs()) {
             commands.run(current);
-            besideAnApplication(this::replaceOneByOne);
+            besideApplications(this::replaceOneByOne);
             commands.run(release);
-            besideAnApplication(() -> {
+            besideApplications(() -> {
                 replaceAllAtOnce(release);
                 replaceAllAtOnce(current);
-                if (from.hasNewestLevel()) {
+                if (Release.PREVIOUS.hasNewestLevel()) {
                     takeOneBack();
                 } else {
                     raiseLevel();
                 }
             });
             progress.accept("letting the clients finish");
-            if (work != null) {
-                work.finish();
-            }
+            work.finish();
             load.finish();
             crowd.finish();
-            if (jobs != null) {
-                jobs.finish();
-            }
+            jobs.finish();
         }
         return judge();
     }
 
-    private boolean hasJobs() {
-        return from.level().isAtLeast(Level.FOURTH);
-    }
-
     private JobLoad startJobs() {
         try (RecordingClient creator = new RecordingClient(options, recorder)) {
-            return JobLoad.start(from.level(), options, creator, jobRecorder, seed);
+            return JobLoad.start(options, creator, jobRecorder, seed);
         }
     }
 
@@ -160,27 +145,28 @@ final class RollingUpgrade implements AutoCloseable {
     private void createQueues() {
         try (RecordingClient client = new RecordingClient(options, recorder)) {
             client.perform(new Operation.Create(Integer.toString(APPLICATION))).join();
-            client.perform(new Operation.Create(TYPED)).join();
+            Stream.of(TYPED, "java.jobs", "java.results", "python.jobs", "python.results")
+                    .forEach(client::create);
         }
     }
 
-    /** Does it while a program works that was written and built for the release. */
-    private void besideAnApplication(Steps.Action action) throws InterruptedException {
-        try (ReleasedClient application = new ReleasedClient(release, cluster.addresses(), APPLICATION)) {
+    /** Does it while two programs work, each with a client and a worker of the release's library. */
+    private void besideApplications(Steps.Action action) throws InterruptedException {
+        try (ReleasedClient java = new ReleasedClient(release, cluster.addresses(), APPLICATION);
+                ReleasedClient python = ReleasedClient.inPython(release, cluster.addresses())) {
             action.run();
-            progress.accept("on the client library of the release: " + application.finish());
+            progress.accept("on the Java library of the release: " + java.finish());
+            progress.accept("on the Python library of the release: " + python.finish());
         }
     }
 
     private void replaceOneByOne() throws InterruptedException {
         List<NodeId> nodes = cluster.nodes();
         replace(nodes.get(0), nodes);
-        mixed(nodes.get(0), true);
+        mixed(nodes.get(0));
         replace(nodes.get(1), nodes.subList(1, 3));
-        mixed(nodes.get(2), false);
-        if (from.hasWorkQueues()) {
-            requireWorkOfEveryKind();
-        }
+        mixed(nodes.get(2));
+        requireWorkOfEveryKind();
         // The manual replaces the leader last.
         operator.admin().handOver(Optional.of(nodes.get(2)));
         replace(nodes.get(2), nodes.subList(2, 3));
@@ -211,7 +197,7 @@ final class RollingUpgrade implements AutoCloseable {
 
     /** As an operator does it. @param old all nodes of the release that are left */
     private void replace(NodeId node, List<NodeId> old) throws InterruptedException {
-        if (!from.hasNewestLevel()) {
+        if (!Release.PREVIOUS.hasNewestLevel()) {
             commands.requireNoUpgrade(current, old);
         }
         recorder.awaitFurtherAnswers(ANSWERS_BETWEEN_STEPS);
@@ -226,19 +212,14 @@ final class RollingUpgrade implements AutoCloseable {
         cluster.awaitCaughtUp(node);
     }
 
-    /**
-     * @param single the only node of its version
-     * @param isCurrent whether that is the current build. Only then is it killed while it installs a snapshot, since 0.2.0 can get
-     *     stuck after such a kill.
-     */
-    private void mixed(NodeId single, boolean isCurrent) throws InterruptedException {
+    /** @param single the only node of its version */
+    private void mixed(NodeId single) throws InterruptedException {
         NodeId other = cluster.nodes().stream()
                 .filter(node -> !node.equals(single))
                 .findFirst()
                 .orElseThrow();
         for (NodeId leader : List.of(single, other)) {
             operator.admin().handOver(Optional.of(leader));
-            levelEight.requireRefused();
             recorder.awaitFurtherAnswers(ANSWERS_BETWEEN_STEPS);
             Fault kill = new Fault.KillNode(cluster, leader);
             steps.take(Kind.KILL_LEADER, leader + " leads and is killed", () -> {
@@ -248,7 +229,7 @@ final class RollingUpgrade implements AutoCloseable {
             });
             kill.heal();
         }
-        Fault absence = new OutliveLog(cluster, single, isCurrent);
+        Fault absence = new OutliveLog(cluster, single);
         steps.take(Kind.OTHER, absence + ", and gets a snapshot of the other version", () -> {
             absence.inject();
             absence.heal();
@@ -261,12 +242,7 @@ final class RollingUpgrade implements AutoCloseable {
         recorder.awaitFurtherAnswers(ANSWERS_BETWEEN_STEPS);
         steps.take(Kind.OTHER, "the level is raised", () -> commands.upgrade(current));
         recorder.awaitFurtherAnswers(ANSWERS_BETWEEN_STEPS);
-        levelEight.requireKeptThrough(() -> {
-            if (from.level().isAtLeast(Level.THIRD)) {
-                commands.replacePaused(release, LevelEightRequests.SCHEDULE);
-            }
-            startOneOfTheRelease();
-        });
+        startOneOfTheRelease();
     }
 
     private void startOneOfTheRelease() throws InterruptedException {
@@ -319,14 +295,10 @@ final class RollingUpgrade implements AutoCloseable {
     private List<Judgement> judge() throws InterruptedException {
         cluster.heal();
         List<Judgement> judgements = new ArrayList<>();
-        if (from.hasWorkQueues()) {
-            WorkDrain.all(options, workRecorder);
-            WorkChecks.verdicts(workRecorder.history())
-                    .forEach((claim, verdict) -> judgements.add(new Judgement(claim, verdict)));
-        }
-        if (hasJobs()) {
-            judgements.addAll(Judgement.ofJobs(jobRecorder.history(), from.level()));
-        }
+        WorkDrain.all(options, workRecorder);
+        WorkChecks.verdicts(workRecorder.history())
+                .forEach((claim, verdict) -> judgements.add(new Judgement(claim, verdict)));
+        judgements.addAll(Judgement.ofJobs(jobRecorder.history()));
         try (RecordingClient client = new RecordingClient(options, recorder)) {
             Drain.all(client, recorder);
         }

@@ -40,15 +40,6 @@ final class TypedCommands {
                 "chat read --as " + user);
     }
 
-    /** Replaces a paused schedule by one that would push each second, and lists it. */
-    void replacePaused(Distribution version, String schedule) {
-        require(
-                version,
-                schedule + "\tevery 1s\t" + queue + "\t-\t-\t-\n",
-                "schedule add " + schedule + " --every 1s " + queue + " x --replace",
-                "schedule list");
-    }
-
     /** Raises the level of the cluster. */
     void upgrade(Distribution version) {
         require(version, Level.NEWEST.number() + "\n", "cluster upgrade");

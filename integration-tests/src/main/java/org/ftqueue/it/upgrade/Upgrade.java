@@ -29,16 +29,10 @@ public final class Upgrade implements Callable<Integer> {
     @Option(names = "--seed", description = "Of what the clients do; chosen without it.")
     private Long seed;
 
-    @Option(
-            names = "--from",
-            paramLabel = "VERSION",
-            description = "Release to start from (default: the one before this version).")
-    private Release from = Release.PREVIOUS;
-
     private Upgrade() {}
 
     public static void main(String... arguments) {
-        CommandLine command = new CommandLine(new Upgrade()).registerConverter(Release.class, Release::of);
+        CommandLine command = new CommandLine(new Upgrade());
         command.setExecutionExceptionHandler((e, line, result) -> {
             line.getErr().println("upgrade: " + (e instanceof IllegalStateException ? e.getMessage() : e));
             return UNDECIDED;
@@ -48,7 +42,7 @@ public final class Upgrade implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        List<Judgement> judgements = run(from, seed == null ? System.nanoTime() : seed, System.err::println);
+        List<Judgement> judgements = run(seed == null ? System.nanoTime() : seed, System.err::println);
         int code = 0;
         for (Judgement judgement : judgements) {
             Verdict verdict = judgement.verdict();
@@ -67,14 +61,12 @@ public final class Upgrade implements Callable<Integer> {
      *
      * @param progress told in lines what is being done, and what clients noticed of it
      */
-    public static List<Judgement> run(Release from, long seed, Consumer<String> progress)
-            throws IOException, InterruptedException {
+    public static List<Judgement> run(long seed, Consumer<String> progress) throws IOException, InterruptedException {
         Path repository = Path.of(System.getProperty("ftq.repository"));
-        Distribution release = from.distribution(progress);
-        progress.accept("from " + from + ", seed " + seed);
+        Distribution release = Release.PREVIOUS.distribution(progress);
+        progress.accept("from " + Release.PREVIOUS + ", seed " + seed);
         boolean held = false;
-        try (RollingUpgrade upgrade =
-                new RollingUpgrade(from, release, Distribution.ofSystemProperty(), seed, progress)) {
+        try (RollingUpgrade upgrade = new RollingUpgrade(release, Distribution.ofSystemProperty(), seed, progress)) {
             try {
                 List<Judgement> judgements = upgrade.run();
                 upgrade.silences().forEach(progress);

@@ -13,7 +13,6 @@ import org.awaitility.Awaitility;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.fault.DatedJobs;
-import org.ftqueue.it.fault.WrongClock;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.ClusterSpec.Own;
 import org.ftqueue.it.process.Distribution;
@@ -21,12 +20,8 @@ import org.ftqueue.it.process.NodeClock;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.UserEnvironment;
-import org.ftqueue.it.upgrade.Release;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** One node's process has a wrong time of day. The kind of fault {@code wrong-clock} has further cases. */
 class WrongClockIT {
@@ -55,26 +50,6 @@ class WrongClockIT {
             awaitLine(cluster, wrong, "the clock of node " + wrong + " is right again");
             assertThat(offsetSeconds(cluster, wrong)).isCloseTo(0, within(2.0));
             jobs.requireOnTime("after the correction");
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"1, false", "2, true"})
-    @Tag("full")
-    void besideNodesThatTellNoTime(int upgraded, boolean throughGrpc) {
-        Distribution old = Release.V0_5_0.distribution(line -> {});
-        try (TestCluster cluster = TestCluster.start(old, throughGrpc ? SPEC.throughGrpc() : SPEC)) {
-            cluster.nodes().forEach(cluster::awaitCaughtUp);
-            for (NodeId node : cluster.nodes().subList(0, upgraded)) {
-                cluster.terminate(node);
-                cluster.install(node, Distribution.ofSystemProperty());
-                cluster.restart(node);
-                cluster.awaitCaughtUp(node);
-            }
-
-            new WrongClock().run(cluster);
-
-            assertThat(cluster.incidents()).isEmpty();
         }
     }
 

@@ -19,8 +19,8 @@ import org.ftqueue.it.Alone;
 import org.ftqueue.it.bench.NodeMeter;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.process.RecordedNode;
 import org.ftqueue.it.process.TestCluster;
-import org.ftqueue.it.upgrade.Release;
 import org.ftqueue.ordering.space.HeapBudget;
 import org.ftqueue.ordering.space.LogBudget;
 import org.junit.jupiter.api.Tag;
@@ -84,27 +84,17 @@ class SmallHeapIT {
         }
     }
 
-    /** 0.7.0 is the last release whose log can be longer than a small heap allows. */
+    /**
+     * 0.7.0 is the last release whose log can be longer than a small heap allows. Its node got one item and 100,000 small entries, and was
+     * killed.
+     */
     @Test
     void aNodeStartsOnALongLogOfAnEarlierRelease() throws Exception {
-        Distribution release =
-                Distribution.baseline().orElseGet(() -> Release.V0_7_0.distribution(System.out::println));
-        try (TestCluster cluster = TestCluster.start(release, spec(1, 128));
+        try (TestCluster cluster = RecordedNode.start("0.7.0/long-log.zip", spec(1, 128));
                 FtqClient client = FtqClient.connect(options(cluster))) {
-            NodeId node = cluster.awaitLeader();
-            client.create(JOBS).join();
-            client.push(QUEUE, List.of(new byte[] {7})).join();
-            logSmallEntries(client, 100_000);
-
-            cluster.kill(node);
-            cluster.install(node, Distribution.ofSystemProperty());
-            cluster.restart(node);
+            assertThat(cluster.log(cluster.awaitLeader())).containsPattern("the log has 1\\d{5} entries");
             logSmallEntries(client, 40_000);
             assertBounded(cluster, "an upgrade");
-
-            cluster.kill(node);
-            cluster.install(node, release);
-            cluster.restart(node);
             assertThat(client.pop(QUEUE, 1).join()).containsExactly(new byte[] {7});
         }
     }

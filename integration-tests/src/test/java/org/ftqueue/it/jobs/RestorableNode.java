@@ -1,18 +1,17 @@
 package org.ftqueue.it.jobs;
 
-import java.util.Set;
+import java.io.IOException;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.config.RaftConfig;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.FileTree;
+import org.ftqueue.it.process.RecordedNode;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
-import org.ftqueue.it.upgrade.Release;
 
-/** A cluster of one node, by default in this JVM. It keeps its address through a restore. */
+/** A cluster of one node in this JVM. It keeps its address through a restore. */
 public final class RestorableNode implements AutoCloseable {
     private final TestCluster cluster;
     private final NodeId node;
@@ -30,17 +29,9 @@ public final class RestorableNode implements AutoCloseable {
         this.ftq = new InProcessFtq(UserEnvironment.at(cluster.directory().resolve("home")));
     }
 
-    /** Returns a process of this build, at the level of that release. */
-    public static RestorableNode foundedBy(Release release) {
-        TestCluster cluster = TestCluster.start(
-                release.distribution(System.out::println), new ClusterSpec(1, RaftConfig.DEFAULT, Set.of(), 0, 0));
-        RestorableNode founded = new RestorableNode(cluster);
-        founded.ftq.done("--connect", NodeAddress.join(cluster.addresses()), "queue", "create", "first");
-        cluster.terminate(founded.node);
-        cluster.install(founded.node, Distribution.ofSystemProperty());
-        cluster.restart(founded.node);
-        cluster.awaitLeader();
-        return founded;
+    /** Returns a node on the data of a cluster that 0.6.0 has founded. */
+    public static RestorableNode atLevel6() throws IOException {
+        return new RestorableNode(RecordedNode.start("0.6.0/founded.zip", ClusterSpec.inThisJvm(1)));
     }
 
     public void raiseLevel() {

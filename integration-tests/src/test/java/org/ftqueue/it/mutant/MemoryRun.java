@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ftqueue.api.Level;
 import org.ftqueue.it.campaign.Recorded;
 import org.ftqueue.it.campaign.Recorded.Judgement;
 import org.ftqueue.it.check.Checks;
@@ -105,7 +104,7 @@ public enum MemoryRun {
                 WorkChecks.verdicts(WorkInMemory.history(cluster, random)).entrySet().stream()
                         .map(each -> new Judgement(each.getKey(), each.getValue()))
                         .toList();
-            case JOBS -> Judgement.ofJobs(JobsInMemory.history(cluster, Level.NEWEST, 0, random), Level.NEWEST);
+            case JOBS -> Judgement.ofJobs(JobsInMemory.history(cluster, 0, random));
             case SCHEDULE -> List.of(new Judgement(Recorded.INCIDENTS_CLAIM, ScheduleInMemory.verdict(cluster)));
             case QUIET_TIME -> List.of(new Judgement(Recorded.INCIDENTS_CLAIM, quietTime(cluster)));
         };

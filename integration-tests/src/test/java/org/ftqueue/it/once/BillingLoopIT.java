@@ -15,10 +15,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A job calls once for each unbilled order, so its next run never repeats a call that has committed. Each bill must still get its receipt. */
 class BillingLoopIT {
     private static final Optional<Release> NEW = Optional.empty();
-    private static final Optional<Release> OLD = Optional.of(Release.V0_6_0);
+    private static final Optional<Release> OLD = Optional.of(Release.PREVIOUS);
     private static final int SOME = 12;
     private static final int MORE_THAN_A_PAGE = 510;
-    private static final String LACKS_SOME = "@\\d+ may end without the pushes of " + SOME + " earlier calls";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -79,19 +78,13 @@ class BillingLoopIT {
     @ParameterizedTest
     @EnumSource
     @Tag("full")
-    void eachStackDoublesNothingBesideWorkersOf060(Stack stack) throws Exception {
+    void eachStackIsExactBesideWorkersOfThePreviousRelease(Stack stack) throws Exception {
         try (BillingRun run = stack.in(directory)) {
             run.startWorker(NEW);
-            Job rereadByOld = killAndFinish(run, SOME, true, OLD);
+            run.assertExact(killAndFinish(run, SOME, true, OLD));
             run.assertExact(killAndFinish(run, SOME, true, NEW));
-            Job continuedByOld = killAndFinish(run, SOME, false, OLD);
-            // Rows of 0.6.0 are only replayed, so this job lacks the receipts of its first run.
-            Job lacking = killAndFinish(run, SOME, false, NEW);
-            run.awaitLogBesideLaterJobs("job " + lacking.id() + LACKS_SOME);
-
-            killAndCancel(run);
-            run.assertReceiptsInAnyOrder(rereadByOld);
-            run.assertReceiptsInAnyOrder(continuedByOld);
+            run.assertExact(killAndFinish(run, SOME, false, OLD));
+            run.assertExact(killAndFinish(run, SOME, false, NEW));
             run.assertNoDoubles();
         }
     }
@@ -130,14 +123,8 @@ class BillingLoopIT {
     @ParameterizedTest
     @EnumSource
     @Tag("full")
-    void eachStackNamesALossBelowLevel7AndSurvivesABackupOfThat(Stack stack) throws Exception {
-        try (BillingRun run = stack.in(directory, RestorableNode.foundedBy(Release.V0_6_0))) {
-            run.startWorker(NEW);
-            run.assertExact(killAndFinish(run, SOME, true, NEW));
-            run.assertNotLogged(LACKS_SOME);
-            Job lacking = killAndFinish(run, SOME, false, NEW);
-            run.awaitLogBesideLaterJobs("job " + lacking.id() + LACKS_SOME);
-            run.killWorker();
+    void eachStackSurvivesABackupOfLevel6(Stack stack) throws Exception {
+        try (BillingRun run = stack.in(directory, RestorableNode.atLevel6())) {
             Job inBackup = run.push(SOME, false);
             run.backUp();
             run.raiseLevel();
@@ -146,8 +133,6 @@ class BillingLoopIT {
 
             run.restoreWhenConfirmed(inBackup);
             run.startWorker(NEW);
-            run.awaitFailure(inBackup, "the restored cluster is below that; run 'ftq cluster upgrade'");
-            run.raiseLevel();
             run.awaitDone(inBackup);
 
             run.assertExact(inBackup);

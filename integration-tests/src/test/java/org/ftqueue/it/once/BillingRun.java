@@ -21,6 +21,7 @@ import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
@@ -68,7 +69,9 @@ final class BillingRun implements AutoCloseable {
         sql("CREATE TABLE orders (id INT PRIMARY KEY, customer INT, bills INT)");
         client.create(Label.of("billing")).join();
         client.create(Label.of("receipts")).join();
-        client.settings(BILLING).keepDone(Duration.ofHours(1)).apply().join();
+        client.configure(QueueCommand.Configure.keepDone(
+                        BILLING, Duration.ofHours(1).toMillis()))
+                .join();
     }
 
     private FtqClient connect() {
@@ -97,17 +100,6 @@ final class BillingRun implements AutoCloseable {
 
     void raiseLevel() {
         node.raiseLevel();
-    }
-
-    void awaitFailure(Job job, String reason) {
-        until(job + " has failed")
-                .untilAsserted(
-                        () -> assertThat(client.status(BILLING, job.id).join().toString())
-                                .contains(reason));
-    }
-
-    void assertNotLogged(String pattern) {
-        assertThat(log).content().doesNotContainPattern(pattern);
     }
 
     void awaitLogBesideLaterJobs(String pattern) {
@@ -182,10 +174,6 @@ final class BillingRun implements AutoCloseable {
                     awaitDone(push(1, false));
                     assertExact(job);
                 });
-    }
-
-    void assertReceiptsInAnyOrder(Job job) throws SQLException {
-        assertThat(receipts()).as("the receipts of %s; see %s", job, log).containsAll(billed(job.customer));
     }
 
     void assertNoDoubles() throws SQLException {

@@ -14,7 +14,7 @@ import org.ftqueue.it.upgrade.Release;
 import org.ftqueue.outbox.Once;
 import org.ftqueue.outbox.Sql;
 
-/** The billing loop with JDBC. Its worker uses only the API of 0.6.0. */
+/** The billing loop with JDBC. Its worker uses only the API of the previous release. */
 final class JdbcBiller implements Biller {
     @Override
     public byte[] job(int customer, boolean rereads) {

@@ -17,10 +17,8 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.process.Python;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
-import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
-import org.ftqueue.it.upgrade.Release;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,16 +73,6 @@ class PythonClientIT {
     void certificatesAndAccessKeysAreChecked() throws Exception {
         new InProcessFtq(UserEnvironment.at(home)).done("local", "start", "--nodes", "1", "--tls", "--dir", cluster());
         runAndStopCluster("tests.cluster.test_tls", "tests.cluster.test_waiting");
-    }
-
-    @Test
-    @Tag("full")
-    void aWorkerGoesOnFromLevelTwoToTheNewestLevel() throws Exception {
-        FtqCommand released =
-                new FtqCommand(Release.V0_2_0.distribution(System.out::println), UserEnvironment.at(home), "");
-        FtqCommand.Ended started = released.run("local", "start", "--nodes", "1", "--dir", cluster());
-        assertThat(started.code()).as(started.err()).isZero();
-        runAndStopCluster("tests.cluster.test_upgrade");
     }
 
     private String cluster() {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 class JavadocIT {
     private static final List<String> LIBRARIES = JavaApi.LIBRARIES;
 
-    private static final Pattern TOP_LEVEL_TYPE = Pattern.compile("(org/ftqueue/[a-z/]+/[A-Z]\\w*)\\.html");
+    private static final Pattern TOP_LEVEL_TYPE = Pattern.compile("(org/ftqueue/[a-z/]+/[A-Z]\\w*)\\.(?:html|class)");
     private static final Pattern EXAMPLE = Pattern.compile("(?s)<pre><code>(.*?)</code></pre>");
 
     @Test
@@ -37,6 +37,7 @@ class JavadocIT {
                 .keepShown(ShownCode.ofRepository(Path.of("..")))
                 .types()
                 .keySet());
+        api.addAll(typesIn(Releases.SHOWN.resolve("java-api.jar")));
         // Nested types have no source file, and the test kit's copy of the node's types has none in a library.
         api.removeIf(type -> LIBRARIES.stream()
                 .noneMatch(library -> Files.exists(in(library, "src/main/java/" + type.replace('.', '/') + ".java"))));
@@ -92,7 +93,7 @@ class JavadocIT {
         }
     }
 
-    /** Returns the top-level types of which a jar has pages. */
+    /** Returns the top-level types of which a jar has classes or pages. */
     private static List<String> typesIn(Path file) throws IOException {
         try (JarFile jar = new JarFile(file.toFile())) {
             return jar.stream()

@@ -2,12 +2,9 @@ package org.ftqueue.it.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
-import org.ftqueue.it.upgrade.Release;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,45 +54,6 @@ class LongProgramsIT {
         DESK.inProcess().done("queue", "create", queue);
         DESK.inProcess().done("queue", "create", queue + "-out");
         DESK.inProcess().done("queue", "push", queue, "body");
-    }
-
-    @Test
-    @Tag("full")
-    void aWorkerWithoutCheckpointsGetsTheBodyAndLeavesThem() throws Exception {
-        pushJob("mixed");
-        Ended first = work(
-                "mixed",
-                "echo $FTQ_CHECKPOINTS; \"$0\" queue checkpoint mixed $FTQ_LEASE page 1 --push mixed-out pushed; echo dropped; exit 9");
-        assertThat(first.err()).contains("exit code 9");
-
-        Path log = directory.resolve("old.log");
-        ProcessBuilder old = new ProcessBuilder(
-                Release.V0_5_0
-                        .distribution(System.out::println)
-                        .home()
-                        .resolve("bin/ftq")
-                        .toString(),
-                "work",
-                "mixed",
-                "--connect",
-                node(),
-                "--count",
-                "1",
-                "--backoff",
-                "1ms",
-                "--",
-                "sh",
-                "-c",
-                "echo \"<$(cat)$FTQ_CHECKPOINTS>\"; exit 1");
-        old.environment().put("XDG_STATE_HOME", directory.toString());
-        old.redirectErrorStream(true).redirectOutput(log.toFile()).start().waitFor();
-        assertThat(Files.readString(log)).contains("<body>");
-
-        assertThat(work("mixed", "echo $FTQ_DELIVERY $FTQ_CHECKPOINTS").code()).isZero();
-        assertThat(DESK.inProcess()
-                        .done("queue", "pop", "mixed-out", "--count", "9")
-                        .lines())
-                .containsExactly("{}", "pushed", "3 {\"page\":1}");
     }
 
     @Test

@@ -2,24 +2,13 @@ package org.ftqueue.it.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.client.NodeAddress;
-import org.ftqueue.config.RaftConfig;
-import org.ftqueue.it.process.ClusterSpec;
-import org.ftqueue.it.process.Distribution;
-import org.ftqueue.it.process.TestCluster;
-import org.ftqueue.it.upgrade.Release;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -88,29 +77,5 @@ class SingleSettingsIT {
                 .contains("a queue named 'none'", "--max-deliveries none --dead-letters second");
         assertThat(warning("queue set left --keep-done none")).contains("drops its done items (1)");
         assertThat(warning("queue set left --max-items 1")).contains("holds more than its new limit");
-    }
-
-    @Test
-    @Tag("full")
-    void aClusterAtLevel6GetsTheOlderForms() throws IOException {
-        Distribution release = Release.V0_6_0.distribution(System.out::println);
-        try (TestCluster old = TestCluster.start(release, new ClusterSpec(1, RaftConfig.DEFAULT, Set.of(), 0, 0));
-                FtqClient client = FtqClient.connect(ClientOptions.of(old.addresses()))) {
-            InProcessFtq ftq =
-                    new InProcessFtq(DESK.environment().with("FTQ_CONNECT", NodeAddress.join(old.addresses())));
-            QueueRef queue = QueueRef.of(client.create(Label.of("old")).join());
-            ftq.done("queue", "set", "old", "--dead-letters", "failed", "--rate", "1/s");
-            client.settings(queue).maxDeliveries(3).apply().join();
-            assertThat(client.details(queue).join().options())
-                    .isEqualTo(new QueueOptions(3, Optional.of(Label.of("failed"))));
-            ftq.done("queue", "limits", "--max-queues", "7");
-            assertThat(ftq.done("queue", "limits", "--max-items", "8")).startsWith("7\t8\t");
-
-            Path file = Files.writeString(
-                    DESK.home().resolve("f.yaml"),
-                    ftq.done("definitions", "export").replace("1/s", "2/s"));
-            assertThat(ftq.run("definitions", "apply", file.toString(), "--yes").err())
-                    .contains("needs a cluster at level 7");
-        }
     }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.ftqueue.api.Level;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.Verdict;
 import org.ftqueue.it.check.work.Stall;
@@ -25,36 +24,29 @@ public final class JobChecks {
      */
     public record Finding(String claim, Verdict verdict, Map<String, Integer> cases) {}
 
-    private JobChecks(List<WorkEvent> events, List<Stall> stalls, Level level) {
+    private JobChecks(List<WorkEvent> events, List<Stall> stalls) {
         claims.add(new LifeCycleClaim(model, events));
         claims.add(new BatchClaim(model));
         claims.add(new UniqueKeyClaim(model));
         claims.add(new ResultClaim(model));
-        if (level.isAtLeast(Level.FIFTH)) {
-            claims.add(new TenantLimitsClaim(model, events));
-            claims.add(new TenantTurnsClaim(model, stalls));
-        }
-        if (level.isAtLeast(Level.SIXTH)) {
-            claims.add(new OneTenantClaim(model));
-            claims.add(new ConversionClaim(model));
-            claims.add(new CheckpointClaim(model));
-            claims.add(new CancellationClaim(model));
-        }
-        if (level.isAtLeast(Level.SEVENTH)) {
-            claims.add(new RepairClaim(model));
-        }
+        claims.add(new TenantLimitsClaim(model, events));
+        claims.add(new TenantTurnsClaim(model, stalls));
+        claims.add(new OneTenantClaim(model));
+        claims.add(new ConversionClaim(model));
+        claims.add(new CheckpointClaim(model));
+        claims.add(new CancellationClaim(model));
+        claims.add(new RepairClaim(model));
     }
 
     /**
-     * Judges the claims that a cluster at this level makes. The replay ends at the first violation or unknown outcome, because the state
+     * Judges all claims. The replay ends at the first violation or unknown outcome, because the state
      * is unknown from there on. The other claims are undecided then.
      *
      * @param history ends with the counters of each queue, and with a purge of each after it was drained
-     * @param level   4 or higher
      */
-    public static List<Finding> findings(WorkHistory history, Level level) {
+    public static List<Finding> findings(WorkHistory history) {
         List<WorkEvent> events = history.inOrderOfPosition();
-        JobChecks checks = new JobChecks(events, history.stalls(), level);
+        JobChecks checks = new JobChecks(events, history.stalls());
         Optional<String> unfinished = checks.replay(
                 events,
                 history.events().stream()

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.ftqueue.api.ItemId;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
@@ -33,33 +32,25 @@ public final class JobLoad implements AutoCloseable {
     private boolean finished;
 
     /** Creates the queues, and runs the first half of each script. */
-    JobLoad(Level level, Supplier<FtqClient> connections, ToIntFunction<String> creator, WorkRecorder recorder) {
+    JobLoad(Supplier<FtqClient> connections, ToIntFunction<String> creator, WorkRecorder recorder) {
         this.connections = connections;
         this.recorder = recorder;
         this.client = new JobClient(connections.get(), recorder);
-        this.queues = JobQueues.create(level, creator, client);
+        this.queues = JobQueues.create(creator, client);
         scripts.add(new StandingJobs(client, queues));
-        if (queues.hasTenants()) {
-            scripts.add(new StandingTenants(client, queues));
-        }
-        if (queues.hasLongJobs()) {
-            scripts.add(new StandingLongJobs(client, queues));
-        }
+        scripts.add(new StandingTenants(client, queues));
+        scripts.add(new StandingLongJobs(client, queues));
         scripts.forEach(Script::beforeFaults);
-        if (queues.steersTenants()) {
-            Conversions.begin(client, queues);
-        }
+        Conversions.begin(client, queues);
     }
 
     /**
      * Creates the queues and starts the clients.
      *
-     * @param level    4 or higher; the clients send only what a cluster at this level accepts
      * @param recorder gets no events of other loads
      */
-    public static JobLoad start(
-            Level level, ClientOptions options, RecordingClient creator, WorkRecorder recorder, long seed) {
-        JobLoad load = new JobLoad(level, () -> FtqClient.connect(options), creator::create, recorder);
+    public static JobLoad start(ClientOptions options, RecordingClient creator, WorkRecorder recorder, long seed) {
+        JobLoad load = new JobLoad(() -> FtqClient.connect(options), creator::create, recorder);
         load.threads = Optional.of(new UserThreads(load.newUsers(WAIT), seed));
         return load;
     }
@@ -75,9 +66,7 @@ public final class JobLoad implements AutoCloseable {
                 new JobWorker(clients.get(), queues, ids, wait),
                 new JobWorker(clients.get(), queues, ids, wait),
                 new JobOperator(clients.get(), queues, ids, batches)));
-        if (queues.steersTenants()) {
-            users.add(new Conversions(clients.get(), queues));
-        }
+        users.add(new Conversions(clients.get(), queues));
         return users;
     }
 
@@ -111,11 +100,9 @@ public final class JobLoad implements AutoCloseable {
 
     /** The limits of the random tenants stay, so one that is stuck at a limit shows. */
     private void drain() throws InterruptedException {
-        if (queues.steersTenants()) {
-            JobQueues.tenants()
-                    .forEach(tenant ->
-                            client.insist(new SetTenantPaused(queues.shared().id(), tenant, false)));
-        }
+        JobQueues.tenants()
+                .forEach(tenant ->
+                        client.insist(new SetTenantPaused(queues.shared().id(), tenant, false)));
         for (JobQueues.Source queue : List.of(queues.plain(), queues.shared())) {
             Optional<Result> moved;
             do {

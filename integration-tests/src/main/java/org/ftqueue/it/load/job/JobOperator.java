@@ -52,28 +52,21 @@ final class JobOperator implements UserThreads.User {
         add(1, random -> Optional.of(new ShowQueue(queues.anySource(random).id())));
         add(6, random -> batches.any(random).map(ShowBatch::new));
         add(1, random -> batches.any(random).map(RemoveBatch::new));
-        if (queues.hasTenants()) {
-            int fair = queues.shared().id();
-            add(3, random -> Optional.of(new ShowGroup(fair, JobQueues.anyTenant(random))));
-            add(1, random -> Optional.of(anyOverrides(fair, random)));
-            add(1, random -> Optional.of(new UnsetGroup(fair, JobQueues.anyTenant(random))));
-        }
-        if (queues.hasLongJobs()) {
-            add(4, random -> ids.any(random).map(id -> new Cancel(id.queueId(), List.of(id))));
-            add(4, random -> ids.any(random).map(id -> new RetryFromStart(id.queueId(), List.of(id))));
-        }
-        if (queues.steersTenants()) {
-            JobQueues.Source fair = queues.shared();
-            add(
-                    3,
-                    random -> Optional.of(
-                            new SetTenantPaused(fair.id(), JobQueues.anyTenant(random), random.nextInt(5) == 0)));
-            add(1, random -> Optional.of(new PurgeTenant(fair.id(), JobQueues.anyTenant(random))));
-            add(
-                    1,
-                    random -> Optional.of(new MoveTenantBack(
-                            fair.deadLetters(), fair.id(), JobQueues.anyTenant(random), 1 + random.nextInt(4))));
-        }
+        JobQueues.Source fair = queues.shared();
+        add(3, random -> Optional.of(new ShowGroup(fair.id(), JobQueues.anyTenant(random))));
+        add(1, random -> Optional.of(anyOverrides(fair.id(), random)));
+        add(1, random -> Optional.of(new UnsetGroup(fair.id(), JobQueues.anyTenant(random))));
+        add(4, random -> ids.any(random).map(id -> new Cancel(id.queueId(), List.of(id))));
+        add(4, random -> ids.any(random).map(id -> new RetryFromStart(id.queueId(), List.of(id))));
+        add(
+                3,
+                random -> Optional.of(
+                        new SetTenantPaused(fair.id(), JobQueues.anyTenant(random), random.nextInt(5) == 0)));
+        add(1, random -> Optional.of(new PurgeTenant(fair.id(), JobQueues.anyTenant(random))));
+        add(
+                1,
+                random -> Optional.of(new MoveTenantBack(
+                        fair.deadLetters(), fair.id(), JobQueues.anyTenant(random), 1 + random.nextInt(4))));
     }
 
     private void add(int weight, Action action) {

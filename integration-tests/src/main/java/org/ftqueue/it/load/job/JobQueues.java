@@ -7,7 +7,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
@@ -18,8 +17,7 @@ import org.ftqueue.it.check.work.JobOperation.OpenBatch;
 /**
  * The queues of a {@link JobLoad}, by their ids. All keep their done items, and deliver an item any number of times.
  *
- * @param level     the load sends only what a cluster at this level accepts
- * @param shared    is fair from level 5 on
+ * @param shared    is fair
  * @param followUps gets the follow-ups of all batches
  * @param standing  only {@link StandingJobs} use it
  * @param standingFair only {@link StandingTenants} use it
@@ -27,14 +25,7 @@ import org.ftqueue.it.check.work.JobOperation.OpenBatch;
  * @param standingLong only {@link StandingLongJobs} use it
  */
 record JobQueues(
-        Level level,
-        Source plain,
-        Source shared,
-        int followUps,
-        int standing,
-        int standingFair,
-        int converted,
-        int standingLong) {
+        Source plain, Source shared, int followUps, int standing, int standingFair, int converted, int standingLong) {
     /** Of each tenant without overrides. */
     static final int MAX_LEASED = 2;
 
@@ -52,11 +43,10 @@ record JobQueues(
     record Source(int id, int deadLetters) {}
 
     /** @param creator creates the queue with a label, and returns its id */
-    static JobQueues create(Level level, ToIntFunction<String> creator, JobClient client) {
+    static JobQueues create(ToIntFunction<String> creator, JobClient client) {
         Function<String, Source> source =
                 label -> new Source(creator.applyAsInt(label), creator.applyAsInt(label + ".dead"));
         JobQueues queues = new JobQueues(
-                level,
                 source.apply("jobs.plain"),
                 source.apply("jobs.shared"),
                 creator.applyAsInt(FOLLOW_UPS),
@@ -71,28 +61,10 @@ record JobQueues(
             boolean standing = queue == queues.standing || queue == queues.standingFair || queue == queues.standingLong;
             client.work().require(new KeepDone(queue, standing ? KEEP_STANDING_MILLIS : KEEP_OTHERS_MILLIS));
         }
-        if (queues.hasTenants()) {
-            client.work().require(new MakeFair(queues.shared.id(), MAX_LEASED, MAX_ITEMS));
-            client.work().require(new MakeFair(queues.shared.deadLetters(), 0, 0));
-            client.work().require(new MakeFair(queues.standingFair, MAX_LEASED, MAX_ITEMS));
-        }
+        client.work().require(new MakeFair(queues.shared.id(), MAX_LEASED, MAX_ITEMS));
+        client.work().require(new MakeFair(queues.shared.deadLetters(), 0, 0));
+        client.work().require(new MakeFair(queues.standingFair, MAX_LEASED, MAX_ITEMS));
         return queues;
-    }
-
-    boolean hasTenants() {
-        return level.isAtLeast(Level.FIFTH);
-    }
-
-    boolean hasLongJobs() {
-        return level.isAtLeast(Level.SIXTH);
-    }
-
-    boolean hasRepairs() {
-        return level.isAtLeast(Level.SEVENTH);
-    }
-
-    boolean steersTenants() {
-        return level.isAtLeast(Level.SIXTH);
     }
 
     /** Returns the names of {@link #anyTenant}. */
@@ -115,7 +87,7 @@ record JobQueues(
 
     /** Returns the group of a push to this queue; mostly a tenant if it is fair, and otherwise none. */
     Optional<String> anyGroup(int queue, SplittableRandom random) {
-        return hasTenants() && queue == shared.id() && random.nextInt(TENANTS + 1) > 0
+        return queue == shared.id() && random.nextInt(TENANTS + 1) > 0
                 ? Optional.of(anyTenant(random))
                 : Optional.empty();
     }
@@ -123,7 +95,7 @@ record JobQueues(
     /** Returns the opening of a batch that is named after the value of its follow-up. */
     OpenBatch newBatch(int value, Optional<String> parent) {
         // Each has a group of its own, since their queue is not fair.
-        Optional<String> group = Optional.of("f" + value).filter(key -> steersTenants() && value % 8 == 0);
+        Optional<String> group = Optional.of("f" + value).filter(key -> value % 8 == 0);
         return new OpenBatch("b" + value, followUps, FOLLOW_UPS, value, parent, group);
     }
 }

@@ -29,7 +29,7 @@ import org.ftqueue.it.load.UserThreads;
 
 /**
  * Finishes most jobs with a result. It fails some, splits some into further members of their batch, and keeps some beyond their lease.
- * From level 6 on it saves checkpoints, also with a lease that it has lost. From level 7 on it repairs some of its dead letters.
+ * It saves checkpoints, also with a lease that it has lost. It repairs some of its dead letters.
  */
 final class JobWorker implements UserThreads.User {
     private static final int SHORTEST_LEASE_MILLIS = 300;
@@ -74,9 +74,6 @@ final class JobWorker implements UserThreads.User {
     }
 
     private void save(Result.Delivery job, SplittableRandom random) {
-        if (!queues.hasLongJobs()) {
-            return;
-        }
         Checkpoint checkpoint = client.newCheckpoint(
                 job.lease(), List.of("a", "b", Checkpoint.PROGRESS).get(random.nextInt(3)));
         Optional<String> batch = job.fields().get("in");
@@ -106,12 +103,12 @@ final class JobWorker implements UserThreads.User {
             case 2 -> new Extend(lease, SHORTEST_LEASE_MILLIS);
             case 3, 4 -> followUp ? new Acknowledge(lease) : new Reject(lease, Form.WITH_REASON);
             case 5, 6 -> split(job, random);
-            case 7 -> queues.hasLongJobs() ? afterOperator(job, random) : client.newResult(lease);
+            case 7 -> afterOperator(job, random);
             default -> client.newResult(lease);
         };
         if (client.attempt(settlement).isEmpty()) {
             client.attempt(client.newResult(lease));
-        } else if (settlement instanceof Reject && queues.hasRepairs() && random.nextInt(3) == 0) {
+        } else if (settlement instanceof Reject && random.nextInt(3) == 0) {
             client.repair(lease.queueId(), job.id().orElseThrow(), client::attempt);
         }
         job.id().ifPresent(ids::add);

@@ -16,7 +16,6 @@ import org.ftqueue.it.check.work.WorkOperation.Transaction;
 
 /** Keeps a cancelled job, a dead letter to repair, and a running one with checkpoints and a stale worker, through all faults. */
 final class StandingLongJobs extends Script {
-    private final boolean repairs;
     private Optional<Result.Delivery> dead = Optional.empty();
     private Optional<Result.Delivery> cancelled = Optional.empty();
     private Optional<Result.Delivery> lost = Optional.empty();
@@ -24,19 +23,16 @@ final class StandingLongJobs extends Script {
 
     StandingLongJobs(JobClient client, JobQueues queues) {
         super(client, queues.standingLong());
-        repairs = queues.hasRepairs();
     }
 
     @Override
     void beforeFaults() {
-        if (repairs) {
-            client.insist(newJobs(1));
-            dead = take();
-            dead.ifPresent(job -> {
-                client.insist(client.newCheckpoint(job.lease(), "a"));
-                client.insist(new WorkOperation.Reject(job.lease(), Form.WITH_REASON));
-            });
-        }
+        client.insist(newJobs(1));
+        dead = take();
+        dead.ifPresent(job -> {
+            client.insist(client.newCheckpoint(job.lease(), "a"));
+            client.insist(new WorkOperation.Reject(job.lease(), Form.WITH_REASON));
+        });
         client.insist(newJobs(3));
         cancelled = take();
         cancelled.ifPresent(this::cancel);

@@ -22,19 +22,15 @@ final class StandingTenants extends Script {
     private static final int LAST_TAKES = 8;
 
     private final List<Result.Delivery> running = new ArrayList<>();
-    private final boolean pauses;
 
     StandingTenants(JobClient client, JobQueues queues) {
         super(client, queues.standingFair());
-        this.pauses = queues.steersTenants();
     }
 
     @Override
     void beforeFaults() {
-        if (pauses) {
-            client.insist(new SetTenantPaused(queue, "paused", true));
-            push("paused", 2);
-        }
+        client.insist(new SetTenantPaused(queue, "paused", true));
+        push("paused", 2);
         client.insist(new SetGroup(queue, "urgent", 0, Rate.NONE, GroupOverrides.FIRST_PRIORITY));
         client.insist(new SetGroup(queue, "daily", 0, DAILY, GroupOverrides.DEFAULT_PRIORITY));
         push("daily", 2);
@@ -61,9 +57,7 @@ final class StandingTenants extends Script {
         client.insist(new ShowGroup(queue, "daily"));
         client.insist(new UnsetGroup(queue, "daily"));
         running.forEach(this::finish);
-        if (pauses) {
-            client.insist(new PurgeTenant(queue, "paused"));
-        }
+        client.insist(new PurgeTenant(queue, "paused"));
     }
 
     private void push(String tenant, int count) {

@@ -45,11 +45,11 @@ record PacedWork(int grouped, int limited, int slow) {
         }
         List<User> users = new ArrayList<>();
         for (int i = 0; i < WORKERS; i++) {
-            users.add(new Worker(clients::get, recorder, others, queues::any, Opcodes.ALL));
+            users.add(new Worker(clients::get, recorder, others, queues::any));
         }
         List<Integer> withGroups = List.of(queues.grouped, queues.limited);
         for (int queue : withGroups) {
-            users.add(new Pusher(clients.get(), recorder, queue, Opcodes.ALL, GROUPS));
+            users.add(new Pusher(clients.get(), recorder, queue, GROUPS));
         }
         users.add(new ItemOperator(clients.get(), withGroups));
         return users;

@@ -22,21 +22,19 @@ final class Pusher implements UserThreads.User {
     private final RecordedWork client;
     private final WorkRecorder recorder;
     private final int queue;
-    private final Opcodes opcodes;
     private final int groups;
     private long ready;
 
-    Pusher(RecordedWork client, WorkRecorder recorder, int queue, Opcodes opcodes) {
-        this(client, recorder, queue, opcodes, 0);
+    Pusher(RecordedWork client, WorkRecorder recorder, int queue) {
+        this(client, recorder, queue, 0);
     }
 
     /** @param groups how many groups most of its items are spread over; 0 for none */
-    Pusher(RecordedWork client, WorkRecorder recorder, int queue, Opcodes opcodes, int groups) {
+    Pusher(RecordedWork client, WorkRecorder recorder, int queue, int groups) {
         this.groups = groups;
         this.client = client;
         this.recorder = recorder;
         this.queue = queue;
-        this.opcodes = opcodes;
     }
 
     @Override
@@ -66,7 +64,7 @@ final class Pusher implements UserThreads.User {
         Optional<String> group = groups == 0 || random.nextInt(PUSHES_PER_UNGROUPED) == 0
                 ? Optional.empty()
                 : Optional.of("g" + random.nextInt(groups));
-        Ending ending = client.perform(new Push(queue, values, delayMillis, key, group, opcodes.nextIsNew(random)));
+        Ending ending = client.perform(new Push(queue, values, delayMillis, key, group, random.nextBoolean()));
         if (ending instanceof Ending.Answered answered && answered.result() instanceof Result.Number number) {
             ready = number.value();
         } else if (ending instanceof Ending.Answered answered && answered.result() instanceof Result.Stored stored) {

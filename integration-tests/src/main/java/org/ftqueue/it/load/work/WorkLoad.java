@@ -9,7 +9,7 @@ import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.load.UserThreads;
 
 /**
- * Workers, and one client who has work for every four of them, in the background until {@link #finish}. With all opcodes, operators
+ * Workers, and one client who has work for every four of them, in the background until {@link #finish}. Operators
  * also list, delete and retry items, and pause queues, and {@link PacedWork} is done beside. Leases and pauses may run on at the end.
  */
 public final class WorkLoad extends UserThreads {
@@ -28,35 +28,34 @@ public final class WorkLoad extends UserThreads {
      * @param queues writes down that they were created
      */
     public static WorkLoad start(
-            int workers, Opcodes opcodes, ClientOptions options, WorkRecorder recorder, Recorder queues, long seed) {
+            int workers, ClientOptions options, WorkRecorder recorder, Recorder queues, long seed) {
         try (RecordingClient creator = new RecordingClient(options, queues)) {
             Supplier<WorkClient> java = () -> new WorkClient(options, recorder);
             Supplier<RecordedWork> python = () -> new PythonWorkClient(options, recorder);
-            return new WorkLoad(newUsers(workers, opcodes, creator, java, python, recorder), seed);
+            return new WorkLoad(newUsers(workers, creator, java, python, recorder), seed);
         }
     }
 
     /** Creates the queues, and returns their users. The two suppliers open a new connection for each call. */
     static List<User> newUsers(
             int workers,
-            Opcodes opcodes,
             RecordingClient creator,
             Supplier<WorkClient> java,
             Supplier<RecordedWork> python,
             WorkRecorder recorder) {
-        WorkQueues work = WorkQueues.create(creator, opcodes);
+        WorkQueues work = WorkQueues.create(creator);
         List<User> all = new ArrayList<>();
         for (int i = 0; i < workers; i++) {
-            boolean inPython = opcodes == Opcodes.ALL && i % WORKERS_PER_PYTHON == 0;
+            boolean inPython = i % WORKERS_PER_PYTHON == 0;
             Supplier<RecordedWork> clients = inPython ? python : java::get;
-            all.add(new Worker(clients, recorder, work, work::any, opcodes));
+            all.add(new Worker(clients, recorder, work, work::any));
             if (i % WORKERS_OF_A_PUSHER == 0) {
-                all.add(new Pusher(clients.get(), recorder, work.tasks(), opcodes));
+                all.add(new Pusher(clients.get(), recorder, work.tasks()));
             }
         }
-        if (workers > 0 && opcodes == Opcodes.ALL) {
-            int mostlyPaused = work.mostlyPaused().orElseThrow();
-            all.add(new Pusher(java.get(), recorder, mostlyPaused, opcodes));
+        if (workers > 0) {
+            int mostlyPaused = work.mostlyPaused();
+            all.add(new Pusher(java.get(), recorder, mostlyPaused));
             all.add(new ItemOperator(java.get(), work.all()));
             // Only this queue is long enough for deletions from its middle to last until a snapshot.
             all.add(new ItemOperator(java.get(), List.of(mostlyPaused)));

@@ -2,9 +2,7 @@ package org.ftqueue.it.load.work;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
@@ -17,19 +15,19 @@ import org.ftqueue.it.load.RecordingClient;
  * @param tasks       gets work; an item of it has few deliveries
  * @param results     gets what comes of tasks, and gives it out as often as it takes
  * @param deadLetters gets tasks that were given out too often, and whatever is rejected
- * @param mostlyPaused gets work like {@code tasks}, so that most snapshots have a pause and items that wait; from level 3 on
+ * @param mostlyPaused gets work like {@code tasks}, so that most snapshots have a pause and items that wait
  */
-record WorkQueues(int tasks, int results, int deadLetters, OptionalInt mostlyPaused) {
+record WorkQueues(int tasks, int results, int deadLetters, int mostlyPaused) {
     private static final int MOST_DELIVERIES = 5;
     private static final Label DEAD = Label.of("work.dead");
 
     /** Creates them. The history of the queues must know of every queue, since it judges ids. */
-    static WorkQueues create(RecordingClient creator, Opcodes opcodes) {
+    static WorkQueues create(RecordingClient creator) {
         WorkQueues queues = new WorkQueues(
                 createLikeTasks(creator, "work"),
                 creator.create("work.results"),
                 creator.create(DEAD.toString()),
-                opcodes == Opcodes.ALL ? OptionalInt.of(createLikeTasks(creator, "work.paused")) : OptionalInt.empty());
+                createLikeTasks(creator, "work.paused"));
         FtqClient client = creator.library();
         for (int each : List.of(queues.results, queues.deadLetters)) {
             client.setOptions(QueueRef.of(each), new QueueOptions(0, Optional.of(DEAD)))
@@ -49,9 +47,7 @@ record WorkQueues(int tasks, int results, int deadLetters, OptionalInt mostlyPau
 
     /** Returns the ids of all of them. */
     List<Integer> all() {
-        return IntStream.concat(IntStream.of(tasks, results, deadLetters), mostlyPaused.stream())
-                .boxed()
-                .toList();
+        return List.of(tasks, results, deadLetters, mostlyPaused);
     }
 
     /** What one worker serves, the first before the others. */
@@ -59,7 +55,7 @@ record WorkQueues(int tasks, int results, int deadLetters, OptionalInt mostlyPau
         return switch (random.nextInt(4)) {
             case 0 -> List.of(results, tasks);
             case 1 -> List.of(deadLetters, results, tasks);
-            case 2 -> mostlyPaused.isPresent() ? List.of(mostlyPaused.getAsInt(), tasks) : List.of(tasks);
+            case 2 -> List.of(mostlyPaused, tasks);
             default -> List.of(tasks);
         };
     }

@@ -42,7 +42,6 @@ final class Worker implements UserThreads.User {
     private final WorkRecorder recorder;
     private final WorkQueues queues;
     private final Function<SplittableRandom, List<Integer>> served;
-    private final Opcodes opcodes;
     private final Deque<Late> late = new ArrayDeque<>();
     private volatile RecordedWork client;
     private volatile boolean closed;
@@ -55,13 +54,11 @@ final class Worker implements UserThreads.User {
             Supplier<RecordedWork> clients,
             WorkRecorder recorder,
             WorkQueues queues,
-            Function<SplittableRandom, List<Integer>> served,
-            Opcodes opcodes) {
+            Function<SplittableRandom, List<Integer>> served) {
         this.clients = clients;
         this.recorder = recorder;
         this.queues = queues;
         this.served = served;
-        this.opcodes = opcodes;
         this.client = clients.get();
     }
 
@@ -72,7 +69,7 @@ final class Worker implements UserThreads.User {
         }
         int leaseMillis = random.nextInt(5) == 0 ? LONG_LEASE_MILLIS : shortLease(random);
         List<Result.Delivery> taken = client.take(
-                new Take(served.apply(random), 1 + random.nextInt(3), leaseMillis, opcodes.nextIsNew(random)),
+                new Take(served.apply(random), 1 + random.nextInt(3), leaseMillis, random.nextBoolean()),
                 Duration.ofMillis(random.nextInt(LONGEST_WAIT_MILLIS)));
         if (random.nextInt(STEPS_OF_A_LIFE) == 0) {
             die(taken, random);
@@ -103,7 +100,7 @@ final class Worker implements UserThreads.User {
     }
 
     private WorkOperation anySettlement(Lease lease, SplittableRandom random) {
-        Form counted = opcodes.nextIsNew(random) ? Form.WITH_REASON : Form.PLAIN;
+        Form counted = random.nextBoolean() ? Form.WITH_REASON : Form.PLAIN;
         Form any = counted == Form.WITH_REASON && random.nextBoolean() ? Form.UNCOUNTED : counted;
         return switch (random.nextInt(6)) {
             case 0 -> new Release(lease, 0, any);

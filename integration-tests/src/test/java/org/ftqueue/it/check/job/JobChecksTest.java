@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.ftqueue.api.Level;
 import org.ftqueue.it.check.Verdict;
 import org.ftqueue.it.check.work.WorkHistoryText;
 import org.junit.jupiter.api.Test;
@@ -324,6 +323,6 @@ class JobChecksTest {
                             ? line + "\n"
                             : "c1#" + number + " " + nanos + ".." + nanos + " " + line + " @" + number + "-0\n");
         }
-        return JobChecks.findings(WorkHistoryText.read(text.toString()), Level.NEWEST);
+        return JobChecks.findings(WorkHistoryText.read(text.toString()));
     }
 }

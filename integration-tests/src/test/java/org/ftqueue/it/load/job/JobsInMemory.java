@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.check.work.WorkHistory;
 import org.ftqueue.it.load.UserThreads;
@@ -20,15 +19,12 @@ public final class JobsInMemory {
      *
      * @param rounds the steps of each random user; with 0, only the scripts run
      */
-    public static WorkHistory history(MemoryCluster cluster, Level level, int rounds, SplittableRandom random)
+    public static WorkHistory history(MemoryCluster cluster, int rounds, SplittableRandom random)
             throws InterruptedException {
         WorkRecorder recorder = new WorkRecorder(cluster::nowNanos);
         FtqClient creator = cluster.connect();
         JobLoad load = new JobLoad(
-                level,
-                cluster::connect,
-                label -> creator.create(Label.of(label)).join(),
-                recorder);
+                cluster::connect, label -> creator.create(Label.of(label)).join(), recorder);
         List<UserThreads.User> users = load.newUsers(Duration.ZERO);
         for (int round = 0; round < rounds; round++) {
             for (UserThreads.User user : users) {

@@ -33,8 +33,7 @@ public final class WorkInMemory {
         WorkRecorder recorder = new WorkRecorder(cluster::nowNanos);
         Supplier<WorkClient> clients = () -> new WorkClient(cluster.connect(), recorder, UnaryOperator.identity());
         RecordingClient creator = new RecordingClient(cluster.connect(), new Recorder());
-        List<UserThreads.User> users =
-                WorkLoad.newUsers(WORKERS, Opcodes.ALL, creator, clients, clients::get, recorder);
+        List<UserThreads.User> users = WorkLoad.newUsers(WORKERS, creator, clients, clients::get, recorder);
         rareCases(clients.get(), creator.create("work.rare"), recorder);
         for (int round = 1; round <= ROUNDS; round++) {
             for (UserThreads.User user : users) {

@@ -1,0 +1,80 @@
+package org.ftqueue.it.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
+import javax.sql.DataSource;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.NodeAddress;
+import org.ftqueue.it.process.SharedCluster;
+import org.ftqueue.it.process.SharedDatabases;
+import org.ftqueue.it.upgrade.Release;
+import org.ftqueue.outbox.Outbox;
+import org.ftqueue.outbox.OutboxRelay;
+import org.ftqueue.outbox.Sql;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** During a deployment, an application with the libraries of the previous release shares the outbox tables with one of this version. */
+@Tag("full")
+class PreviousOutboxIT {
+    @Test
+    void eachRelaySendsTheRowsOfTheOtherVersionOnce() throws Exception {
+        DataSource database = SharedDatabases.postgres().dataSource();
+        SharedCluster.ONE_NODE.destroyQueues();
+        List<NodeAddress> nodes = SharedCluster.ONE_NODE.take().addresses();
+        try (URLClassLoader old = librariesOfThePreviousRelease();
+                AutoCloseable oldClient = connect(old, nodes);
+                FtqClient client = FtqClient.connect(ClientOptions.of(nodes));
+                Connection connection = database.getConnection()) {
+            QueueRef jobs = QueueRef.of(client.create(Label.of("jobs")).join());
+            Class<?> oldOutbox = old.loadClass(Outbox.class.getName());
+            Object oldRelay = old.loadClass(OutboxRelay.class.getName())
+                    .getConstructor(DataSource.class, old.loadClass(FtqClient.class.getName()))
+                    .newInstance(database, oldClient);
+            Outbox.createTables(database);
+            oldOutbox.getMethod("createTables", DataSource.class).invoke(null, database);
+
+            oldOutbox
+                    .getMethod("push", Connection.class, String.class, String.class)
+                    .invoke(null, connection, "jobs", "old");
+            new OutboxRelay(database, client).flush();
+            Outbox.push(connection, "jobs", "new");
+            oldRelay.getClass().getMethod("flush").invoke(oldRelay);
+
+            assertThat(oldOutbox).isNotEqualTo(Outbox.class);
+            assertThat(Sql.run(database, "SELECT id FROM ftq_outbox")).isEmpty();
+            new OutboxRelay(database, client).flush();
+            assertThat(client.pop(jobs, 3).join()).map(Item::text).containsExactly("old", "new");
+        }
+    }
+
+    private static URLClassLoader librariesOfThePreviousRelease() throws Exception {
+        List<URL> jars = new ArrayList<>();
+        for (Path jar : Release.PREVIOUS.distribution(System.out::println).jars("")) {
+            jars.add(jar.toUri().toURL());
+        }
+        return new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    }
+
+    private static AutoCloseable connect(ClassLoader libraries, List<NodeAddress> nodes) throws Exception {
+        Object addresses = libraries
+                .loadClass(NodeAddress.class.getName())
+                .getMethod("parseList", String.class)
+                .invoke(null, NodeAddress.join(nodes));
+        Class<?> options = libraries.loadClass(ClientOptions.class.getName());
+        return (AutoCloseable) libraries
+                .loadClass(FtqClient.class.getName())
+                .getMethod("connect", options)
+                .invoke(null, options.getMethod("of", List.class).invoke(null, addresses));
+    }
+}
